@@ -9,7 +9,7 @@ import type { RaceMode } from "../scheduler/race-mode.ts";
 import type { LevelOptions, RepeatableInterleaving } from "../search/options.ts";
 import type { ExploredLevel } from "../search/race-level.ts";
 import type { CallCoverage, Untested } from "./coverage.ts";
-import type { SerialOptions } from "./serial.ts";
+import type { SerialOptions } from "./serial-options.ts";
 
 /** The calls of a race, the database state from which they start, and their rules. */
 export type RaceBackend = Omit<SerialOptions, "level" | "varying" | "ignoredOids"> & {

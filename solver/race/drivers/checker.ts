@@ -5,9 +5,13 @@ import type { LevelOptions } from "../search/options.ts";
 import type { RaceBackend, RuleCheck } from "./backend.ts";
 import { createSerialCheck } from "./confirm.ts";
 import { getAllIgnoredNote } from "./coverage.ts";
-import { createExceptionCheck, type SerialOptions } from "./serial.ts";
+import { createExceptionCheck } from "./serial.ts";
+import type { SerialOptions } from "./serial-options.ts";
 
 type CheckOptions = RaceBackend & SerialOptions;
+
+const staleReadsNote =
+  "A call returns the same value in every serial order, and in some interleavings its query results match none. If it acts on them outside the database, return its decision. With strict: true, this fails the test.";
 
 /**
  * Creates the checker of one isolation level, from the user's rules or else the default rule. It returns indexes into
@@ -50,10 +54,20 @@ function createDefaultCheck(options: CheckOptions): RuleCheck {
   const { dbState, notes } = options;
   const { schema } = dbState;
   const unlisted = notes?.listsTimeColumns ? undefined : schema.timeAndUuidColumns;
+  const check = createSerialCheck(options);
+  let hasStaleReads = false;
   return {
-    check: createSerialCheck(options),
+    check: async (executed) => {
+      const broken = await check(executed);
+      const violation = broken[0]?.violation;
+      if (violation?.harm !== "reads" || violation.doubt) return broken;
+      hasStaleReads = true;
+      return options.isStrict ? broken : [];
+    },
+    getFailureNotes: () => (hasStaleReads && options.isStrict ? [staleReadsNote] : []),
     getPassNotes: (level) => ({
       untested: getAllIgnoredNote(level, schema.tables, options.ignoredOids),
+      inconclusive: hasStaleReads ? [staleReadsNote] : [],
       unchecked: getMaskedColumnsNote(schema, options.varying, unlisted),
     }),
   };

@@ -4,7 +4,8 @@
 import { createNondeterminismReason } from "../common/undecided.ts";
 import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
 import type { RuleCheck } from "./backend.ts";
-import { judgeRun, type SerialFinding, type SerialOptions } from "./serial.ts";
+import { judgeRun, type SerialFinding } from "./serial.ts";
+import type { SerialOptions } from "./serial-options.ts";
 import {
   type Baseline,
   createSerialRunner,
@@ -36,8 +37,12 @@ export function createSerialCheck(options: SerialOptions): RuleCheck["check"] {
   };
 }
 
-function judge({ options, masked }: SerialCheck, run: FinishedRun, baseline: Baseline) {
-  return judgeRun(run, { ...options, masked, baseline });
+function judge(
+  { options, masked, maskedReturns }: SerialCheck,
+  run: FinishedRun,
+  baseline: Baseline,
+) {
+  return judgeRun(run, { ...options, masked, maskedReturns, baseline });
 }
 
 /**
@@ -72,7 +77,11 @@ function toKey({ name, violation: { harm, closest } }: SerialFinding): string {
 }
 
 function isSameSort(one: SerialFinding | undefined, other: SerialFinding | undefined): boolean {
-  return one?.builtIn === other?.builtIn && one?.violation.harm === other?.violation.harm;
+  // Whether a signed token is new can depend on the clock, although the statuses recur.
+  const [harm, otherHarm] = [one, other].map((finding) =>
+    finding?.violation.harm === "accepted" ? "response" : finding?.violation.harm,
+  );
+  return one?.builtIn === other?.builtIn && harm === otherHarm;
 }
 
 function learnBetween({ learn }: SerialRunner, one: Baseline, other: Baseline): void {

@@ -1,5 +1,14 @@
 import { listPermutations } from "../common/permutations.ts";
+import { UndecidedError } from "../common/problem.ts";
+import { subtractRows } from "../common/row-diff.ts";
 import { createIdNamerReader, type IdNamer } from "../database/generated-ids.ts";
+import { noIdRanges } from "../database/id-ranges.ts";
+import { type ShiftedSequence, shiftSequences } from "../database/shifted-ids.ts";
+import {
+  learnVaryingReturns,
+  readReturnedLeaves,
+  type VaryingReturns,
+} from "../result/returned-values.ts";
 import type { RaceDatabaseState, TableSnapshot } from "../scheduler/database-state.ts";
 import type { RaceCall } from "../scheduler/participant.ts";
 import {
@@ -14,6 +23,10 @@ export type SerialRunOptions = Pick<InterleavingOptions, "level" | "connectionsM
   readonly calls: readonly RaceCall[];
   /** The values that vary in any run of the race. */
   readonly varying: VaryingValues;
+  /** Whether the calls are functions, whose return values are compared instead of their query results. */
+  readonly comparesReturns?: boolean;
+  /** Whether no values are compared, so that ids need not be recognized. */
+  readonly comparesOnlyErrors?: boolean;
 };
 
 /** A finished interleaving, with its final tables. */
@@ -23,7 +36,11 @@ export type FinishedRun = {
   readonly nameId: IdNamer;
 };
 
-export type SerialRun = FinishedRun & { readonly order: readonly number[] };
+export type SerialRun = FinishedRun & {
+  readonly order: readonly number[];
+  /** The same order with shifted sequences, if the calls draw ids. Its tables have only the rows that were written. */
+  readonly shifted: (FinishedRun & { readonly sequences: readonly ShiftedSequence[] }) | undefined;
+};
 
 /** Serial orders that were run at about the same time. */
 export type Baseline = {
@@ -38,6 +55,7 @@ export type SerialRunner = {
    * because of the race.
    */
   readonly masked: VaryingValues;
+  readonly maskedReturns: VaryingReturns;
   /** Masks the values that differ between two runs of one serial order. */
   readonly learn: (one: ExecutedInterleaving, other: ExecutedInterleaving) => void;
   /** Reads the final state of the interleaving that has just ended. */
@@ -51,21 +69,28 @@ export function createSerialRunner(options: SerialRunOptions): SerialRunner {
   const { columns, positions } = options.varying;
   const masked = { columns: new Set(columns), positions: new Set(positions) };
   const readIdNamer = createIdNamerReader(observer, schema, initial, masked.columns);
-  const finish: SerialRunner["finish"] = async (executed) => ({
-    executed,
-    tables: await readTables(),
-    nameId: await readIdNamer(),
-  });
+  const maskedReturns: VaryingReturns = new Set();
+  const finish: SerialRunner["finish"] = async (executed) => {
+    if (options.comparesReturns) for (const outcome of executed.ended) readReturnedLeaves(outcome);
+    return { executed, tables: await readTables(), nameId: await readIdNamer() };
+  };
   const learn: SerialRunner["learn"] = (one, other) => {
     for (const varying of [masked, options.varying])
       compareRuns(one.steps, other.steps, varying, schema.tables);
+    if (options.comparesReturns) learnVaryingReturns(one, other, maskedReturns);
   };
   const runAllOrders = async (callIndexes: readonly number[]) => {
     const runs: SerialRun[] = [];
-    for (const order of listPermutations(callIndexes))
-      runs.push({ ...(await finish(await runInOrder(options, order))), order });
-    // Repeat the first serial order to see which values vary.
-    if (runs[0] !== undefined) learn(runs[0].executed, await runInOrder(options, callIndexes));
+    for (const order of listPermutations(callIndexes)) {
+      const run = await finish(await runInOrder(options, order));
+      runs.push({ ...run, order, shifted: await runShifted(options, order, finish) });
+    }
+    // Repeat the first serial order to see which values vary. Return values are masked for each order.
+    for (const [index, { executed, order }] of runs.entries()) {
+      const hasValue = executed.ended.some((outcome) => outcome?.ok && outcome.value !== undefined);
+      if (index === 0 || (options.comparesReturns && hasValue))
+        learn(executed, await runInOrder(options, order));
+    }
     return runs;
   };
   const createBaseline = (): Baseline => {
@@ -77,7 +102,36 @@ export function createSerialRunner(options: SerialRunOptions): SerialRunner {
     };
     return { run, cache };
   };
-  return { masked, learn, finish, createBaseline };
+  return { masked, maskedReturns, learn, finish, createBaseline };
+}
+
+/** Runs a serial order with unusual ids, which shows where the calls store or return them. */
+async function runShifted(
+  options: SerialRunOptions,
+  order: readonly number[],
+  finish: SerialRunner["finish"],
+): Promise<SerialRun["shifted"]> {
+  const { dbState } = options;
+  const { observer, schema, initial, everWritten } = dbState;
+  const listUsed = () =>
+    schema.idDomains.flatMap((domain) => domain.sequences).filter((oid) => everWritten.has(oid));
+  if (options.comparesOnlyErrors || listUsed().length === 0) return undefined;
+  let sequences: readonly ShiftedSequence[] = [];
+  const reset: RaceDatabaseState["reset"] = async (level) => {
+    await dbState.reset(level);
+    sequences = await shiftSequences(observer, schema.idDomains, listUsed());
+  };
+  const shiftedState = { ...dbState, reset, idRanges: noIdRanges, loops: [...dbState.loops] };
+  try {
+    const run = await finish(await runInOrder({ ...options, dbState: shiftedState }, order));
+    const tables = run.tables.map((rows, index) => subtractRows(rows, initial[index] ?? []));
+    return { ...run, tables, sequences };
+  } catch (error) {
+    // A call may poll for a particular id, or count up to one.
+    if (error instanceof UndecidedError && ["livelock", "step_limit"].includes(error.reason.code))
+      return undefined;
+    throw error;
+  }
 }
 
 function runInOrder(

@@ -22,8 +22,8 @@ export type FactContext = MaskingContext & {
   readonly ignoredOids: ReadonlySet<number>;
 };
 
-/** A fact with its values, in which a generated id is 0. */
-type RowFact = Fact & { readonly rows: Rows<RaceValue | 0> };
+/** A fact with its values, in which a generated id is 0. Its text is the JSON of a label and `rows`. */
+export type RowFact = Fact & { readonly rows: Rows<RaceValue | 0> };
 
 /** Returns, for each table, one fact for each row. */
 export function getRowFacts(
@@ -37,26 +37,33 @@ export function getRowFacts(
   });
 }
 
-/** Returns one fact for each response in a call's last transaction, apart from those in `ignored`. */
+/**
+ * Returns one fact for each response in a call's last transaction, apart from those in `ignored`. With `keepsEarlier`,
+ * the earlier responses count too, back to the last transaction that was rolled back.
+ */
 export function getResponseFacts(
   steps: readonly ExecutedStep[],
   callIndex: number,
   ignored: ReadonlySet<QueryResponse>,
-  context: FactContext,
-): readonly Fact[] {
-  let facts: Fact[] = [];
+  context: FactContext & { readonly keepsEarlier: boolean },
+): readonly RowFact[] {
+  let isRetry = false;
+  let facts: RowFact[] = [];
   let text = "";
   for (const { participantIndex, statement, responses } of steps) {
     if (participantIndex === callIndex) {
       text = statement.text;
       // Discard the responses of an earlier attempt.
-      if (statement.begin !== undefined || describeStatement(text).commands.includes("begin"))
-        facts = [];
+      if (statement.begin !== undefined || describeStatement(text).commands.includes("begin")) {
+        if (isRetry || !context.keepsEarlier) facts = [];
+        isRetry = false;
+      }
     }
     if (isLeftOut(text, context)) continue;
     for (const [responderIndex, response] of responses) {
-      if (responderIndex === callIndex && !ignored.has(response))
-        facts.push(toResponseFact([callIndex, facts.length], text, response, context));
+      if (responderIndex !== callIndex || ignored.has(response)) continue;
+      isRetry ||= "refused" in response || response.done === "ROLLBACK";
+      facts.push(toResponseFact([callIndex, facts.length], text, response, context));
     }
   }
   return facts;
@@ -80,7 +87,7 @@ function toResponseFact(
   text: string,
   response: QueryResponse,
   { varying, nameId }: FactContext,
-): Fact {
+): RowFact {
   if ("refused" in response)
     return toFact([position, toRaceResponse(text, response, varying)], [], [], nameId);
   const { done, columns, rows } = response;

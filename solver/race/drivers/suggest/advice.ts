@@ -3,24 +3,39 @@ import type { Anomaly, Diagnosis } from "../../result/diagnosis/types.ts";
 const advisoryLockAdvice =
   "Run each call in a transaction that starts by taking the same lock, such as pg_advisory_xact_lock(key).";
 
-const adviceByAnomaly: Readonly<Record<Anomaly, (diagnosis: Diagnosis) => string>> = {
-  "lost update": () =>
+const adviceByAnomaly: Readonly<Partial<Record<Anomaly, string>>> = {
+  "lost update":
     "Compute the new value in the UPDATE itself, or repeat the value that was read in its WHERE clause and check the row count.",
-  "write skew": () => advisoryLockAdvice,
-  "check-then-insert": ({ tables, key }) => {
-    const columns = key.length === 0 ? "" : ` (${key.map(([column]) => column).join(", ")})`;
-    return `If at most one such row may exist, add a unique index on ${tables.join(", ")}${columns}, and handle the violation or use ON CONFLICT.`;
-  },
-  "read skew": () => "Read the related rows in one statement.",
-  deadlock: () => "Lock the rows in the same order in every call.",
+  "write skew": advisoryLockAdvice,
+  "read skew": "Read the related rows in one statement.",
+  deadlock: "Lock the rows in the same order in every call.",
 };
 
-/** Returns the fixes that suit a diagnosis but that yichus cannot apply to the calls. */
+/** Returns the fix for a duplicate row. It precedes the candidates, because it also protects against all other code. */
+export function getIndexAdvice({
+  anomaly,
+  tables,
+  key,
+  statements,
+}: Diagnosis): string | undefined {
+  if (anomaly !== "check-then-insert") return undefined;
+  const [violation] = statements.flatMap(({ response }) =>
+    response && "refused" in response ? response : [],
+  );
+  if (violation !== undefined)
+    return `${violation.constraint ?? "A constraint"} already prevents the duplicate. Handle its violation, or use ON CONFLICT.`;
+  const columns = key.length === 0 ? "" : ` (${key.map(([column]) => column).join(", ")})`;
+  return `If at most one such row may exist, add a unique index on ${tables.join(", ")}${columns}, and handle the violation or use ON CONFLICT.`;
+}
+
+/** Returns the other fixes that suit a diagnosis but that yichus cannot apply to the calls. */
 export function listUnverifiedAdvice(
   diagnosis: Diagnosis,
   hasVerifiedFix: boolean,
 ): readonly string[] {
   const { anomaly } = diagnosis;
-  const specific = anomaly === undefined ? [] : [adviceByAnomaly[anomaly](diagnosis)];
-  return [...new Set([...specific, ...(hasVerifiedFix ? [] : [advisoryLockAdvice])])];
+  const specific = anomaly && adviceByAnomaly[anomaly];
+  return [
+    ...new Set([...(specific ? [specific] : []), ...(hasVerifiedFix ? [] : [advisoryLockAdvice])]),
+  ];
 }

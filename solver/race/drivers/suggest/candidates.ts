@@ -12,6 +12,8 @@ import { createNegativeVerdict, type FixVerdict, judgeFix } from "./verdict.ts";
 export type CandidateResult = {
   readonly label: string;
   readonly verdict: FixVerdict;
+  /** The race with the fix, if it ran. */
+  readonly race?: RaceResult | undefined;
   /** The queries to which `for update` was added. */
   readonly lockedReads: readonly TracedStatement[];
 };
@@ -31,8 +33,8 @@ export async function tryLevel(
   level: RaceLevel["level"],
   options: CandidateOptions,
 ): Promise<CandidateResult> {
-  const { verdict } = await runTrial(level, createLevelTrial(level), options);
-  return { label: level, verdict, lockedReads: [] };
+  const result = await runTrial(level, createLevelTrial(level), options);
+  return { ...result, label: level, lockedReads: [] };
 }
 
 /**
@@ -45,6 +47,7 @@ export async function tryForUpdate(
   options: CandidateOptions,
 ): Promise<CandidateResult> {
   const lockedReads: TracedStatement[] = [];
+  let race: RaceResult | undefined;
   let verdict = createNegativeVerdict(
     "not applicable",
     "the diagnosis found no stale read without that lock",
@@ -57,13 +60,12 @@ export async function tryForUpdate(
     }
     if (lockedReads.length === lockedCount) break;
     const trial = createLockTrial(lockedReads.map(({ text }) => text));
-    const result = await runTrial(level, trial, options);
-    verdict = result.verdict;
-    if (verdict.kind !== "still fails" || result.race === undefined) break;
-    reads = diagnoseRace(result.race)?.staleReads ?? [];
+    ({ verdict, race } = await runTrial(level, trial, options));
+    if (verdict.kind !== "still fails" || race === undefined) break;
+    reads = diagnoseRace(race)?.staleReads ?? [];
   }
   const notes = verdict.kind === "holds" ? [everyCallNote, ...verdict.notes] : [];
-  return { label: "FOR UPDATE", verdict: { ...verdict, notes }, lockedReads };
+  return { label: "FOR UPDATE", verdict: { ...verdict, notes }, race, lockedReads };
 }
 
 async function runTrial(

@@ -41,10 +41,13 @@ test("each candidate for a lost update gets its verdict, and other advice is lab
   expect(
     await suggest(countedUpdate),
   ).toBe(`Candidate fixes for the failure at read committed, each raced with the same calls:
-  repeatable read  holds, but 22 need a retry (serialization failure), out of 24 interleavings
-  serializable     holds, but 22 need a retry (serialization failure), out of 24 interleavings
   FOR UPDATE       holds in all 8 interleavings
                    select n from counter for update  (race.sql:5)
+                   because one call waits for a lock on counter
+  repeatable read  holds, but 22 need a retry (serialization failure), out of 24 interleavings
+                   because one call waits for a lock on counter or gets a serialization failure
+  serializable     holds, but 22 need a retry (serialization failure), out of 24 interleavings
+                   because one call waits for a lock on counter or gets a serialization failure
 Note (FOR UPDATE): The lock was added wherever a call sends that query, with any values.
 Unverified: Compute the new value in the UPDATE itself, or repeat the value that was read in its WHERE clause and check the row count.
 `);
@@ -87,10 +90,12 @@ const getWrappedFixes = (fixes: string) => fixes.slice(fixes.indexOf("With each 
 
 test("a read outside a transaction gets the verdicts of the same calls with a transaction written by hand", async () => {
   const fixes = await suggest(countedUpdate.replace(/begin;|commit;/g, ""));
-  expect(fixes).toMatch(/serializable +still fails\n +FOR UPDATE +not applicable: .*outside a/);
+  expect(fixes).toMatch(
+    /FOR UPDATE +not applicable: .*outside a.*\n.*\n.*\n +serializable +still fails/,
+  );
   // The first test has the counts of the transaction that was written by hand.
   expect(getWrappedFixes(fixes)).toMatch(
-    /committed +still fails\n.*read +holds, but 22 need a retry.* 24 .*\n.*able +holds, but 22 .*\n +FOR UPDATE +holds in all 8 /,
+    /committed +still fails\n +FOR UPDATE +holds in all 8 .*read +holds, but 22 need a retry.* 24 .*able +holds, but 22 /s,
   );
 });
 
@@ -124,10 +129,30 @@ if (includesNightly)
 -- transaction ana\n${register}\n-- transaction ben\n${register}
 -- rule: one user\nselect count(*) <= 1 from users;`);
     expect(fixes).toMatch(
-      /read +still fails\n +serializable +holds, but.*\n +FOR UPDATE +still fails/,
+      /FOR UPDATE +still fails.*read +still fails\n +serializable +holds, but/s,
     );
-    expect(fixes).toMatch(/^Unverified: .* unique index on users/m);
+    expect(fixes).toMatch(/Unverified: .* unique index on users/);
   });
+
+test.for([
+  ["another table", "update members set seen = true where id = 1"],
+  ["another row", "update tags set name = name where name = 'blue'"],
+])(
+  "a transaction that holds through a lock on %s gets a warning, after the unique index",
+  async ([, lock]) => {
+    const addTag = `${lock}; select count(*) as n from tags where name = 'red'; insert into tags select 'red' where /*n*/0 = 0;`;
+    const fixes = await suggest(
+      `-- setup
+create table members as select 1 as id, false as seen; create table tags as select 'blue' as name;
+-- transaction ana\n${addTag}\n-- transaction ben\n${addTag}`,
+      { first: true },
+    );
+    expect(fixes).toMatch(/^Candidate.*\n.*add a unique index on tags \(name\)/);
+    expect(fixes).toMatch(
+      new RegExp(`read committed +holds.*\\n.*waits for a lock on \\w+\\n +${lock}\\n +WARNING`),
+    );
+  },
+);
 
 test("a candidate is not decided if it makes one call fail in every interleaving", async () => {
   const guard = "select 1 / (current_setting('transaction_isolation') <> 'serializable')::int;";
@@ -191,7 +216,7 @@ test("the fixes of an application are verified through the proxy", async () => {
   expect(fixes).toMatch(
     /FOR UPDATE +holds in all 8 interleavings\n +select n from stock for update/,
   );
-  expect(fixes).toMatch(/^Note \(repeatable read, serializable, FOR UPDATE\): Only the database/m);
+  expect(fixes).toMatch(/^Note \(FOR UPDATE, repeatable read, serializable\): Only the database/m);
 });
 
 /** Increments a counter with a named prepared statement, which outlives a race on a connection to the proxy. */
@@ -221,7 +246,7 @@ test("expectNoRace still fails with suggest, and its message has the verdicts an
   const fixes = getFixes(await getMessage({ ...counterRace, suggest: true }));
   expect(fixes).toMatch(/repeatable read +holds, but \d+ need a retry/);
   expect(fixes).toMatch(
-    /FOR UPDATE +holds in all.*\n.*id = 1 for update +\(.*suggest.test.ts:\d+\)/,
+    /FOR UPDATE +holds in all.*\n.*id = 1 for update +\(.*suggest.e2e.test.ts:\d+\)/,
   );
 });
 

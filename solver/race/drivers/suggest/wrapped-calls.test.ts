@@ -65,7 +65,7 @@ async function suggest(
 const write = "update t set n = $1";
 const duplicate = "insert into t select n from t -- caught";
 const fixed =
-  /committed +still fails\n.*read +holds, but \d+ need a retry.*\n.*able +holds, but.*\n +FOR UPDATE +holds in all/;
+  /committed +still fails\n +FOR UPDATE +holds in all.*read +holds, but \d+ need a retry.*able +holds, but/s;
 
 const cases = {
   "an inner ROLLBACK undoes only the inner transaction": [
@@ -160,7 +160,7 @@ test.for([true, ...nightly(false)])(
   async (describes) => {
     const call = createCursorCall(describes);
     expect(await suggest("proxy", call)).toMatch(
-      /committed +still fails\n.*read +holds, but \d+ need a retry/,
+      /committed +still fails\n.*read +holds, but \d+ need a retry/s,
     );
   },
 );

@@ -6,7 +6,7 @@ import { createSqlRules } from "../../drivers/sql-rules.ts";
 import { renderNotes } from "../../result/text/notes.ts";
 import type { CallOutcome } from "../../scheduler/participant.ts";
 import type { ProxiedRace } from "../proxy/proxied-race.ts";
-import { type ApplicationCall, getCallStatus } from "./calls.ts";
+import { type ApplicationCall, getCallStatus, getReply, readReply } from "./calls.ts";
 import { type RequestCoverage, trackRequestCoverage } from "./request-coverage.ts";
 import type { ApplicationSettings } from "./settings.ts";
 
@@ -38,7 +38,7 @@ export function createApplicationBackend(
       };
       return proxied.explore({ ...options, checkRules });
     },
-    comparesResults: true,
+    readReply,
     formatStatus: formatCallStatus,
     rules: createSqlRules(proxied.dbState, rules, {
       callNames: calls.map(({ name }) => name),
@@ -46,7 +46,8 @@ export function createApplicationBackend(
         "Check that the calls are accepted: some APIs reject a request with status 200.",
     }),
     coverage: {
-      getStatus: getCallStatus,
+      // GraphQL rejects a request with the status 200.
+      getStatus: (value) => (getReply(value)?.errors === undefined ? getCallStatus(value) : 400),
       formatFailingCall: ({ name, index }, notes) =>
         explainUntested(
           `${name} fails or is redirected in every interleaving, so nothing was tested. It last ended with ${calls[index]?.describeLastOutcome()}`,

@@ -1,7 +1,15 @@
 import { CallFailure } from "../../common/problem.ts";
+import type { Reply } from "../../drivers/serial-options.ts";
+import type { CallOutcome } from "../../scheduler/participant.ts";
 import type { ColumnValues } from "../../sql/placeholders.ts";
 import type { ProxiedWork, WorkContext } from "../proxy/proxied-call.ts";
-import { describeResponse, formatStatus, type HttpRequest, sendRequest } from "./http.ts";
+import {
+  describeResponse,
+  formatStatus,
+  type HttpRequest,
+  type HttpResponse,
+  sendRequest,
+} from "./http.ts";
 import type { RelayedRequest } from "./relay.ts";
 import type { ServerCopy } from "./server-copy.ts";
 
@@ -24,6 +32,9 @@ export type ApplicationCall = ProxiedWork & {
   readonly close?: () => void;
 };
 
+/** The reply behind each result. It is kept apart, because a rule can read every key of a result. */
+const replies = new WeakMap<object, Reply>();
+
 export function createRequestCall(
   call: HttpRequest & { readonly name: string },
   server: ServerCopy,
@@ -39,9 +50,7 @@ export function createRequestCall(
       const { status } = response;
       outcome = describeResponse(response);
       if (status === undefined) server.markLost();
-      if (status === undefined || status >= 500)
-        throw createCallFailure(formatStatus(status), context);
-      return toCallResult(status);
+      return toCallResult(response, context);
     },
     isComputing: server.isComputing,
     needsBoot: server.needsBoot,
@@ -56,12 +65,28 @@ export function getCallStatus(callResult: unknown): number {
   return Number((callResult as ColumnValues)["status"]?.text);
 }
 
+export function getReply(callResult: unknown): Reply | undefined {
+  return replies.get(Object(callResult));
+}
+
+export function readReply(outcome: CallOutcome | undefined): Reply | undefined {
+  return outcome?.ok ? getReply(outcome.value) : undefined;
+}
+
 /**
  * Wraps a status as a column named `status`, so that a rule can refer to it in the same way as to a column that a
- * transaction has read.
+ * transaction has read. Throws if the response is a failure.
  */
-export function toCallResult(status: number): ColumnValues {
-  return { status: { text: String(status), type: "integer" } };
+export function toCallResult(
+  { status, errors, tokens }: Omit<HttpResponse, "excerpt">,
+  context: WorkContext,
+): ColumnValues {
+  const needsRetry = errors !== undefined && context.lastError()?.code === "40001";
+  if (status === undefined || status >= 500 || needsRetry)
+    throw createCallFailure(formatStatus(status), context);
+  const result = { status: { text: String(status), type: "integer" } };
+  replies.set(result, { status, errors, tokens });
+  return result;
 }
 
 /**

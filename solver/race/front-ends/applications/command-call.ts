@@ -1,6 +1,6 @@
 import { type ApplicationCall, createCallFailure, toCallResult } from "./calls.ts";
 import { withApplicationUrl } from "./environment.ts";
-import { describeResponse, formatStatus } from "./http.ts";
+import { describeResponse } from "./http.ts";
 import type { CommandSettings } from "./parse-call.ts";
 import { formatOutput, type Launcher, type RunningCommand } from "./processes.ts";
 import { openRelay, type RelayedRequest } from "./relay.ts";
@@ -45,10 +45,7 @@ export async function createCommandCall(
       const requests = relay?.takeRequests() ?? [];
       [earlierRequests, lastRequest] = [requests.slice(0, -1), requests.at(-1)];
       if (outcome !== 0) throw createCallFailure(outcome, context);
-      const status = lastRequest === undefined ? 0 : lastRequest.response.status;
-      if (status === undefined || status >= 500)
-        throw createCallFailure(formatStatus(status), context);
-      return toCallResult(status);
+      return toCallResult(lastRequest?.response ?? { status: 0 }, context);
     },
     isComputing: () => child?.isComputing() === true || server?.isComputing() === true,
     needsBoot: () => usesServer && server?.needsBoot() === true,

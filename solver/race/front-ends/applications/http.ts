@@ -1,17 +1,24 @@
 import type { IncomingMessage } from "node:http";
-import { StringDecoder } from "node:string_decoder";
+import zlib from "node:zlib";
+import type { Reply } from "../../drivers/serial-options.ts";
 import { openRequest } from "./open-request.ts";
 import type { RequestSettings } from "./parse-call.ts";
 import type { LoopbackAddress } from "./ports.ts";
+import { readResponseContent } from "./response-content.ts";
 
 /** `status` is `undefined` if the connection broke before the response was complete. */
-export type HttpResponse = { readonly status: number | undefined; readonly excerpt: string };
+export type HttpResponse = Omit<Reply, "status"> & {
+  readonly status: number | undefined;
+  readonly excerpt: string;
+};
 
 /** A body of bytes was recorded, and is sent with no headers but its own. */
 export type HttpRequest = Omit<RequestSettings, "name" | "body"> & {
   readonly body: string | Buffer;
 };
 
+/** Of a larger body, only the start is read, so its GraphQL errors and credentials are missed. */
+const bodyBytesMax = 16 * 2 ** 20;
 const bodyCharactersMax = 50_000;
 const excerptCharactersMax = 300;
 
@@ -33,7 +40,7 @@ export function sendRequest(address: LoopbackAddress, call: HttpRequest): Promis
   };
   return new Promise((resolve) => {
     const onBroken = (error: Error) => resolve({ status: undefined, excerpt: error.message });
-    const onResponse = (response: IncomingMessage) => readResponse(response, resolve);
+    const onResponse = (response: IncomingMessage) => readResponse(response, allHeaders, resolve);
     openRequest(address, { method, path, headers: allHeaders }, onResponse, onBroken).end(body);
   });
 }
@@ -51,18 +58,24 @@ export function getContentType({
     : "application/x-www-form-urlencoded";
 }
 
-/** Calls `onEnd` when a response is complete. */
+/** Calls `onEnd` when a response is complete. `sentHeaders` are those of its request. */
 export function readResponse(
   response: IncomingMessage,
+  sentHeaders: Readonly<Record<string, unknown>>,
   onEnd: (response: HttpResponse) => void,
 ): void {
-  const decoder = new StringDecoder("utf8");
-  const isText = response.headers["content-encoding"] === undefined;
-  let text = "";
+  const { statusCode: status, headers } = response;
+  const chunks: Buffer[] = [];
+  let size = 0;
   response.on("data", (chunk: Buffer) => {
-    if (isText && text.length < bodyCharactersMax) text += decoder.write(chunk);
+    if (size < bodyBytesMax) chunks.push(chunk);
+    size += chunk.length;
   });
-  response.on("end", () => onEnd({ status: response.statusCode, excerpt: getExcerpt(text) }));
+  response.on("end", () => {
+    const body = decodeBody(Buffer.concat(chunks), headers["content-encoding"]);
+    const excerpt = getExcerpt(body.slice(0, bodyCharactersMax));
+    onEnd({ status, excerpt, ...readResponseContent(body, headers, sentHeaders) });
+  });
 }
 
 export function hasSafeMethod({ method }: Pick<HttpRequest, "method">): boolean {
@@ -78,10 +91,22 @@ export function describeResponse({ status, excerpt }: HttpResponse): string {
   return excerpt === "" ? formatStatus(status) : `${formatStatus(status)} (${excerpt})`;
 }
 
+/** Returns a body as text, or "" if it cannot be decompressed. */
+function decodeBody(bytes: Buffer, encoding = "identity"): string {
+  if (encoding === "identity") return bytes.toString();
+  const decompress =
+    { br: zlib.brotliDecompressSync, zstd: zlib.zstdDecompressSync }[encoding] ?? zlib.unzipSync;
+  try {
+    return decompress(bytes, { maxOutputLength: bodyBytesMax }).toString();
+  } catch {
+    return "";
+  }
+}
+
 /** Returns the start of a body on one line. Strips the markup from an HTML error page. */
 function getExcerpt(body: string): string {
   const markup = /<(style|script)\b[\s\S]*?(?:<\/\1>|$)|<[^<>]*>/gi;
-  const text = /^\s*</.test(body) ? body.slice(0, bodyCharactersMax).replace(markup, " ") : body;
+  const text = /^\s*</.test(body) ? body.replace(markup, " ") : body;
   return text
     .replace(/[\s\p{Cc}]+/gu, " ")
     .trim()

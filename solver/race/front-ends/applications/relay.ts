@@ -142,7 +142,7 @@ function forward(
     relayed.response = { status: reply.statusCode, excerpt: "" };
     toClient(() => writeHead(outgoing, reply));
     keepResponseStart(relayed, reply);
-    readResponse(reply, end);
+    readResponse(reply, allHeaders, end);
     reply.on("data", (chunk) => toClient(() => outgoing.write(chunk)));
     reply.on("end", () => toClient(() => outgoing.end()));
   };

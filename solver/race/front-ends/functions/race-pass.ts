@@ -56,6 +56,8 @@ export async function runRacePass(
   const backend: RaceBackend = {
     ...transport,
     title: labels?.title ?? "",
+    comparesReturns: rule === undefined,
+    isStrict: request.strict,
     isExpectedError: createExpectedErrorMatcher(request.expectedErrors),
     rules: rule && {
       listed: [],

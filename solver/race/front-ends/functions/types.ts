@@ -28,7 +28,7 @@ export type RaceOptions = {
   /**
    * Checks the final state after each interleaving. The interleaving fails if this function throws or returns false.
    * Without a rule, an interleaving fails unless running the calls one after another, in some order, gives the same
-   * outcome and the same errors.
+   * tables, return values and errors.
    */
   readonly rule?: (db: Pool, results: CallResults) => unknown;
   /** The isolation level of transactions that do not set one. Default: `read committed`, as in PostgreSQL. */
@@ -48,7 +48,8 @@ export type RaceOptions = {
   )[];
   /**
    * Also fails the test when a call ends in a database error, such as a deadlock, or when overlapping writes were not
-   * fully checked. Default: false.
+   * fully checked. Without a rule, also when a call always returns the same but its reads match no serial order.
+   * Default: false.
    */
   readonly strict?: boolean;
   /** The size of the pool. Default: 10, as in `pg`. */

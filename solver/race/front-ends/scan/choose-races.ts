@@ -72,8 +72,8 @@ export function findRejectionCauses(
 }
 
 /** A rejection may write an audit row, or have the status 200. */
-export function isAcceptedWrite({ hasWritten, status }: ScannedRequest): boolean {
-  return hasWritten && status < 400;
+export function isAcceptedWrite({ hasWritten, status, errors }: ScannedRequest): boolean {
+  return hasWritten && status < 400 && errors === undefined;
 }
 
 /** Returns whether a path fits a route. A request may be rejected before its statements show which segments are ids. */

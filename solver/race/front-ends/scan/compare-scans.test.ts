@@ -8,7 +8,8 @@ function createScan(text: string, first: number): Scan {
     const [verdict, routes = "", ...details] = race.split(" ");
     const [one = "", other] = routes.split("+");
     const acceptedTwice = details.includes("twice");
-    const failure = details.includes("500") ? "error" : acceptedTwice ? "response" : "data";
+    const otherFailure = details.includes("500") ? "error" : "data";
+    const failure = acceptedTwice ? "response" : otherFailure;
     const request = { number: first + 2 * index, route: one };
     return {
       requests: [request, other === undefined ? request : { number: 99, route: other }],

@@ -45,6 +45,7 @@ export type Copies = {
 export type Trial = {
   readonly effect: RequestEffect;
   readonly status: number | undefined;
+  readonly errors: string | undefined;
   readonly mismatch: string | undefined;
 };
 
@@ -149,15 +150,15 @@ export async function tryAlone(
   state: SavedState,
 ): Promise<Trial> {
   const { effect, response } = await sendAlone(copies, copy, request, state);
-  const { status } = response;
+  const { status, errors } = response;
   const subject = `Sent again alone, request ${request.number}`;
-  if (status !== request.status) {
+  if (status !== request.status || (errors !== undefined && request.errors === undefined)) {
     const mismatch = `${subject} got ${describeResponse(response)} instead of ${formatStatus(request.status)}. ${getStatusAdvice(status)}`;
-    return { effect, status, mismatch };
+    return { effect, status, errors, mismatch };
   }
   copies.isUsed = true;
   const difference = compareWrites(request, effect, state === request.before);
-  return { effect, status, mismatch: difference && `${subject} ${difference}` };
+  return { effect, status, errors, mismatch: difference && `${subject} ${difference}` };
 }
 
 function getStatusAdvice(status: number | undefined): string {

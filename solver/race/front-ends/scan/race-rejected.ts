@@ -56,9 +56,9 @@ async function whenRepeated(
   try {
     if (getSettings(before).restart) await stopCopies(copies);
     const state = postponeExpiry(before, recordedAt) ?? before;
-    const { effect, status } = await tryAlone(copies, copies.pair[1], pair[1], state);
+    const { effect, status, errors } = await tryAlone(copies, copies.pair[1], pair[1], state);
     if (status === undefined) return undefined;
-    const request = describeRequest({ ...pair[1], ...effect, status });
+    const request = describeRequest({ ...pair[1], ...effect, status, errors });
     copies.isUsed ||= isAcceptedWrite(request);
     return work(request);
   } catch (error) {

@@ -7,7 +7,7 @@ import { formatUndecided } from "../../result/text/verdict-text.ts";
 import { countErrors } from "../../result/verdict.ts";
 import { omitSelectLists } from "../../sql/brief-statement.ts";
 import { toReadKey, toStatementShape } from "../../sql/literals.ts";
-import { createRequestCall } from "../applications/calls.ts";
+import { createRequestCall, getCallStatus } from "../applications/calls.ts";
 import { type ApplicationOptions, raceFromCurrentState } from "../applications/race-application.ts";
 import type { ApplicationSettings } from "../applications/settings.ts";
 import type { ScannedRequest } from "./choose-races.ts";
@@ -183,7 +183,7 @@ export function adaptToRecording(backend: RaceBackend, statuses: readonly number
   const { rules, coverage, notes } = backend;
   // Some requests answer with an error status when they succeed, and the recording shows which.
   const getStatus = (value: unknown) => {
-    const status = coverage.getStatus?.(value) ?? 0;
+    const status = getCallStatus(value);
     return statuses.includes(status) ? 200 : status;
   };
   return {

@@ -34,6 +34,8 @@ export type RecordedRequest = SentRequest &
   RequestEffect & {
     readonly status: number;
     readonly responseStart?: string | undefined;
+    /** The errors in its GraphQL response, if any. */
+    readonly errors?: string | undefined;
     /** In milliseconds since the epoch. */
     readonly recordedAt: number;
     /** A write that the application sent after the response, while no request was running. */
@@ -184,7 +186,7 @@ async function recordRequest(
   try {
     if (server.needsBoot()) await server.boot();
     const { hasEnded, ...started } = await observeRequest(recorder, server, queued, statements);
-    const { status } = relayed.response;
+    const { status, errors } = relayed.response;
     if (!hasEnded) {
       const unfinished = {
         ...started,
@@ -195,7 +197,13 @@ async function recordRequest(
       return keepUnfinished(recorder, unfinished, forward());
     }
     if (status === undefined) throw new RaceProblem("its connection broke");
-    addRequest(recorder, { ...started, after: await recorder.reader.read(), statements, status });
+    addRequest(recorder, {
+      ...started,
+      after: await recorder.reader.read(),
+      statements,
+      status,
+      errors,
+    });
   } catch (error) {
     if (!(error instanceof RaceProblem)) throw error;
     recorder.leftOut.push(toLeftOut({ number, label: relayed.label }, error.message, mayWrite()));

@@ -19,7 +19,7 @@ import { findLockWaits } from "./lock-waits.ts";
 import { findStateDifference } from "./state-difference.ts";
 import type { Diagnosis } from "./types.ts";
 import { isSameFailure } from "./window.ts";
-import { mayShareRow } from "./writes.ts";
+import { mayAffect, mayShareRow } from "./writes.ts";
 
 /** The most statements in a diagnosis. The others appear only in the trace. */
 const statementsMax = 4;
@@ -83,6 +83,7 @@ function findConflict(analysis: FailureAnalysis): Finding {
   const dependency = opener ?? selectDependency(analysis);
   if (dependency !== undefined) return describeDependency(analysis, dependency);
   return (
+    findMaskedRead(analysis) ??
     findWriteConflict(analysis) ?? { tables: [], parts: listWindowEdges(analysis).map(toPlainPart) }
   );
 }
@@ -130,6 +131,33 @@ function describeDependency(analysis: FailureAnalysis, dependency: Dependency): 
       ...edges.filter((edge) => edge.step < read.step || isAlone).map(toPlainPart),
     ],
     staleReads,
+  };
+}
+
+/** Explains a query that opens the window, and whose result looks the same in every order only because it is masked. */
+function findMaskedRead(analysis: FailureAnalysis): Finding | undefined {
+  const { race, exchanges, writes, window } = analysis;
+  const read = exchanges[window?.first ?? -1];
+  if (read?.response === undefined || "refused" in read.response || !isQuery(read))
+    return undefined;
+  const { columns = [], rows = [] } = read.response;
+  const masked = columns.filter((_, column) => rows.some((row) => row[column] instanceof Object));
+  const updates = writes.filter(
+    (write) =>
+      write.commitStep > read.step &&
+      read.access.references.some((use) => mayAffect(write, use)) &&
+      // An ORM may prefix a column with its table.
+      write.reference?.assignedColumns.some((column) =>
+        masked.some((name) => name.endsWith(race.tables[write.table]?.columns[column] ?? "")),
+      ),
+  );
+  const missed = updates.find(({ exchange }) => exchange.call !== read.call);
+  if (missed === undefined) return undefined;
+  return {
+    tables: [missed.table],
+    key: getKey(analysis, read, missed.table),
+    parts: [toPlainPart(read), ...updates.map(toWritePart)],
+    staleReads: [read],
   };
 }
 

@@ -32,7 +32,7 @@ export function getRaceNotes({
     outcomes.some(({ broken }) => broken.some((rule) => rules[rule]?.builtIn === "serial"))
   ) {
     notes.push(
-      "Without a rule, every query result must match a serial order too. If only the final state matters, write a rule.",
+      "Without a rule, each call's return value, or else its query results, must match a serial order too. If only the final state matters, write a rule.",
     );
   }
   return [...new Set([...levelNotes, ...notes])];

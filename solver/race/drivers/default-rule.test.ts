@@ -1,0 +1,177 @@
+import { randomUUID } from "node:crypto";
+import type pg from "pg";
+import { afterAll, expect, test } from "vitest";
+import { startServer } from "../database/start-server.ts";
+import { raceCalls } from "../front-ends/functions/race-calls.ts";
+import type { RaceOptions } from "../front-ends/functions/types.ts";
+import { renderRaceText } from "../result/text/text.ts";
+import { isPassingRace } from "../result/verdict.ts";
+
+const server = await startServer();
+afterAll(() => server.stop());
+
+type Call = (pool: pg.Pool, name: string) => Promise<unknown>;
+
+/** Returns "passes" for a pass without notes, and otherwise the verdict with the report. */
+async function judge(schema: string, call: Call, options: Partial<RaceOptions> = {}) {
+  const { race } = await raceCalls(server.directory, {
+    schema,
+    calls: { ana: (pool) => call(pool, "ana"), ben: (pool) => call(pool, "ben") },
+    first: true,
+    ...options,
+  });
+  const text = renderRaceText(race, 100);
+  if (!isPassingRace(race, options.strict)) return `fails: ${text}`;
+  return text.includes("Note:") ? `warns: ${text}` : "passes";
+}
+
+const codes = "create table codes (used bool); insert into codes values (false)";
+
+/** Both calls can find the code unused, and the table does not show it. */
+async function redeem(pool: pg.Pool): Promise<boolean> {
+  const { rowCount } = await pool.query("select from codes where not used");
+  await pool.query("update codes set used = true");
+  return rowCount === 1;
+}
+
+class Sealed {
+  readonly kind = "result";
+}
+
+function refuse(cause?: unknown): never {
+  throw new Error("taken", { cause });
+}
+
+const byReads = /^fails.*gets another query result/s;
+
+test.for<[string, (isGranted: boolean) => unknown, RegExp]>([
+  ["its decision", (ok) => ok, /^fails.*returns true instead of false/s],
+  [
+    "its decision beside a token",
+    (ok) => ({ ok, token: randomUUID() }),
+    /^fails.*returns ok: true instead of ok: false/s,
+  ],
+  ["a map with a bigint", (ok) => new Map([["n", BigInt(ok)]]), /^fails.*returns 0.1: 1 instead/s],
+  ["a token or null", (ok) => (ok ? randomUUID() : null), /^fails.*instead of null/s],
+  [
+    "nothing or throws",
+    (ok) => (ok ? undefined : refuse()),
+    /^fails.*success instead of Error: taken/s,
+  ],
+  ["nothing", () => undefined, byReads],
+  ["only a token", () => ({ token: randomUUID() }), byReads],
+  ["an object with random keys", () => ({ [randomUUID()]: 1 }), byReads],
+  ["an instance of a class", () => [1, new Sealed()], byReads],
+  ["a constant", () => "done", /^warns.*returns the same value in every serial order/s],
+])(
+  "a code that is redeemed twice is reported if the call returns %s",
+  async ([, toValue, expected]) => {
+    expect(await judge(codes, (pool) => redeem(pool).then(toValue))).toMatch(expected);
+  },
+);
+
+test("a constant return value fails a strict race only if the reads match no serial order", async () => {
+  const strict = { strict: true };
+  expect(await judge(codes, (pool) => redeem(pool).then(() => "done"), strict)).toMatch(byReads);
+  expect(
+    await judge(codes, (pool) => pool.query("delete from codes").then(() => "done"), strict),
+  ).toBe("passes");
+});
+
+test("a later transaction does not hide the stale read behind a constant return value", async () => {
+  const call: Call = async (pool) => {
+    await redeem(pool);
+    const client = await pool.connect();
+    for (const text of ["begin", "select 1", "commit"]) await client.query(text);
+    client.release();
+    return "done";
+  };
+  expect(await judge(codes, call, { strict: true })).toMatch(byReads);
+});
+
+test("an object that every run reuses is compared as it was at the end of each run", async () => {
+  const granted: Record<string, boolean> = {};
+  const call: Call = async (pool, name) => Object.assign(granted, { [name]: await redeem(pool) });
+  expect(await judge(codes, call)).toMatch(/^fails.*true instead of \w+: false/s);
+});
+
+test.for<[string, (user: unknown) => unknown, (error?: unknown) => unknown]>([
+  ["a word", () => "created", () => "taken"],
+  ["the new row or null", (user) => user, () => null],
+  ["a token or a sentence", () => randomUUID(), () => "this name is already taken"],
+  ["an exception with the violation as its cause", () => "created", refuse],
+])(
+  "a handled unique violation passes if the call answers with %s",
+  async ([, onCreated, onTaken]) => {
+    const signUp: Call = async (pool) => {
+      if ((await pool.query("table users")).rowCount) return onTaken();
+      return pool
+        .query("insert into users (name) values ('kim') returning *")
+        .then(({ rows }) => onCreated(rows[0]), onTaken);
+    };
+    const schema = "create table users (id serial, name text unique, at timestamptz default now())";
+    expect(await judge(schema, signUp)).toBe("passes");
+  },
+);
+
+test.for(["serial", "uuid default gen_random_uuid()"])(
+  "two calls that find or create a row, and return its id of type %s, do not fail",
+  async (type) => {
+    const findOrCreate: Call = async (pool) => {
+      const upsert =
+        "insert into tags (name) values ('red') on conflict (name) do update set name = 'red' returning id";
+      return ((await pool.query("table tags")).rows[0] ?? (await pool.query(upsert)).rows[0]).id;
+    };
+    expect(await judge(`create table tags (id ${type}, name text unique)`, findOrCreate)).toMatch(
+      /^warns/,
+    );
+  },
+);
+
+const shop = `create table orders (id serial, buyer text); create table stock (n int); insert into stock values (2);
+  create table jobs (buyer text, n int, payload text)`;
+
+/** Orders and items can be taken in opposite orders, so that the ids differ from those of every serial order. */
+async function placeOrder(pool: pg.Pool, name: string) {
+  const order = await pool.query("insert into orders (buyer) values ($1) returning id", [name]);
+  const stock = await pool.query("update stock set n = n - 1 returning n");
+  return { ...order.rows[0], ...stock.rows[0] };
+}
+
+test.for<[string, string, RegExp, Partial<RaceOptions>?]>([
+  ["its order's id", "$3::int", /^passes/],
+  [
+    "that id in JSON, beside an equal quantity",
+    "jsonb_build_array($3::int, 1, 'gid://Order/' || $3)",
+    /^passes/,
+  ],
+  ["that id, from a range of its own", "$3::int", /^warns.*Assumed/s, { ignoreOrder: ["ids"] }],
+  [
+    "the id of the latest order",
+    "(select jsonb_build_object('order', max(id)) from orders where $3 > 0)",
+    /^fails.*another row/s,
+  ],
+  [
+    "a count that equals the id in every serial order",
+    "(select count(*) from orders where id <= $3)",
+    /^fails.*jobs.payload/s,
+  ],
+])(
+  "a job with %s is compared up to the renaming of ids",
+  async ([, payload, expected, options]) => {
+    const checkOut: Call = async (pool, name) => {
+      const { id, n } = await placeOrder(pool, name);
+      await pool.query(`insert into jobs values ($1, $2, ${payload})`, [name, n, id]);
+      return { url: `/orders/${id}`, n };
+    };
+    expect(await judge(shop, checkOut, { preemptions: 1, ...options })).toMatch(expected);
+  },
+);
+
+test("a call that returns the id of the other call's row fails", async () => {
+  const checkOut: Call = async (pool, name) => {
+    await pool.query("insert into orders (buyer) values ($1)", [name]);
+    return { name, ...(await pool.query("select max(id) from orders")).rows[0] };
+  };
+  expect(await judge(shop, checkOut)).toMatch(/^fails.*another row/s);
+});

@@ -1,0 +1,188 @@
+// Compares an interleaving with one serial order.
+
+import { shortenMiddle } from "../common/abridge.ts";
+import { diffRows } from "../common/row-diff.ts";
+import type { Difference, SerialDifference } from "../common/violation.ts";
+import { findIdPatterns, nameEmbeddedIds } from "../result/embedded-ids.ts";
+import { type FactContext, getResponseFacts, getRowFacts, type RowFact } from "../result/facts.ts";
+import { getReturnFact, isInformative } from "../result/returned-values.ts";
+import { listTableDifferences } from "../result/serial-difference.ts";
+import { findPolledResponses } from "../scheduler/polling.ts";
+import { type Fact, isEqualUpToRenaming } from "../search/renaming.ts";
+import { formatCallEnd, isSameFailure } from "./call-failures.ts";
+import type { SerialOptions } from "./serial-options.ts";
+import type { Baseline, FinishedRun, SerialRun, SerialRunner } from "./serial-runs.ts";
+
+export type Comparison = SerialOptions &
+  Pick<SerialRunner, "masked" | "maskedReturns"> & {
+    readonly baseline: Baseline;
+    /** The calls whose query results are compared whatever they return. */
+    readonly readingCalls?: readonly number[];
+  };
+
+const returnCharactersMax = 60;
+
+/** Returns whether two runs have the same tables, and the same results for the given calls. */
+export function isEqual(
+  finished: FinishedRun,
+  serial: SerialRun,
+  callIndexes: readonly number[],
+  comparison: Comparison,
+): boolean {
+  const getFacts = (run: FinishedRun) => [
+    ...getTableFacts(run, finished, serial, comparison).flat(),
+    ...callIndexes.flatMap((index) => getCallFacts(run, index, serial, comparison)),
+  ];
+  return isEqualUpToRenaming(getFacts(finished), getFacts(serial));
+}
+
+/** Lists the differences from one serial run. `rowCount` is the number of tables with too many or too few rows. */
+export function describeDifference(
+  finished: FinishedRun,
+  serial: SerialRun,
+  comparison: Comparison,
+): SerialDifference & { readonly rowCount: number } {
+  const { dbState, calls } = comparison;
+  const getRows = (run: FinishedRun) =>
+    getTableFacts(run, finished, serial, comparison).map((facts) =>
+      facts.flatMap(({ rows }) => rows),
+    );
+  const { rows, values } = listTableDifferences(
+    dbState.schema.tables,
+    getRows(finished),
+    getRows(serial),
+  );
+  const responses = calls.flatMap(({ name }, index): readonly Difference[] => {
+    const text = describeCallDifference(finished, index, serial, comparison);
+    return text === undefined
+      ? []
+      : [{ subject: `the response to ${name}`, text: `${name} ${text}` }];
+  });
+  const order = serial.order.map((index) => calls[index]?.name ?? "");
+  return { order, differences: [...rows, ...values, ...responses], rowCount: rows.length };
+}
+
+/** Returns whether a function returns the same in every serial order, so that its value may hide a stale read. */
+export function hasConstantReturn(
+  index: number,
+  serialRuns: readonly SerialRun[],
+  comparison: Comparison,
+): boolean {
+  const texts = serialRuns.map((run) => {
+    const returned = getReturned(run, index, run, comparison);
+    // Any other call is already judged by its reads.
+    return isInformative(returned, run.executed, index) ? returned.text : undefined;
+  });
+  return texts.every((text) => text !== undefined && text === texts[0]);
+}
+
+function describeCallDifference(
+  finished: FinishedRun,
+  index: number,
+  serial: SerialRun,
+  comparison: Comparison,
+): string | undefined {
+  const runs = [finished, serial];
+  const actual = formatCallEnd(finished.executed, index, comparison);
+  if (!serial.order.includes(index)) return `ends with ${actual} instead of not running`;
+  const expected = formatCallEnd(serial.executed, index, comparison);
+  if (isSameFailure(finished.executed.ended[index], serial.executed.ended[index])) return undefined;
+  if (actual !== expected) return `ends with ${actual} instead of ${expected}`;
+  if (comparison.comparesReturns) {
+    const [rows, serialRows] = runs.map((run) => getReturned(run, index, serial, comparison).rows);
+    const { added, removed } = diffRows(serialRows, rows);
+    if (added.length + removed.length > 0)
+      return `returns ${formatLeaves(added)} instead of ${formatLeaves(removed)}`;
+  }
+  const [facts = [], serialFacts = []] = runs.map((run) =>
+    getCallFacts(run, index, serial, comparison),
+  );
+  return isEqualUpToRenaming(facts, serialFacts) ? undefined : "gets another query result";
+}
+
+function formatLeaves(rows: RowFact["rows"]): string {
+  const texts = rows.map(([path, text]) =>
+    path === "" ? text : `${String(path).slice(1)}: ${text}`,
+  );
+  return shortenMiddle(texts.join(", ") || "no such part", returnCharactersMax);
+}
+
+/** Returns the facts of each table. One that neither run wrote is the same array in both, and needs no comparison. */
+function getTableFacts(
+  run: FinishedRun,
+  finished: FinishedRun,
+  serial: SerialRun,
+  comparison: Comparison,
+) {
+  const read = (source: FinishedRun) =>
+    getRowFacts(
+      source.tables.map((rows, index) =>
+        finished.tables[index] === serial.tables[index] ? [] : rows,
+      ),
+      getFactContext(source, comparison),
+    );
+  const nameIds = createFactNamer(run, serial, (source) => read(source).flat());
+  return read(run).map((facts) => facts.map(nameIds));
+}
+
+/** Returns what is compared of a call: its status, its return value, or the responses in its last transaction. */
+function getCallFacts(
+  run: FinishedRun,
+  index: number,
+  serial: SerialRun,
+  comparison: Comparison,
+): readonly Fact[] {
+  const { readReply, comparesReturns, readingCalls } = comparison;
+  if (readReply !== undefined) {
+    const reply = readReply(run.executed.ended[index]);
+    return [{ text: JSON.stringify([index, reply?.status, reply?.errors]), ids: [] }];
+  }
+  if (!comparesReturns) return getReads(run, index, serial, comparison);
+  const returned = getReturned(run, index, serial, comparison);
+  return isInformative(returned, run.executed, index) && !readingCalls?.includes(index)
+    ? [returned]
+    : [returned, ...getReads(run, index, serial, comparison)];
+}
+
+function getReturned(
+  run: FinishedRun,
+  index: number,
+  serial: SerialRun,
+  { maskedReturns }: Comparison,
+): RowFact {
+  const read = ({ executed }: FinishedRun) =>
+    getReturnFact(executed, index, serial.executed, maskedReturns);
+  return createFactNamer(run, serial, (source) => [read(source)])(read(run));
+}
+
+/** Returns a call's responses, without the failed attempts of a polling loop. */
+function getReads(run: FinishedRun, index: number, serial: SerialRun, comparison: Comparison) {
+  const keepsEarlier = comparison.readingCalls?.includes(index) === true;
+  const read = (source: FinishedRun) => {
+    const { steps } = source.executed;
+    const polled = findPolledResponses(steps, comparison.dbState.loops, comparison.varying);
+    return getResponseFacts(steps, index, polled, {
+      ...getFactContext(source, comparison),
+      keepsEarlier,
+    });
+  };
+  return read(run).map(createFactNamer(run, serial, read));
+}
+
+/** Returns a function that names the ids in a fact of `run`, wherever the serial order has ids in the facts of `read`. */
+function createFactNamer(
+  run: FinishedRun,
+  { shifted }: SerialRun,
+  read: (source: FinishedRun) => readonly RowFact[],
+): (fact: RowFact) => RowFact {
+  if (shifted === undefined) return (fact) => fact;
+  const patterns = findIdPatterns(read(shifted), shifted.sequences);
+  return (fact) => nameEmbeddedIds(fact, patterns, run.nameId);
+}
+
+function getFactContext(
+  { nameId }: FinishedRun,
+  { dbState, masked, ignoredOids }: Comparison,
+): FactContext {
+  return { tables: dbState.schema.tables, varying: masked, nameId, ignoredOids };
+}

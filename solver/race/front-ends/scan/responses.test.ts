@@ -1,0 +1,60 @@
+import { fileURLToPath } from "node:url";
+import { expect, test } from "vitest";
+import { createCommandRunner } from "../../drivers/replay/command.testing.ts";
+
+const runCommand = await createCommandRunner();
+
+const runFixture = (name: string) =>
+  `'${process.execPath}' '${fileURLToPath(new URL(`fixture/${name}`, import.meta.url))}'`;
+
+const desk = { serve: `exec ${runFixture("desk.mjs")}`, noSandbox: true };
+
+async function scan(paths: string) {
+  const addSlots = "insert into slots select generate_series(1, 4), 'free'";
+  const { status, out } = await runCommand(undefined, {
+    ...desk,
+    scan: `${runFixture("client.mjs")} "${addSlots}" ${paths}`,
+  });
+  const lines = [...out.matchAll(/^(\w[\w ]*?) +(#.*), \d+ runs?$/gm)];
+  return { status, out, races: lines.map(([, verdict, requests]) => `${verdict} ${requests}`) };
+}
+
+test("two accepted requests are BROKEN if a value is lost or each gets a credential, but not for a time or a request id", async () => {
+  const { status, races, out } = await scan("/seat/kim /seat/lee /password /code /cancel");
+  expect(races.sort()).toEqual([
+    "BROKEN #1 GET /seat/kim and #2 GET /seat/lee",
+    "BROKEN #3 GET /password twice",
+    "BROKEN #4 GET /code twice",
+    "differs #1 GET /seat/kim twice",
+    "differs #5 GET /cancel twice",
+  ]);
+  expect(out).toContain("but slots.holder keeps the value of only one");
+  expect(out).toContain("each gets a new credential (access)");
+  // The diagnosis names a write whose value is masked.
+  expect(out).toMatch(
+    /step \d +select holder from slots where id = 2\n.*\n.*step \d +update slots/,
+  );
+  expect(status).toBe(1);
+});
+
+test("a GraphQL error after a failed statement is BROKEN, unless a serial order gives the same error", async () => {
+  const { races, out } = await scan("/unhandled /handled");
+  expect(races).toEqual(["BROKEN #1 GET /unhandled twice", "bounded #2 GET /handled twice"]);
+  expect(out).toContain('(errors: "Unexpected error.") instead of HTTP 200 (errors: "taken")');
+});
+
+test.for([
+  ["/unhandled", 1, "no serial order has this error"],
+  ["/denied", 2, "fails or is redirected in every interleaving"],
+] as const)(
+  "under a rule that holds, the GraphQL errors of %s give the exit code %i",
+  async ([path, code, message]) => {
+    const call = [`ana: GET ${path}`, `ben: GET ${path}`];
+    const { status, out, error } = await runCommand(undefined, {
+      ...desk,
+      call,
+      rule: ["select true"],
+    });
+    expect([status, out + error]).toEqual([code, expect.stringContaining(message)]);
+  },
+);
