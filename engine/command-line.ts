@@ -27,8 +27,20 @@ const timeoutMax = 2_000_000;
 const init = command({
   name: "init",
   description: "create a project in the current directory",
-  examples: [""],
-  run: async () => (await import("./commands/init.ts")).init(),
+  examples: ["", "--site"],
+  details: `
+With --site, an empty directory gets a small Astro site. In an existing project,
+the command prints the lines to add. It installs nothing, and adds no second
+Pages workflow.`,
+  flags: {
+    site: {
+      description: "also set up a site, its deploy to GitHub Pages and a pull request check",
+    },
+  },
+  run: async ({ site }) => {
+    const commands = await import("./commands/init.ts");
+    return site ? commands.initSite() : commands.init();
+  },
 });
 
 const add = command({
@@ -277,6 +289,11 @@ A rerun is incomplete if nothing was rerun, an input is withheld, or this machin
     execution: {
       valueName: "sha256",
       description: "the expected digest of execution.json; covers every file",
+    },
+    wait: {
+      valueName: "minutes",
+      description: "after a deploy, bypass caches and retry until the copy is clean",
+      range: [0, 999_999_999],
     },
   },
 } as const;

@@ -32,11 +32,6 @@ await runAsScript(
         description:
           "trust the output of `gh attestation trusted-root` instead of Sigstore's roots; works offline, and is required for a private repository",
       },
-      wait: {
-        valueName: "minutes",
-        description: "after a deploy, bypass caches and retry until the copy is clean",
-        range: [0, 999_999_999],
-      },
       json: { description: "print the report as JSON" },
     },
     run: ({ place: copyLocation, repository, bundle: bundles, trustedRoot, ...options }) => {

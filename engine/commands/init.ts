@@ -1,32 +1,66 @@
-import { existsSync } from "node:fs";
-import { mkdir, writeFile } from "node:fs/promises";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printLine } from "@receipts/command-line/terminal.ts";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { writeIgnoreRules } from "../accept/ignored-files.ts";
 import { disableLineEndingConversion } from "../add/git-attributes.ts";
-import { manifestPath, workDirectory } from "../project.ts";
+import {
+  addRunInstructions,
+  describeDeploy,
+  describeProjectSteps,
+  describeStarterSteps,
+} from "../init/instructions.ts";
+import { checkPlannedFiles, writePlannedFile } from "../init/planned-files.ts";
+import { readSiteProject } from "../init/site-project.ts";
+import { isEmptyProject, planStarterSite } from "../init/starter-site.ts";
+import { planWorkflows } from "../init/workflows.ts";
+import { manifestPath, openProject, root, workDirectory } from "../project.ts";
 
-const nextSteps = `
-Next, add a run: an ID, then the command whose result you want to publish.
+const siteHint = "To deploy a site with your results to GitHub Pages, run `receipts init --site`.";
 
-  receipts add cities/people -- python3 people.py cities.csv
-
-Accept its result with \`receipts accept\`. After that, \`receipts rerun\` fails if the result changes.`;
-
-/** Creates a project in the working directory: an empty manifest, a work directory, and rules for git. */
-export async function init(): Promise<number> {
-  const directory = process.cwd();
-  const manifest = path.join(directory, manifestPath);
-  if (existsSync(manifest)) throw new CannotRunError(`init: ${manifestPath} already exists.`);
-  await writeFile(manifest, encodeManifest({ schema: "receipts.manifest/1", runs: [] }), {
-    flag: "wx",
-  });
-  await mkdir(path.join(directory, workDirectory), { recursive: true });
-  printLine(`created  ${manifestPath}`);
-  for (const line of writeIgnoreRules(directory)) printLine(line);
-  for (const line of disableLineEndingConversion(directory)) printLine(line);
-  printLine(nextSteps);
+/** Creates a project in the working directory. Returns the exit code. */
+export function init(): number {
+  if (existsSync(manifestPath)) throw new CannotRunError(`init: ${manifestPath} already exists.`);
+  for (const line of createProject(process.cwd())) printLine(line);
+  printLine(`\n${addRunInstructions}\n${siteHint}`);
   return 0;
+}
+
+/** Creates a project if there is none, its workflows and, in an empty directory, a site. Returns the exit code. */
+export async function initSite(): Promise<number> {
+  const found = await readSiteProject();
+  const isEmpty = isEmptyProject(found);
+  const { project, files: siteFiles } = isEmpty
+    ? planStarterSite(found)
+    : { project: found, files: [] };
+  const workflows = planWorkflows(project);
+  const files = [...siteFiles, ...workflows.files];
+  checkPlannedFiles(files);
+
+  const hasManifest = existsSync(path.join(isEmpty ? project.directory : root, manifestPath));
+  const lines = new Set(hasManifest ? [] : createProject(project.directory));
+  for (const line of files.map(writePlannedFile)) {
+    if (!lines.has(line.replace(/^updated/, "created"))) lines.add(line);
+  }
+  const { existingPages, existingCheck } = workflows;
+  if (existingPages) lines.add(`kept     ${existingPages.file} (already deploys to GitHub Pages)`);
+  if (existingCheck) lines.add(`kept     ${existingCheck.file} (already checks pull requests)`);
+
+  openProject(project.directory);
+  const steps = isEmpty ? describeStarterSteps(project) : describeProjectSteps(project);
+  printLine([[...lines].join("\n"), ...steps, ...describeDeploy(project, workflows)].join("\n\n"));
+  return 0;
+}
+
+/** Writes an empty manifest, a work directory, and rules for git. Returns the lines to print. */
+function createProject(directory: string): readonly string[] {
+  const manifest = encodeManifest({ schema: "receipts.manifest/1", runs: [] });
+  writeFileSync(path.join(directory, manifestPath), manifest, { flag: "wx" });
+  mkdirSync(path.join(directory, workDirectory), { recursive: true });
+  return [
+    `created  ${manifestPath}`,
+    ...writeIgnoreRules(directory),
+    ...disableLineEndingConversion(directory),
+  ];
 }

@@ -58,7 +58,7 @@ const sharedInEngine = ["!**/audit/standalone/**", "!../{png,requirements,variat
 const engineOrder = [
   "paths", "git", "ownership", "merge", "privacy", "results", "markdown",
   "runs/manifest", "runs/inputs", "runs/programs", "runs/execution", "runs/discovery", "runs/cache", "runs/comparison", "runs/report", "runs",
-  "watch", "accept", "add", "attest", "audit", "publish", "commands", "workflow",
+  "watch", "accept", "add", "init", "attest", "audit", "publish", "commands", "workflow",
 ];
 const engineOrderMessage = `${engineMessage} Its directories import each other only in the order of engineOrder in scripts/checks/import-rules.ts.`;
 const deniedInRace = [

@@ -1,6 +1,7 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
-import { build } from "esbuild";
+import { build, type Plugin } from "esbuild";
+import { readStarterFiles } from "receipts/init/starter-files.ts";
 import { inRoot, root } from "../common/paths.ts";
 
 /** The engine reads `Dirent.parentPath`, which Node 20.12 added. The bundle refuses to start on an older Node. */
@@ -12,6 +13,16 @@ const assets = [
   "runs/execution/sandbox/peak-memory.cjs",
   "runs/execution/sandbox/shuffle-listings.mjs",
 ];
+
+/** Embeds the site that `receipts init --site` writes, which the engine's source reads from `examples/astro/`. */
+const starterSite: Plugin = {
+  name: "starter-site",
+  setup: ({ onLoad }) => {
+    onLoad({ filter: /init.starter-files\.ts$/ }, () => ({
+      contents: `export const readStarterFiles = () => (${JSON.stringify(readStarterFiles())});`,
+    }));
+  },
+};
 
 const engineEntryPoints = { receipts: "engine/receipts.mjs", index: "engine/index.ts" };
 
@@ -44,6 +55,7 @@ export async function bundleEngine(
     banner: {
       js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
     },
+    plugins: [starterSite],
     logLevel: "warning",
   });
   const files = new Map(outputFiles.map((file) => [path.basename(file.path), file.contents]));

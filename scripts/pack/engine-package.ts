@@ -11,6 +11,7 @@ export async function buildEnginePackage(): Promise<NpmPackage> {
     workspace: "engine",
     readme: [
       "quick-start",
+      "site",
       "inputs",
       "markdown",
       "recipes",

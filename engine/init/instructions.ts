@@ -1,0 +1,150 @@
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { isWithin } from "../paths/globs.ts";
+import { quoteArgument } from "../paths/quote-argument.ts";
+import { findGitIgnored } from "../privacy/git-ignored.ts";
+import { formatFileLists } from "../privacy/notices.ts";
+import { root } from "../project.ts";
+import { findProgram } from "../runs/programs/program.ts";
+import { findArchive, getArchiveName, getDependencies, ownPackages } from "./package-file.ts";
+import { endsWithAstroBuild, findAstroConfig, type SiteProject } from "./site-project.ts";
+import { renderMissingSteps } from "./workflow-text.ts";
+import type { WorkflowPlan } from "./workflows.ts";
+
+// What `init --site` prints after the list of files. The functions return paragraphs.
+
+/** The oldest Node that `@receipts/astro` supports. */
+const astroNode = "22.13";
+
+export const addRunInstructions = `Next, add a run: an ID, then the command whose result you want to publish.
+
+  receipts add cities/people -- python3 people.py cities.csv
+
+Accept its result with \`receipts accept\`. After that, \`receipts rerun\` fails if the result changes.`;
+
+/** Says how to see and audit the starter site. */
+export function describeStarterSteps(project: SiteProject): readonly string[] {
+  const { node } = process.versions;
+  const paragraphs = [
+    ...describeInstall(project),
+    `Next, build and serve the site, and audit it from a second terminal:
+
+  npm install
+  npm run preview
+  npx --no -- receipts audit http://localhost:4321/
+
+To edit it, run \`npm run dev\` and open src/pages/index.mdx.`,
+  ];
+  if (node.localeCompare(astroNode, "en", { numeric: true }) < 0)
+    paragraphs.push(
+      `warning: the site needs Node ${astroNode} or newer, but this is ${node}. Upgrade it first.`,
+    );
+  if (findProgram("python3") === undefined)
+    paragraphs.push("warning: the example is shown as not run until you install python3.");
+  return paragraphs;
+}
+
+/** Says what to add to an existing project. */
+export function describeProjectSteps(project: SiteProject): readonly string[] {
+  const { runs, directory, entries } = project;
+  const paragraphs = [...describeInstall(project)];
+  if (!entries.includes("package-lock.json"))
+    paragraphs.push(
+      "The workflows run `npm ci`. Commit a package-lock.json, or change that step to your package manager.",
+    );
+  if (runs.length === 0) paragraphs.push(addRunInstructions);
+  const id = runs[0]?.id ?? "cities/people";
+  const config = findAstroConfig(project);
+  if (config === undefined) {
+    paragraphs.push(`To show a result, add a marker to a Markdown page, and run \`receipts accept\`:
+
+  The result is <!-- receipts ${id} FILE /POINTER -->?<!-- /receipts -->.`);
+  } else if (!readFileSync(path.join(directory, config), "utf8").includes("@receipts/astro")) {
+    paragraphs.push(`Add to ${config}:
+
+  import receipts from "@receipts/astro";
+
+  integrations: [/* your other integrations, then */ receipts()],
+
+To show a result, add to an MDX page:
+
+  import { Figure, Receipt } from "@receipts/astro/components";
+
+  The result is <Figure run="${id}" at="/POINTER" />.
+
+  <Receipt run="${id}" />`);
+  }
+  return paragraphs;
+}
+
+/** Says what the workflows still need, and what a push makes public. */
+export function describeDeploy(
+  project: SiteProject,
+  { existingPages }: WorkflowPlan,
+): readonly string[] {
+  const paragraphs = [...describeMissingInClones(project)];
+  if (existingPages === undefined) {
+    if (!endsWithAstroBuild(project))
+      paragraphs.push(`receipts-pages.yml runs \`npm run build\` and deploys dist/. If your site is built differently, change that
+step and SITE_DIRECTORY. Set the site's address and base path in your generator.`);
+    paragraphs.push(
+      'To deploy, set Settings → Pages → Source to "GitHub Actions" on GitHub, then commit and push.',
+    );
+  } else if (!existingPages.text.includes("receipts audit")) {
+    paragraphs.push(`Add these steps to ${existingPages.file}:\n\n${renderMissingSteps(project)}`);
+  }
+  const notice = `A push to the default branch makes the site public, even from a private repository: its pages, and each
+run's command, inputs and outputs, except withheld files. To keep a file off the site:
+npx --no -- receipts accept --withhold FILE`;
+  return [...paragraphs, [notice, ...formatFileLists(project.runs)].join("\n")];
+}
+
+/** Says how to install those of our packages that `npm ci` would not find in a clone. */
+function describeInstall(project: SiteProject): readonly string[] {
+  const { directory, repository, packageFile } = project;
+  const needed = findAstroConfig(project) === undefined ? ["receipts"] : ownPackages;
+  const archives = needed.flatMap((name) => {
+    if (!(name in getDependencies(packageFile))) return [getArchiveName(name)];
+    const archive = path.resolve(directory, findArchive(packageFile, name) ?? ".");
+    return isWithin(archive, repository) ? [] : [path.basename(archive)];
+  });
+  if (archives.length === 0) return [];
+  return [
+    `Every clone needs ${archives.join(" and ")}. Put a copy in this directory, and run:
+
+  npm install ${archives.map((name) => quoteArgument(`./${name}`)).join(" ")}`,
+  ];
+}
+
+/** Names the files, tools and secrets that the workflows need, but that a clone lacks. */
+function describeMissingInClones({ directory, packageFile, runs }: SiteProject): readonly string[] {
+  const archives = ownPackages
+    .map((name) => findArchive(packageFile, name) ?? "..")
+    .filter((name) => !isWithin(name, ".."));
+  const ignored = [...findGitIgnored([...archives, "package-lock.json"], directory)];
+  const inputs = runs.flatMap(({ materials }) =>
+    materials.filter(({ from }) => from === undefined),
+  );
+  const needs = new Set([
+    ...runs.flatMap(({ tools = [], dependencies = [], environment = [] }) => [
+      ...tools.map(({ name }) => name),
+      ...dependencies,
+      ...environment.filter(({ value }) => value === undefined).map(({ name }) => `$${name}`),
+    ]),
+    ...findGitIgnored(
+      inputs.map(({ name }) => name),
+      root,
+    ),
+  ]);
+  for (const name of ["node", "node_modules", "python", "python3"]) needs.delete(name);
+  const paragraphs: string[] = [];
+  if (ignored.length > 0)
+    paragraphs.push(
+      `warning: git ignores files that \`npm ci\` needs. Run: git add --force ${ignored.map(quoteArgument).join(" ")}`,
+    );
+  if (needs.size > 0)
+    paragraphs.push(
+      `Your runs also need ${[...needs].join(", ")}. Make sure that both workflows provide them.`,
+    );
+  return paragraphs;
+}

@@ -1,0 +1,94 @@
+import { existsSync, readFileSync } from "node:fs";
+import path from "node:path";
+import { decodeManifest, encodeManifest } from "@receipts/formats/engine/manifest.ts";
+import { readInside } from "../ownership/files.ts";
+import { isWithin } from "../paths/globs.ts";
+import { manifestPath } from "../project.ts";
+import {
+  findArchive,
+  getArchiveName,
+  getDependencies,
+  ownPackages,
+  type PackageFile,
+} from "./package-file.ts";
+import type { PlannedFile } from "./planned-files.ts";
+import type { SiteProject } from "./site-project.ts";
+import { readStarterFiles } from "./starter-files.ts";
+
+/** What a new repository, `npm install` and `receipts init` leave in an empty directory. */
+const setupEntry =
+  /^(?:\..*|(?:readme|licen[cs]e)(?:\..*)?|node_modules|package(?:-lock)?\.json|.*\.tgz|accepted|deploy-manifest\.json)$/i;
+
+/** Returns whether a directory has no site, run or other work of the user's yet. */
+export function isEmptyProject({ entries, packageFile, runs }: SiteProject): boolean {
+  const hasOwnRuns = entries.includes(manifestPath) && runs.length > 0;
+  const hasBuild = packageFile.scripts?.["build"] !== undefined;
+  return !hasOwnRuns && !hasBuild && entries.every((name) => setupEntry.test(name));
+}
+
+/** Returns the files of the starter site, and the project as it will be once they are written. */
+export function planStarterSite(project: SiteProject): {
+  readonly project: SiteProject;
+  readonly files: readonly PlannedFile[];
+} {
+  const { directory: base } = project;
+  const {
+    ".gitignore": ignoreRules = "",
+    "package.json": packageText = "",
+    [manifestPath]: manifestText = "",
+    ...others
+  } = readStarterFiles();
+  const { packageFile: own, copies } = withLocalArchives(project);
+  const packageFile = mergePackageFiles(own, JSON.parse(packageText));
+  const { runs } = decodeManifest(manifestText);
+  // A manifest without runs can still list withheld files.
+  const manifest = decodeManifest(String(readInside(base, manifestPath) ?? manifestText));
+  const merged = {
+    ".gitignore": appendMissingLines(readInside(base, ".gitignore") ?? Buffer.of(), ignoreRules),
+    "package.json": `${JSON.stringify(packageFile, null, 2)}\n`,
+    [manifestPath]: encodeManifest({ ...manifest, runs }),
+  };
+  const files = [
+    ...Object.entries(merged).map(([name, content]) => ({ base, name, content, isMerged: true })),
+    ...Object.entries(others).map(([name, content]) => ({ base, name, content })),
+    ...copies,
+  ];
+  const entries = [...project.entries, ...files.map(({ name }) => name.replace(/\/.*/, ""))];
+  return { project: { ...project, entries, packageFile, runs }, files };
+}
+
+/** Plans a copy of each of our archives that was installed from outside the repository, where no clone finds it. */
+function withLocalArchives({ directory, repository, entries, packageFile: original }: SiteProject) {
+  const packageFile = structuredClone(original);
+  const copies: PlannedFile[] = [];
+  for (const dependency of ownPackages) {
+    const source = path.resolve(directory, findArchive(original, dependency) ?? ".");
+    const name = getArchiveName(dependency);
+    if (isWithin(source, repository) || !existsSync(source) || entries.includes(name)) continue;
+    copies.push({ base: directory, name, content: readFileSync(source) });
+    for (const table of [packageFile.dependencies, packageFile.devDependencies]) {
+      if (table?.[dependency] !== undefined) table[dependency] = `file:${name}`;
+    }
+  }
+  return { packageFile, copies };
+}
+
+/** Adds the starter's fields, scripts and dependencies where the user's file has none of that name. */
+function mergePackageFiles(own: PackageFile, { name: _, ...starter }: PackageFile): PackageFile {
+  const { scripts, dependencies, ...fields } = own;
+  const { scripts: starterScripts, dependencies: needed = {}, ...starterFields } = starter;
+  const missing = Object.entries(needed).filter(([name]) => !(name in getDependencies(own)));
+  return {
+    ...starterFields,
+    ...fields,
+    scripts: { ...starterScripts, ...scripts },
+    dependencies: { ...Object.fromEntries(missing), ...dependencies },
+  };
+}
+
+function appendMissingLines(before: Buffer, text: string): Buffer {
+  const present = before.toString().split(/\r?\n/);
+  const missing = text.split("\n").filter((line) => line !== "" && !present.includes(line));
+  const start = present.at(-1) === "" ? "" : "\n";
+  return Buffer.concat([before, Buffer.from(start + missing.map((line) => `${line}\n`).join(""))]);
+}

@@ -1,0 +1,150 @@
+import path from "node:path";
+import { endsWithAstroBuild, type SiteProject } from "./site-project.ts";
+
+/** A test keeps these pins equal to those of this repository's own workflows. */
+const actions = {
+  checkout: "actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2",
+  configurePages: "actions/configure-pages@45bfe0192ca1faeb007ade9deae92b16b8254a0d # v6.0.0",
+  deployPages: "actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0",
+  setupNode: "actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0",
+  setupPython: "actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0",
+  uploadArtifact: "actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0",
+};
+
+const installSteps = `
+      - uses: ${actions.checkout}
+        with: { fetch-depth: 2, persist-credentials: false }
+      - uses: ${actions.setupNode}
+        with: { node-version: 24, package-manager-cache: false }
+      - run: npm ci`;
+
+/** The kernel setting applies to the whole machine, so only a runner that is discarded after the job gets it. */
+const sandboxStep = `
+      - name: Set up the sandbox
+        if: runner.environment == 'github-hosted'
+        run: |
+          sudo apt-get update -qq
+          sudo apt-get install --yes -qq bubblewrap strace
+          sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0`;
+
+const astroBuildSteps = `
+      - run: npm run build -- --site "$ORIGIN" --base "$BASE_PATH/"
+        env:
+          ORIGIN: \${{ steps.pages.outputs.origin }}
+          BASE_PATH: \${{ steps.pages.outputs.base_path }}`;
+
+const otherBuildSteps = `
+      - run: npm run build
+      - run: |
+          [ -d "$SITE_DIRECTORY" ] || { echo "::error::Set SITE_DIRECTORY to the directory of the built site."; exit 1; }
+          npx --no -- receipts publish "$SITE_DIRECTORY"`;
+
+/**
+ * Returns the workflow that deploys the site. The job that may write to Pages runs no code of the project. It packs
+ * the site itself, because GitHub's upload action drops dotfiles, and breaks the deploy when all jobs are rerun.
+ */
+export function renderPagesWorkflow(project: SiteProject): string {
+  return `# Reruns every result, deploys the site to GitHub Pages, and audits the live site.
+name: pages
+on:
+  push: { branches: ["**"] }
+  workflow_dispatch:
+permissions: {}
+concurrency: pages-\${{ github.ref }}${renderDefaults(project)}
+jobs:
+  build:
+    if: github.ref_name == github.event.repository.default_branch
+    runs-on: ubuntu-24.04
+    permissions: { contents: read, pages: read }
+    env:
+      RECEIPTS_DEPLOY: "1" # A run that cannot be executed fails the deploy.
+      SITE_DIRECTORY: dist
+    outputs:
+      digest: \${{ steps.pack.outputs.digest }}
+    steps:${installSteps}${sandboxStep}${renderToolSteps(project)}
+      - id: pages
+        uses: ${actions.configurePages}
+      - run: npx --no -- receipts rerun${endsWithAstroBuild(project) ? astroBuildSteps : otherBuildSteps}
+      - id: pack
+        name: Audit and pack the built site
+        shell: bash
+        run: |
+          npx --no -- receipts audit "$SITE_DIRECTORY" --format json | tee "$RUNNER_TEMP/audit.json"
+          node -p '"digest=" + require(process.argv[1]).execution' "$RUNNER_TEMP/audit.json" >> "$GITHUB_OUTPUT"
+          tar --dereference --hard-dereference -C "$SITE_DIRECTORY" -cf "$RUNNER_TEMP/artifact.tar" .
+      - uses: ${actions.uploadArtifact}
+        with: { name: github-pages, path: "\${{ runner.temp }}/artifact.tar", overwrite: true, retention-days: 1 }
+
+  deploy:
+    needs: build
+    runs-on: ubuntu-24.04
+    permissions: { pages: write, id-token: write }
+    environment: { name: github-pages, url: "\${{ steps.deploy.outputs.page_url }}" }
+    outputs:
+      url: \${{ steps.deploy.outputs.page_url }}
+    steps:
+      - id: deploy
+        uses: ${actions.deployPages}
+
+  audit:
+    needs: [build, deploy]
+    runs-on: ubuntu-24.04
+    permissions: { contents: read }
+    steps:${installSteps}
+      # With the digest, only the site that was just built passes.
+      - run: npx --no -- receipts audit "$URL" --execution "$DIGEST" --wait 15
+        env:
+          URL: \${{ needs.deploy.outputs.url }}
+          DIGEST: \${{ needs.build.outputs.digest }}
+`;
+}
+
+export function renderCheckWorkflow(project: SiteProject): string {
+  // In Astro, only the build finds a figure whose pointer is broken.
+  const buildStep = endsWithAstroBuild(project) ? "\n      - run: npm run build" : "";
+  return `# Reruns every result of a pull request, and comments with the changes.
+name: receipts
+on: pull_request
+permissions: {}${renderDefaults(project)}
+jobs:
+  results:
+    runs-on: ubuntu-24.04
+    permissions: { contents: read, pull-requests: write }
+    steps:${installSteps}${sandboxStep}${renderToolSteps(project)}
+      - run: npx --no -- receipts pull-request
+        env:
+          GITHUB_TOKEN: \${{ github.token }}${buildStep}
+`;
+}
+
+/** Returns the lines to add to a Pages workflow of the user's. */
+export function renderMissingSteps(project: SiteProject): string {
+  const publishStep = `
+      # Between the build and the upload, with the directory of the built site:
+      - run: npx --no -- receipts publish dist`;
+  return `      # Before the build, with Node and the tools of your runs installed:${sandboxStep}
+      - run: npm ci
+      - run: echo RECEIPTS_DEPLOY=1 >> "$GITHUB_ENV"
+      - run: npx --no -- receipts rerun${endsWithAstroBuild(project) ? "" : publishStep}
+      # After the deploy, in a job that has run npm ci, with the address of your site:
+      - run: npx --no -- receipts audit https://OWNER.github.io/REPOSITORY/ --wait 15`;
+}
+
+function renderDefaults({ repository, directory }: SiteProject): string {
+  if (directory === repository) return "";
+  const quoted = JSON.stringify(path.relative(repository, directory));
+  return `\ndefaults:\n  run: { working-directory: ${quoted} }`;
+}
+
+function renderToolSteps({ runs, entries }: SiteProject): string {
+  const comment = "\n      # Install any other tools and libraries of your runs here.";
+  const python = runs
+    .flatMap(({ tools = [] }) => tools)
+    .find(({ name }) => /^python3?$/.test(name));
+  if (python === undefined && !entries.includes("requirements.txt")) return comment;
+  const [version = "3"] = /^[\d.]+$/.exec(python?.version ?? "") ?? [];
+  return `
+      - uses: ${actions.setupPython}
+        with: { python-version: "${version}" }
+      - run: if [ -f requirements.txt ]; then pip install -r requirements.txt; fi${comment}`;
+}
