@@ -41,7 +41,11 @@ export const bubblewrapTests: readonly Pick<AllowedSkip, "file" | "title">[] = [
 
 /** The only tests that may be skipped in CI. */
 export const allowedSkips: readonly AllowedSkip[] = [
-  ...["tests/deploy/workflows.test.ts", "tests/deploy/action.test.ts"].map((file) => ({
+  ...[
+    "tests/deploy/workflows.test.ts",
+    "tests/deploy/action.test.ts",
+    "tests/packages/init-site.test.ts",
+  ].map((file) => ({
     file,
     title: /actionlint/,
     reason: "Debian does not package actionlint, and conda-forge needs micromamba.",

@@ -1,0 +1,149 @@
+import { spawn } from "node:child_process";
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { getPackageFileName } from "@receipts/formats/site/downloads.ts";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { inRoot } from "../../scripts/common/paths.ts";
+import { findActionlint, lintWorkflows } from "../../scripts/install/actionlint.ts";
+import { readWorkflow } from "../../scripts/workflow/workflow-file.ts";
+import { openBrowser } from "../site/support/browser.ts";
+import { serveSite } from "../site/support/static-server.ts";
+import { getPackage } from "./packed.ts";
+import { type Host, runScript, runWorkflow, userEnvironment } from "./pages-runner.ts";
+
+// Follows docs/receipts/site.md with the packed packages. Astro comes from the registry, as it does for a user.
+
+const scratch = mkdtempSync(path.join(tmpdir(), "init-site-"));
+const [starter, existing] = [path.join(scratch, "starter"), path.join(scratch, "existing")];
+const manual = readFileSync(inRoot("docs/receipts/site.md"), "utf8");
+const commands = [...manual.matchAll(/```sh\n(.*?)\n```/gs)].flatMap(([, block = ""]) =>
+  block.split("\n"),
+);
+const commit =
+  "git add --all; git -c user.name=Test -c user.email=test@example.org commit --quiet --allow-empty --message Site";
+
+/** Creates a site in a subdirectory, whose generator copies a page and writes a dotfile. */
+const createExistingSite = `git init --quiet existing
+mkdir "existing/my docs"; cd "existing/my docs"
+echo node_modules > .gitignore
+echo '{"scripts": {"build": "mkdir dist && cp page.md dist/index.html && touch dist/.nojekyll"}}' > package.json
+echo 'It is <!-- receipts rides stdout.txt /0 -->?<!-- /receipts -->.' > page.md
+echo 7552 > rides.txt
+cp ../../starter/receipts-[0-9]*.tgz .
+npm install ./*.tgz
+npx --no -- receipts init --site
+npx --no -- receipts add rides --reads rides.txt -- cat rides.txt
+npx --no -- receipts accept
+${commit}`;
+
+beforeAll(async () => {
+  mkdirSync(starter);
+  for (const name of ["receipts", "@receipts/astro"] as const) {
+    const { version, bytes } = await getPackage(name);
+    writeFileSync(path.join(starter, getPackageFileName(name, version)), bytes);
+  }
+  await runScript(starter, commands.slice(0, -2).join("\n"));
+  await runScript(scratch, createExistingSite);
+});
+afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+
+const listWorkflows = () =>
+  globSync([starter, existing].map((top) => `${top}/.github/workflows/*`));
+
+test("the manual's five commands take an empty directory to a passing audit over HTTP", async () => {
+  expect(commands).toHaveLength(5);
+  const [serve = "", audit = ""] = commands.slice(-2);
+  const url = await startPreview(serve);
+  expect(await runScript(starter, audit.replace("http://localhost:4321/", url))).toMatch(/^clean/m);
+});
+
+test.skipIf(findActionlint() === undefined)("actionlint accepts the generated workflows", () => {
+  expect(listWorkflows()).toHaveLength(4);
+  expect(lintWorkflows(listWorkflows())).toEqual({ status: 0, output: "" });
+});
+
+test("the generated workflows pin actions to the commits that this site's deploy uses", () => {
+  const pins = listWorkflows().flatMap(
+    (file) => readFileSync(file, "utf8").match(/uses: .*/g) ?? [],
+  );
+  const { text } = readWorkflow("deploy.yml");
+  expect([...new Set(pins)].filter((pin) => !text.includes(pin))).toEqual([
+    expect.stringMatching(/setup-python@[0-9a-f]{40} /),
+  ]);
+});
+
+test("the starter's workflow deploys a fresh clone under a base path, with working links at both widths", async () => {
+  const host = await startHost();
+  await runScript(starter, `git init --quiet; ${commit}`);
+  expect(await runWorkflow(starter, "receipts-pages.yml", host)).toMatch(/\nclean\n$/);
+
+  const browser = await openBrowser();
+  onTestFinished(() => browser.close());
+  const page = await browser.newPage();
+  for (const address of ["", "receipts/", "receipts/runs/pendulum/gravity/", "receipts/audit/"]) {
+    await page.goto(new URL(address, host.url).href);
+    for (const width of [390, 1280]) {
+      await page.setViewportSize({ width, height: 800 });
+      expect(
+        await page.evaluate(() => document.documentElement.scrollWidth),
+        address,
+      ).toBeLessThanOrEqual(width);
+    }
+    const links = (await page.content()).match(/(?<=(?:href|src)=")\/(?!\/)[^"]*/g) ?? [];
+    expect(links).toContain(host.url.pathname);
+    for (const link of links) expect((await fetch(new URL(link, host.url))).status, link).toBe(200);
+  }
+  expect(await page.locator("main").textContent()).toContain(host.url.href);
+});
+
+test("the starter's pull request check passes in a fresh clone", async () => {
+  await runScript(starter, `git init --quiet; ${commit}`);
+  expect(await runWorkflow(starter, "receipts-check.yml", await startHost())).toContain(
+    "1 run, 1 good",
+  );
+});
+
+test("another generator's site in a subdirectory deploys, and its workflows fail on an old live site or a changed result", async () => {
+  const host = await startHost();
+  expect(await runWorkflow(existing, "receipts-pages.yml", host)).toMatch(/\nclean\n$/);
+  expect(await (await fetch(host.url)).text()).toContain("7552");
+
+  const staleHost = { ...host, served: mkdtempSync(path.join(scratch, "unserved-")) };
+  await expect(runWorkflow(existing, "receipts-pages.yml", staleHost)).rejects.toThrow(
+    /changed: .*execution\.json/,
+  );
+
+  await runScript(existing, `echo 9999 > "my docs/rides.txt"; ${commit}`);
+  for (const file of ["receipts-pages.yml", "receipts-check.yml"])
+    await expect(runWorkflow(existing, file, host)).rejects.toThrow(/7552.*9999/s);
+});
+
+/** Starts the preview server, and returns its URL. It takes another port if the usual one is in use. */
+function startPreview(command: string): Promise<string> {
+  const server = spawn("bash", ["-c", `${command} 2>&1`], {
+    cwd: starter,
+    env: userEnvironment,
+    detached: true,
+  });
+  onTestFinished(() => {
+    if (server.pid !== undefined && server.exitCode === null) process.kill(-server.pid);
+  });
+  let output = "";
+  return new Promise((resolve, reject) => {
+    server.stdout.on("data", (chunk) => {
+      output += chunk;
+      const [, url] = /Local +(http:\/\/localhost:\d+\/)/.exec(output) ?? [];
+      if (url !== undefined) resolve(url);
+    });
+    server.on("close", () => reject(new Error(output)));
+  });
+}
+
+async function startHost(): Promise<Host> {
+  const served = mkdtempSync(path.join(scratch, "served-"));
+  writeFileSync(path.join(served, "404.html"), "Not found");
+  const { origin, close } = await serveSite(served, "/my-site/");
+  onTestFinished(close);
+  return { scratch, served, url: new URL("/my-site/", origin) };
+}
