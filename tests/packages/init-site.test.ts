@@ -94,7 +94,7 @@ test("the starter's workflow deploys a fresh clone under a base path, with worki
     expect(links).toContain(host.url.pathname);
     for (const link of links) expect((await fetch(new URL(link, host.url))).status, link).toBe(200);
   }
-  expect(await page.locator("main").textContent()).toContain(host.url.href);
+  expect(await page.locator("main").textContent()).toContain("https://owner.invalid/my-site/");
 });
 
 test("the starter's pull request check passes in a fresh clone", async () => {

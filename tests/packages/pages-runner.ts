@@ -57,7 +57,8 @@ export async function runWorkflow(repository: string, file: string, host: Host):
     ["github.token", ""],
     // This skips the step that would change a kernel setting of this machine.
     ["runner.environment", "self-hosted"],
-    ["steps.pages.outputs.origin", host.url.origin],
+    // Pages never name a local address, and this one is only printed.
+    ["steps.pages.outputs.origin", "https://owner.invalid"],
     ["steps.pages.outputs.base_path", host.url.pathname.slice(0, -1)],
     ["steps.deploy.outputs.page_url", host.url.href],
   ]);
