@@ -20,7 +20,7 @@ import { manifestPath, openProject, root, workDirectory } from "../project.ts";
 const siteHint = "To deploy a site with your results to GitHub Pages, run `receipts init --site`.";
 
 /** Creates a project in the working directory. Returns the exit code. */
-export function init(): number {
+export async function init(): Promise<number> {
   if (existsSync(manifestPath)) throw new CannotRunError(`init: ${manifestPath} already exists.`);
   for (const line of createProject(process.cwd())) printLine(line);
   printLine(`\n${addRunInstructions}\n${siteHint}`);
