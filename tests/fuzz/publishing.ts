@@ -1,10 +1,10 @@
-import { compareFigure } from "../../engine/audit/standalone/compare-figure.ts";
-import { findFigures } from "../../engine/audit/standalone/find-figures.ts";
-import { markAttribute, markFigure } from "receipts/results/marks.ts";
 import path from "node:path";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { SchemaMismatch } from "@receipts/formats/json/schema-problems.ts";
 import { audit, sha256Of } from "receipts/audit/standalone/index.ts";
+import { markAttribute, markFigure } from "receipts/results/marks.ts";
+import { compareFigure } from "../../engine/audit/standalone/compare-figure.ts";
+import { findFigures } from "../../engine/audit/standalone/find-figures.ts";
 import { parseStepFragment } from "../../site/islands/interleaving/step-fragment.ts";
 import { decodeFragment } from "../../site/islands/workbench/fragment.ts";
 import { readRepositoryFile } from "./corpus.ts";
@@ -83,7 +83,14 @@ const damagedCopySubject: FuzzSubject = {
   },
 };
 
-const { attributes } = markFigure({ run: "a", output: "a.csv", pointer: "/0/n", value: 7552, language: "en", format: {} });
+const { attributes } = markFigure({
+  run: "a",
+  output: "a.csv",
+  pointer: "/0/n",
+  value: 7552,
+  language: "en",
+  format: {},
+});
 
 const markedPageSubject: FuzzSubject = {
   name: "figures of a page",
@@ -93,7 +100,10 @@ const markedPageSubject: FuzzSubject = {
   ]),
   testRunCount: 300,
   check: (text) => {
-    const shows = (value: number) => findFigures(text).some((figure) => compareFigure(figure, toBytes(`n\n${value}\n`)) === "same");
+    const shows = (value: number) =>
+      findFigures(text).some(
+        (figure) => compareFigure(figure, toBytes(`n\n${value}\n`)) === "same",
+      );
     assertThat(!shows(3148), "a figure matches another value");
     return shows(7552) ? "accepted" : "rejected";
   },
