@@ -65,7 +65,8 @@ function resolveFigures<Entry extends CollectionEntry<"posts" | "notes">>(
     description: join(interpolate(description)),
     standfirst: join(marked.standfirst),
   };
-  return { ...entry, marked, data: { ...entry.data, ...data } };
+  const resolved: Entry = { ...entry, data: { ...entry.data, ...data } };
+  return { ...resolved, marked };
 }
 
 /** The URL directory for each kind of note. */

@@ -1,0 +1,8 @@
+import CommandLines from "./command-lines.astro";
+import CommandText from "./command-text.astro";
+import Digest from "./digest.astro";
+import Input from "./input.astro";
+import Verdict from "./verdict.astro";
+
+// The parts that this repository's site also uses outside the public components.
+export { CommandLines, CommandText, Digest, Input, Verdict };
