@@ -43,6 +43,11 @@ export async function createReducedSite(ids: readonly string[]): Promise<Reduced
     const lines = readBuiltText(name).replaceAll(originalDigest, digest).split("\n");
     texts.set(name, lines.filter((line) => !isOmitted(line.slice(66))).join("\n"));
   }
+  // The home pages have figures from runs that may be omitted.
+  for (const name of ["index.html", "en/index.html", "ja/index.html"]) {
+    const keepKnown = (mark: string) => (ids.some((id) => mark.includes(`;${id}&`)) ? mark : "");
+    texts.set(name, readBuiltText(name).replaceAll(/ data-receipts-mark="[^"]*"/g, keepKnown));
+  }
   const execution = executionSchema.parse(JSON.parse(readBuiltText("execution.json")));
   const files = await Promise.all(
     execution.files
