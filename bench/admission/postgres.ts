@@ -19,6 +19,8 @@ type Workload = {
   readonly name: string;
   readonly source: Source;
   readonly percentiles: readonly Percentile[];
+  /** Whether both sides insert one history row per leg. */
+  readonly hasHistory?: boolean;
   /** The fraction of transfers that go to a single hot account. */
   readonly hotShare: number;
   readonly title: BilingualText;
@@ -43,6 +45,16 @@ const rules = {
 const rulesSettings = {
   source: { path: "rules.json", text: JSON.stringify(rules) },
   percentiles: [],
+};
+
+const writes = [
+  "insert into history (operation_id, account, amount, balance) select operation_id, account, delta, balance_after from admitted order by ordinal, leg",
+];
+
+const historySettings = {
+  source: { path: "rules.json", text: JSON.stringify({ ...rules, writes }) },
+  percentiles: [],
+  hasHistory: true,
 };
 
 const workloads: readonly Workload[] = [
@@ -75,7 +87,27 @@ const workloads: readonly Workload[] = [
     name: "rules-uniform",
     hotShare: 0,
     title: { en: "JSON rules, uniform accounts", ja: "JSON ルール、口座は一様" },
-    targets: { 1: 0.75, 100: 3.5, 1000: 4 },
+    targets: { 1: 0.8, 100: 3.5, 1000: 4 },
+  },
+  {
+    ...historySettings,
+    name: "history-hot",
+    hotShare: 0.9,
+    title: {
+      en: "JSON rules with history, 90% to one account",
+      ja: "履歴付きの JSON ルール、90% が1つの口座宛て",
+    },
+    targets: { 1000: 15 },
+  },
+  {
+    ...historySettings,
+    name: "history-uniform",
+    hotShare: 0,
+    title: {
+      en: "JSON rules with history, uniform accounts",
+      ja: "履歴付きの JSON ルール、口座は一様",
+    },
+    targets: { 1: 0.6, 100: 2.5 },
   },
 ];
 
@@ -136,17 +168,29 @@ const schemaSql = `
 create table accounts (account text primary key, balance bigint not null check (balance >= 0));
 create table plain_accounts (like accounts including all);
 create table plain_applied (id text collate "C" primary key);
+create table history (
+  position bigint generated always as identity primary key,
+  operation_id text not null, account text not null, amount bigint not null, balance bigint not null);
+create table plain_history (like history including all);
 insert into accounts select 'a' || g, 1000000 from generate_series(0, ${accountCount - 1}) as g;
 insert into plain_accounts table accounts;
 analyze accounts, plain_accounts`;
 
-/** One round trip: locks both rows in key order, records the id and moves the amount. */
-const baselineTransferSql = `
+/** Returns one statement that locks both rows in key order, records the id, moves the amount and writes any history. */
+function formatBaselineSql({ hasHistory }: Workload): string {
+  const delta = "case when a.account = $1 then -$3::bigint else $3::bigint end";
+  const start = `
 with locked as (select account from plain_accounts where account in ($1, $2) order by account for update),
-recorded as (insert into plain_applied values ($4))
-update plain_accounts a
-set balance = balance + case when a.account = $1 then -$3::bigint else $3::bigint end
-from locked where a.account = locked.account`;
+recorded as (insert into plain_applied values ($4))`;
+  const update = `update plain_accounts a set balance = balance + ${delta} from locked where a.account = locked.account`;
+  if (!hasHistory) return `${start} ${update}`;
+  return `${start}, changed as (${update} returning a.account, a.balance)
+insert into plain_history (operation_id, account, amount, balance) select $4, account, ${delta}, balance from changed a`;
+}
+
+const hasAllLegsSql = `select
+  (select count(*) from history) = 2 * (select count(*) from yichus_applied_accounts_balance) and
+  (select count(*) from plain_history) = 2 * (select count(*) from plain_applied) as "hasAllLegs"`;
 
 function measureWorkload(workload: Workload, rounds: number): Promise<Measurements> {
   return withDurableServer(async (pool, database) => {
@@ -160,7 +204,10 @@ function measureWorkload(workload: Workload, rounds: number): Promise<Measuremen
       onNotice: () => undefined,
     });
     try {
-      return { figures: await compareWithBaseline(workload, { pool, admitter }, rounds) };
+      const figures = await compareWithBaseline(workload, { pool, admitter }, rounds);
+      if (workload.hasHistory && !(await pool.query(hasAllLegsSql)).rows[0].hasAllLegs)
+        throw new Error("a history lacks some legs");
+      return { figures };
     } finally {
       await admitter.close();
     }
@@ -173,10 +220,11 @@ async function compareWithBaseline(
   rounds: number,
 ): Promise<Measurements["figures"]> {
   const nextTransfer = createTransferGenerator(workload.hotShare);
+  const text = formatBaselineSql(workload);
   const runBaseline = () => {
     const { id, input } = nextTransfer();
     const values = [input.source, input.target, input.amount, id];
-    return pool.query({ name: "transfer", text: baselineTransferSql, values });
+    return pool.query({ name: "transfer", text, values });
   };
   const submit = async () => {
     const { verdict, reasons } = await admitter.submit(nextTransfer());

@@ -65,7 +65,7 @@ export function createLazyConnection(
     },
     queryAsUser: async (query) => {
       // The extended protocol accepts only one statement, so none can hide a COMMIT.
-      const config = { ...query, queryMode: "extended" };
+      const config = { ...query, text: server.tag + query.text, queryMode: "extended" };
       const { send } = requireOpen();
       return send(config).catch((error: unknown) => {
         throw new QueryFailure(error, true);
@@ -118,8 +118,16 @@ function openClient(server: Server, isReconnect: boolean): Promise<OpenClient> {
     if (isReconnect) await backends.endAbandonedTransactions(client, tag);
     const socket = client.connection.stream as Socket;
     const watch = watchForSilence(socket, { silenceMs, transitMs, isServerWorking });
-    const send: SendQuery = (query) => watch(client.query({ ...query, text: tag + query.text }));
-    return { client, watch, send, session: createSession({ query: send }, isDirect) };
+    const send: SendQuery = (query) => watch(client.query(query));
+    const run = createSession({ query: send }, isDirect, tag);
+    // Statements that are sent together take one system call.
+    const session: QuerySession = (...statements) => {
+      socket.cork();
+      const results = run(...statements);
+      socket.uncork();
+      return results;
+    };
+    return { client, watch, send, session };
   };
   return connectThroughPause(server, start);
 }

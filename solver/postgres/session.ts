@@ -50,35 +50,36 @@ export class QueryFailure extends Error {
 
 /**
  * Wraps a client. A direct connection prepares statements and sends them without waiting for earlier replies.
- * A pooler may switch backends, so it gets unnamed statements one at a time.
+ * A pooler may switch backends, so it gets unnamed statements one at a time. Each statement starts with `tag`.
  */
 export function createSession(
   client: { readonly query: SendQuery },
   isDirect: boolean,
+  tag = "",
 ): QuerySession {
   // A statement's text can change with the schema, and then needs another name.
-  const names = new Map<string, string>();
-  const getName = (name: string, text: string): string => {
-    if (!names.has(text)) names.set(text, `${names.size} ${name}`);
-    return names.get(text) ?? name;
+  const preparedByText = new Map<string, { readonly name: string; readonly text: string }>();
+  const toQuery = ({ text, values: given = [], name }: SqlStatement): Parameters<SendQuery>[0] => {
+    const values = given.map(encodeParameter);
+    if (!isDirect || name === undefined) return { text: tag + text, values, rowMode: "array" };
+    const prepared = preparedByText.get(text) ?? {
+      name: `${preparedByText.size} ${name}`,
+      text: tag + text,
+    };
+    preparedByText.set(text, prepared);
+    return { name: prepared.name, text: prepared.text, values, rowMode: "array" };
   };
-  const run = async ({ text, values = [], name, isUserCode }: SqlStatement): Promise<QueryRows> => {
-    const prepared = isDirect && name !== undefined ? { name: getName(name, text) } : {};
+  const run = async (statement: SqlStatement): Promise<QueryRows> => {
     try {
-      const result = await client.query({
-        text,
-        values: values.map(encodeParameter),
-        rowMode: "array",
-        ...prepared,
-      });
+      const result = await client.query(toQuery(statement));
       // A text with several statements returns a list of results, which no caller needs.
       return result.rows ?? [];
     } catch (error) {
-      throw new QueryFailure(error, isUserCode);
+      throw new QueryFailure(error, statement.isUserCode);
     }
   };
+  if (isDirect) return (...statements) => Promise.all(statements.map(run));
   return async (...statements) => {
-    if (isDirect) return Promise.all(statements.map(run));
     const results: QueryRows[] = [];
     for (const statement of statements) results.push(await run(statement));
     return results;

@@ -8,15 +8,18 @@ import type { AdmittedOperation } from "../types.ts";
 import { encodeDecimalInput, type InputFormat } from "./applied-inputs.ts";
 import { type BatchEntry, getStoredInput } from "./model.ts";
 
-/** `input` is JSON. */
+/** `input` is JSON, and is `null` if no write can read it. */
 export type EncodedOperation = Omit<AdmittedOperation, "input"> & { readonly input: string };
+
+type WritingTarget = {
+  readonly inputFormat: InputFormat;
+  readonly table: BalanceTable;
+  readonly userWrites: { readonly readsInput: boolean } | undefined;
+};
 
 /** Applies the operations in order to `balances`, where a missing key counts as zero, and returns them with their legs. */
 export function listAdmittedOperations(
-  {
-    inputFormat: format,
-    table,
-  }: { readonly inputFormat: InputFormat; readonly table: BalanceTable },
+  { inputFormat: format, table, userWrites }: WritingTarget,
   entries: readonly BatchEntry[],
   balances: Map<string, Int>,
 ): readonly EncodedOperation[] {
@@ -35,6 +38,8 @@ export function listAdmittedOperations(
         after: formatUnits(after, scale),
       };
     });
+    if (!userWrites?.readsInput)
+      return { id: request.id, operation: request.handler, input: "null", legs };
     const text = scale === 0 ? getStoredInput(model, entry) : encodeDecimalInput(format, entry);
     const fields = model.program.rules?.operations.get(request.handler)?.fields ?? [];
     const input =

@@ -38,6 +38,11 @@ export function selectAdmitted(
   return `select ${columns.join(", ")} from jsonb_array_elements(${parameter}::jsonb) as legs (leg)`;
 }
 
+/** Returns whether a statement may read `input`, given its verbose plan. A plan omits the items of a `values` list. */
+export function mayReadInput(sql: string, plan: string): boolean {
+  return /\binput\b/i.test(sql) || /->> 3\)|Values Scan/.test(plan);
+}
+
 /** Returns the parameter for operations that follow `earlierCount` admitted ones. Each leg ends with its whole key. */
 export function encodeLegs(operations: readonly EncodedOperation[], earlierCount: number): string {
   const rows: unknown[] = [];

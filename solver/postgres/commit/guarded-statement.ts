@@ -50,13 +50,19 @@ export function probe({ catalog }: Dependencies): SqlStatement {
 
 /**
  * Returns a text that changes if plain tables get code of the user: a short form of the catalog's version. Under read
- * committed, a statement takes its snapshot after its table locks, so it sees every trigger that it would fire.
+ * committed, a statement takes its snapshot after its table locks, so it sees every trigger that it would fire. Given
+ * `oid = any(...)` instead of a subquery for each table, the planner reads all of `pg_class`.
  */
 function formatStamp({ relations, functions }: Dependencies["catalog"]): string {
-  const listVersions = (rows: string, oids: readonly string[]) =>
-    oids.length === 0 ? "null" : `array(select xmin from ${rows} = any('{${oids.join()}}'))`;
-  return `concat(current_setting('transaction_isolation'), ${listVersions("pg_class where oid", relations)},
-    ${listVersions("pg_trigger where not tgisinternal and tgrelid", relations)}, ${listVersions("pg_proc where oid", functions)})`;
+  const select = (item: string, catalog: string, oids: readonly string[]) =>
+    `array(select (select ${item} from ${catalog} where oid = id) from (select unnest('{${oids.join()}}'::oid[])) as wanted (id))`;
+  const triggers = "array(select xmin from pg_trigger where tgrelid = id and not tgisinternal)";
+  const parts = [
+    "current_setting('transaction_isolation')",
+    select(`concat(xmin, case when relhastriggers then ${triggers} end)`, "pg_class", relations),
+    ...(functions.length === 0 ? [] : [select("xmin", "pg_proc", functions)]),
+  ];
+  return `concat(${parts.join(", ")})`;
 }
 
 /**
@@ -94,7 +100,8 @@ export function prepareGuardedStatement(
       ...keyLists,
       ...(legs === undefined ? [] : [legs]),
     ];
-    return { ...(skipsLocked ? skipping : waiting), values };
+    const { name, text } = skipsLocked ? skipping : waiting;
+    return { name, text, values };
   };
 }
 
@@ -119,35 +126,38 @@ function formatStatement(
   waitPolicy: string,
 ): string {
   const { key, balance, amountArrayType: amounts } = quoteColumns(table);
-  const limitWait = ` and (select set_config('lock_timeout', '${lockWaitMs}', true)) is not null`;
+  const limitWait =
+    lockWaitMs === undefined
+      ? ""
+      : ` and set_config('lock_timeout', '${lockWaitMs}', true) is not null`;
+  const fail = "concat('yichus: this batch runs as a transaction')::boolean";
   const isChanged = table.versionColumn === undefined ? "delta <> 0" : "true";
   return `
 with locked as materialized (
-  select yichus_key as key, yichus_position as position, a.${balance} as balance,
+  select yichus_key as key, a.${balance} as balance,
     coalesce(yichus_credits, 0) - coalesce(yichus_debits, 0) as delta, (${rowTest}) is true as fits
-  from unnest((select $2::${key.arrayType}), (select $3::${amounts}), (select $4::${amounts}))
-    with ordinality as yichus_totals (yichus_key, yichus_debits, yichus_credits, yichus_position)
+  from (select unnest((select $2::${key.arrayType})), unnest((select $3::${amounts})), unnest((select $4::${amounts})))
+    as yichus_totals (yichus_key, yichus_debits, yichus_credits)
   join ${table.sql} as a on ${key.equals("yichus_key")}
-  where ${formatTryLocks(locks)}${lockWaitMs === undefined ? "" : limitWait}
+  where (select ${formatTryLocks(locks)}${limitWait})
   order by ${key.columns} for no key update of a${waitPolicy}),
 verdict as materialized (
-  select count(*) = $8::int and count(distinct position) = $8::int and bool_and(fits)
-      and ${serverTimeSql} < $9::float8 as fits,
-    count(*) filter (where ${isChanged}) as change_count,
-    ${formatStamp(catalog)} = $1 as is_plain
+  select case when ${formatStamp(catalog)} = $1
+      then count(*) = $8::int and count(distinct key::text collate "C") = $8::int and bool_and(fits) and ${serverTimeSql} < $9::float8 else ${fail} end as fits,
+    count(*) filter (where ${isChanged}) as change_count
   from locked),
 recorded as (
   insert into ${ids.sql} (id, operation, input)
   select unnest($5::text[]), unnest($6::text[]), unnest($7::text[])
-  where (select fits and is_plain from verdict)),
+  where (select fits from verdict)),
 changed as (
   update ${table.sql} as a set ${balance} = c.balance + c.delta${formatVersionIncrement(table)}
   from (select * from locked where ${isChanged}) as c
-  where ${key.equals("c.key")} and (select fits and is_plain from verdict)
+  where ${key.equals("c.key")} and (select fits from verdict)
   returning a.${balance} = c.balance + c.delta as is_intended)${insert}
-select case when is_plain and case when fits then change_count = (select count(*) from changed where is_intended)
+select case when case when fits then change_count = (select count(*) from changed where is_intended)
     else ${insert === "" ? "true" : "not exists (select from written)"} end
-  then fits else concat('yichus: this batch runs as a transaction')::boolean end::text
+  then fits else ${fail} end::text
 from verdict`;
 }
 
@@ -164,7 +174,7 @@ function formatInsert(
   );
   return `,
 written as (
-  with admitted as (${admitted} where (select fits and is_plain from verdict))
+  with admitted as (${admitted} where (select fits from verdict))
   ${blindInsert}
   returning 1)`;
 }

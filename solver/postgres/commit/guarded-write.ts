@@ -90,7 +90,9 @@ export async function attemptGuardedWrite(
   const expiry = performance.now() + statementAgeMsMax;
   const expiresAt = current.serverTime + (expiry - current.receivedAt);
   const statement = current.buildStatement({
-    ...batch,
+    totals: batch.totals,
+    applied: batch.applied,
+    legs: batch.legs,
     stamp: current.stamp,
     expiresAt,
     skipsLocked: isAbortable,
@@ -167,8 +169,8 @@ function summarizeBatch({ target, summedKeys }: GuardedWriter, entries: readonly
     operations: entries.map(({ request }) => request.handler),
     inputs: entries.map((entry) => encodeAppliedInput(inputFormat, entry)),
   };
-  const legs =
-    target.userWrites && encodeLegs(listAdmittedOperations(target, entries, new Map()), 0);
+  const { userWrites } = target;
+  const legs = userWrites && encodeLegs(listAdmittedOperations(target, entries, new Map()), 0);
   return { totals, applied, legs };
 }
 

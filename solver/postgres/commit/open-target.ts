@@ -66,10 +66,9 @@ export async function inspectTarget(
   for (const warning of await checkNamedKeys(session, table, model.program)) {
     options.onNotice(warning);
   }
-  const statements = await prepareUserWrites(session, table, isDryRun ? [] : (rules?.writes ?? []));
-  const hasUserWrites = statements.length > 0 || options.write !== undefined;
+  const writes = isDryRun ? [] : (rules?.writes ?? []);
+  const userWrites = await prepareUserWrites(session, table, writes, options.write);
   const ids = await openIdsTable(session, table, options, listNetChangeObservers(facts));
-  const userWrites = hasUserWrites ? { statements, callback: options.write } : undefined;
   const dependencies = await inspectDependencies(session, { model, table, ids, userWrites });
   const noticeOnce = createNoticeFilter(options.onNotice);
   const readsRows = dependencies.readsOtherRows || listReadColumns(table).length > 0;

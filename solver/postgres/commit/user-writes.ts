@@ -5,13 +5,15 @@ import { QueryFailure, type QuerySession, type SqlStatement } from "../session.t
 import type { BalanceTable } from "../table/table.ts";
 import type { TransactionClient, WriteCallback } from "../types.ts";
 import type { EncodedOperation } from "./admitted-operations.ts";
-import { encodeLegs, listAdmittedColumns, selectAdmitted } from "./admitted-table.ts";
+import { encodeLegs, listAdmittedColumns, mayReadInput, selectAdmitted } from "./admitted-table.ts";
 
 /** The user's own writes, which run in a batch's transaction after the balances have changed. */
 export type UserWrites = {
   /** The `writes` of the JSON rules, each preceded by the definition of `admitted`. */
   readonly statements: readonly SqlStatement[];
   readonly callback: WriteCallback | undefined;
+  /** Whether the operations' inputs are needed. They are the costliest part to encode and to parse. */
+  readonly readsInput: boolean;
 };
 
 /** Matches the spaces and comments before a keyword. */
@@ -27,27 +29,34 @@ export async function prepareUserWrites(
   session: QuerySession,
   table: BalanceTable,
   writes: readonly string[],
-): Promise<readonly SqlStatement[]> {
+  callback: WriteCallback | undefined,
+): Promise<UserWrites | undefined> {
+  if (writes.length === 0 && callback === undefined) return undefined;
+  let readsInput = callback !== undefined;
   const statements = writes.map((text) => {
     const match = withPattern.exec(text);
     const rest = match === null ? text : `, ${text.slice(match[0].length)}`;
     return `with ${match?.[1] ?? ""} admitted as (${selectAdmitted(table, "$1")})\n${rest}`;
   });
   for (const [index, text] of statements.entries()) {
-    await session({ text: `explain ${text}`, values: ["[]"] }).catch((error: unknown) => {
-      if (!(error instanceof QueryFailure) || error.sqlState === undefined) throw error;
-      const columns = listAdmittedColumns(table).map(([name]) => name);
-      throw new AdmissionError(
-        "setup",
-        `The rules' statement at /writes/${index} cannot be run: ${error.message}. It must be one insert, update, delete or select, and can read admitted (${columns.join(", ")}).`,
-      );
-    });
+    const plan = await session({ text: `explain verbose ${text}`, values: ["[]"] }).catch(
+      (error: unknown) => {
+        if (!(error instanceof QueryFailure) || error.sqlState === undefined) throw error;
+        const columns = listAdmittedColumns(table).map(([name]) => name);
+        throw new AdmissionError(
+          "setup",
+          `The rules' statement at /writes/${index} cannot be run: ${error.message}. It must be one insert, update, delete or select, and can read admitted (${columns.join(", ")}).`,
+        );
+      },
+    );
+    readsInput ||= mayReadInput(writes[index] ?? "", plan.join());
   }
-  return statements.map((text, index) => ({
+  const prepared = statements.map((text, index) => ({
     text,
     isUserCode: true,
     ...(relativeTimePattern.test(text) ? {} : { name: `write ${index}` }),
   }));
+  return { statements: prepared, callback, readsInput };
 }
 
 /** The server reads these literals when it parses a statement, so a prepared one would keep their first value. */
