@@ -3,7 +3,14 @@ import type { LineChart } from "../charts/growth.ts";
 import type { BenchmarkMessages } from "../i18n/messages/benchmark.ts";
 
 /** The workloads of `bench/admission/postgres.ts`, in the order of the legend. */
-const workloads = ["rules-hot", "hot", "rules-uniform", "uniform"] as const;
+const workloads = [
+  "rules-hot",
+  "hot",
+  "rules-uniform",
+  "uniform",
+  "history-hot",
+  "history-uniform",
+] as const;
 
 /**
  * Builds the chart of `yichus/postgres` against its baseline: a line for each workload, with a point for every

@@ -235,13 +235,12 @@ function createSqlWriters(plain: pg.Client, optimistic: pg.Client) {
   };
 }
 
-/** Checks that the user's writes were committed exactly with the applied operations. */
-async function expectUserWrites(
+/** Checks that the history was committed exactly with the applied operations. */
+async function expectHistory(
   sql: (text: string) => Promise<readonly unknown[][]>,
   recorded: ReadonlySet<unknown>,
 ) {
   const applied = operations.filter(({ id }) => recorded.has(id));
-  expect((await sql("table outbox")).flat().toSorted()).toEqual([...recorded].toSorted());
   const legs = applied.flatMap(({ id, input: { source, target, amount } }) => [
     `${id} ${source} -${amount}`,
     `${id} ${target} ${amount}`,
@@ -279,13 +278,12 @@ async function runPlainTransfer(client: pg.Client): Promise<void> {
 }
 
 test.for([
-  ["in transactions, with its history and outbox rows", { newKeys: 0, writes }, 240],
-  ...nightly(["under a shared limit", sharedLimit, 150]),
-  ["in guarded writes and their fallback", { newKeys: 0 }, 120],
+  ["in transactions, with its history and outbox rows", { newKeys: 0, writes }, 240, true],
+  ...nightly(["under a shared limit", sharedLimit, 150, true]),
+  ["in guarded writes and their fallback, with its history", { newKeys: 0, writes }, 120, false],
 ] as const)(
   "despite killed workers, dropped and silent connections and concurrent SQL writers, each id is applied exactly once %s",
-  async ([, rules, transferCount]) => {
-    const hasWrites = "writes" in rules;
+  async ([, rules, transferCount, hasOutbox]) => {
     const db = await createDatabase(schema);
     const directory = mkdtempSync(join(tmpdir(), "yichus-faults-"));
     onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
@@ -293,7 +291,7 @@ test.for([
     const options = {
       sources: [createRulesFile({ limits, ...rules })],
       // Small batches often fit.
-      batchMax: hasWrites ? undefined : 2,
+      batchMax: hasOutbox ? undefined : 2,
       database: `postgres://${db.role}@/postgres?host=${directory}&keepalives_idle=1`,
       table: "accounts",
       keyColumn: "account",
@@ -309,7 +307,7 @@ test.for([
     const services = openingTransfers.map(async (opening, worker) => {
       const job = join(directory, `${worker}.json`);
       const assigned = [...opening, ...transfers.filter((_, index) => index % 3 !== worker)];
-      writeFileSync(job, JSON.stringify({ options, operations: assigned, hasOutbox: hasWrites }));
+      writeFileSync(job, JSON.stringify({ options, operations: assigned, hasOutbox }));
       if (worker > 0 && !includesNightly) return started.then(() => runWorker(job, onVerdict));
       const onProcessVerdict = (): void => {
         onStart();
@@ -335,7 +333,9 @@ test.for([
     expect(new Set(admitted).size).toBe(admitted.length);
     expect(new Set([...admitted, ...alreadyApplied])).toEqual(recorded);
 
-    if (hasWrites) await expectUserWrites(db.sql, recorded);
+    await expectHistory(db.sql, recorded);
+    if (hasOutbox)
+      expect((await db.sql("table outbox")).flat().toSorted()).toEqual([...recorded].toSorted());
     if (rules === sharedLimit) expect(recorded.size).toBe(seatCount);
 
     const plainRows = (await sqlWriter.query("table plain_transfers")).rows;
@@ -357,7 +357,7 @@ test.for([
     const eventCounts = {
       ...disconnectCounts,
       ...silence,
-      ...(hasWrites ? {} : guardedCounts),
+      ...(hasOutbox ? {} : guardedCounts),
       staleVersions,
       plain: plainRows.length,
       deferred: getIdsWithVerdict("deferred").length,

@@ -40,6 +40,8 @@ export const messages = {
       hot: "hot account, Bosatsu handlers",
       "rules-uniform": "uniform accounts, JSON rules",
       uniform: "uniform accounts, Bosatsu handlers",
+      "history-hot": "hot account, JSON rules with history",
+      "history-uniform": "uniform accounts, JSON rules with history",
     },
   },
   models: "The Promela models for SPIN:",

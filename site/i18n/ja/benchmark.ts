@@ -36,6 +36,8 @@ export const messages: BenchmarkMessages = {
       hot: "ホット口座、Bosatsuハンドラー",
       "rules-uniform": "一様な口座、JSONルール",
       uniform: "一様な口座、Bosatsuハンドラー",
+      "history-hot": "ホット口座、履歴付きのJSONルール",
+      "history-uniform": "一様な口座、履歴付きのJSONルール",
     },
   },
   models: "SPIN に渡すモデル（Promela）：",
