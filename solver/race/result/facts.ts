@@ -51,22 +51,25 @@ export function getResponseFacts(
   let facts: RowFact[] = [];
   let text = "";
   for (const { participantIndex, statement, responses } of steps) {
-    if (participantIndex === callIndex) {
-      text = statement.text;
+    if (participantIndex === callIndex) text = statement.text;
+    if (participantIndex === callIndex && beginsTransaction(statement)) {
       // Discard the responses of an earlier attempt.
-      if (statement.begin !== undefined || describeStatement(text).commands.includes("begin")) {
-        if (isRetry || !context.keepsEarlier) facts = [];
-        isRetry = false;
-      }
+      if (isRetry || !context.keepsEarlier) facts = [];
+      isRetry = false;
     }
     if (isLeftOut(text, context)) continue;
-    for (const [responderIndex, response] of responses) {
-      if (responderIndex !== callIndex || ignored.has(response)) continue;
-      isRetry ||= "refused" in response || response.done === "ROLLBACK";
+    const own = responses.filter(
+      ([index, response]) => index === callIndex && !ignored.has(response),
+    );
+    isRetry ||= own.some(([, response]) => "refused" in response || response.done === "ROLLBACK");
+    for (const [, response] of own)
       facts.push(toResponseFact([callIndex, facts.length], text, response, context));
-    }
   }
   return facts;
+}
+
+function beginsTransaction({ begin, text }: ExecutedStep["statement"]): boolean {
+  return begin !== undefined || describeStatement(text).commands.includes("begin");
 }
 
 /** Returns whether the response to a statement is not compared. */
