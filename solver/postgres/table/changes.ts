@@ -11,7 +11,7 @@ export type Writer = {
   readonly written: readonly string[];
 };
 
-export type ChangedTable = {
+type ChangedTable = {
   readonly oid: string;
   readonly name: string;
   /** The oid of the written table that leads here. */

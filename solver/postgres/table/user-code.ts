@@ -5,7 +5,7 @@ import { quoteIdentifier } from "./catalog.ts";
 // `immutable`. But without dynamic SQL, a body can reach only what it names, so names are matched in its text. A name
 // in a comment or a string counts too, which can only make yichus slower.
 
-export type UserFunction = {
+type UserFunction = {
   readonly oid: string;
   readonly name: string;
   readonly definition: string;
