@@ -2,7 +2,11 @@ import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
-import { decodeSandboxes, sandboxesFileName } from "@receipts/formats/engine/sandboxes.ts";
+import {
+  decodeSandboxes,
+  decodeSoftware,
+  sandboxesFileName,
+} from "@receipts/formats/engine/sandboxes.ts";
 import { getProgramPath } from "@receipts/formats/site/downloads.ts";
 import type { Execution } from "receipts/runs/index.ts";
 import { saveShard, sha256 } from "receipts/runs/index.ts";
@@ -193,13 +197,12 @@ describe("a newly accepted demo in another checkout", () => {
 
     const before = decodeManifest(readFileSync(resolveInCopy("deploy-manifest.json"), "utf8"));
     const executions = new Map<string, Execution>();
-    const sandboxes = decodeSandboxes(
-      readFileSync(path.join(root, "artifacts", sandboxesFileName), "utf8"),
-    );
+    const sandboxes = readFileSync(path.join(root, "artifacts", sandboxesFileName), "utf8");
     for (const run of before.runs.filter(({ id }) => !rerunIds.includes(id))) {
       executions.set(run.id, {
         ...(await loadAcceptedExecution(run)),
-        sandbox: sandboxes.get(run.id),
+        sandbox: decodeSandboxes(sandboxes).get(run.id),
+        software: decodeSoftware(sandboxes).get(run.id),
       });
     }
     await saveShard(resolveInCopy("build/shards/others"), { executions, before });
@@ -212,7 +215,7 @@ describe("a newly accepted demo in another checkout", () => {
     writeInCopy(".astro/data-store.json", "[]");
     const { status, output } = copy.run("build.ts", "--joined", "build/shards");
     expect(output).toMatch(/(\d+) runs, \1 good/);
-    expect(status).toBe(0);
+    expect(status, output).toBe(0);
     for (const page of ["demos/fruit-shelf", "blog/a-note", "runs/fruit-shelf/sample"]) {
       for (const language of ["en", "ja"]) {
         expect(existsSync(resolveInCopy(`dist/${language}/${page}/index.html`))).toBe(true);
