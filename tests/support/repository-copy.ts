@@ -110,7 +110,8 @@ function linkPackages(directory: string): void {
   const packages = path.join(directory, "node_modules");
   mkdirSync(path.join(packages, "@receipts"), { recursive: true });
   for (const entry of readdirSync(path.join(root, "node_modules")).sort()) {
-    if (entry === "@receipts" || workspaces.has(entry)) continue;
+    // Astro stores a site's content in `.astro`, so copies that shared it would build each other's posts.
+    if (entry === ".astro" || entry === "@receipts" || workspaces.has(entry)) continue;
     symlinkSync(path.join(root, "node_modules", entry), path.join(packages, entry));
   }
   for (const [name, workspace] of workspaces) {
