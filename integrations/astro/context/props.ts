@@ -28,8 +28,8 @@ export type CodeComponent = (props: {
 export type StreamComponent = (props: { text: string; run: Run }) => unknown;
 
 /** Fails the build if a prop of a component is misspelled, and warns about other unknown props. */
-export function checkProps<Props extends RunProps>(
-  { url, props }: { readonly url: URL; readonly props: Props },
+export function checkProps<Props extends object>(
+  { url, props }: { readonly url: URL; readonly props: Props & Pick<RunProps, "where"> },
   component: string,
   table: NoInfer<OptionTable<Props>>,
 ): void {
