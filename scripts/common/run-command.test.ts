@@ -41,7 +41,7 @@ test.each(
 
 test("a script that crashes exits with code 3, even while it has work pending", () => {
   const source = `
-    import { runAsScript } from "./scripts/run-command.ts";
+    import { runAsScript } from "./scripts/common/run-command.ts";
     const run = () => {
       setTimeout(() => console.log("still running"), 5000);
       throw new Error("crashed");
