@@ -48,6 +48,7 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
       "solver/postgres/commit/guarded-write.ts",
       "solver/postgres/commit/retry.ts",
       "solver/postgres/commit/wait-for-rows.ts",
+      "solver/postgres/connection.ts",
       "solver/postgres/queue/batcher.ts",
       "solver/postgres/queue/lock-waits.ts",
       // Deadlines for an application's processes and connections.

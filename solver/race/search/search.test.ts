@@ -58,7 +58,12 @@ const inTransaction = (work: ClientCallback) =>
 const counterSchema = "create table c (n int); insert into c values (0);";
 
 test.for([
-  ["caught-exception", "read committed", "2 of 8"],
+  [
+    "caught-exception",
+    "read committed",
+    "2 of 8",
+    [expect.stringContaining("is_new ran as one step")],
+  ],
   ["now-is-taken-early", "read committed", "2 of 6"],
   ["clock-in-two-tables", "read committed", "3 of 6"],
   ["savepoint-frees-row", "read committed", "11 of 18"],
@@ -67,10 +72,10 @@ test.for([
   ["create-table-at-start", "read committed", "2 of 4"],
 ] as const)(
   "the race in %s.sql at isolation level %s breaks a rule in %s interleavings",
-  async ([name, level, expected]) => {
+  async ([name, level, expected, notes]) => {
     const result = await raceCaseFile(name, { levels: [level] });
     expect(getCounts(result)).toEqual([expected]);
-    expect(result.levels[0]?.notes).toBeUndefined();
+    expect(result.levels[0]?.notes).toEqual(notes);
   },
 );
 

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { assertProperty } from "../../../property.testing.ts";
 import { isLint } from "../../tree/problem.ts";
 import { checkStatements, predefOnly } from "../checked.testing.ts";
 import { checkRecursion } from "./recursion.ts";
@@ -92,7 +93,7 @@ const points = numbers.flatMap((n) => numbers.map((m) => ({ n, m })));
 
 test("property: when the termination check accepts a recursion on an Int, every recursive call passes a smaller, non-negative argument", () => {
   const outcome = { accepted: 0, rejected: 0, falselyRejected: 0 };
-  fc.assert(
+  assertProperty(
     fc.property(fc.array(branch, { minLength: 1, maxLength: 3 }), (branches) => {
       const program = [
         "def f(n: Int, m: Int) -> Int:",
@@ -114,9 +115,13 @@ test("property: when the termination check accepts a recursion on an Int, every 
         if (isDecreasing) outcome.falselyRejected += 1;
       }
     }),
-    { numRuns: 500 },
+    {
+      numRuns: 750,
+      assertCoverage: () => {
+        expect(outcome.falselyRejected).toBe(0);
+        expect(outcome.accepted).toBeGreaterThan(80);
+        expect(outcome.rejected).toBeGreaterThan(80);
+      },
+    },
   );
-  expect(outcome.falselyRejected).toBe(0);
-  expect(outcome.accepted).toBeGreaterThan(80);
-  expect(outcome.rejected).toBeGreaterThan(80);
 });

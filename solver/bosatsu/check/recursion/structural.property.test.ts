@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { assertProperty } from "../../../property.testing.ts";
 import { isLint } from "../../tree/problem.ts";
 import { checkStatements, predefOnly } from "../checked.testing.ts";
 import { checkRecursion } from "./recursion.ts";
@@ -207,7 +208,7 @@ const smallValues = [
 test("property: a structural recursion that the termination check accepts terminates for every small starting value", () => {
   const outcome = { accepted: 0, nonTerminating: 0 };
   const targets: fc.Arbitrary<readonly number[]> = fc.constantFrom([0], [1], [0, 1]);
-  fc.assert(
+  assertProperty(
     fc.property(
       fc.array(branchArbitrary, { minLength: 1, maxLength: 2 }),
       targets,
@@ -240,8 +241,12 @@ test("property: a structural recursion that the termination check accepts termin
         expect(alwaysTerminates, program).toBe(true);
       },
     ),
-    { numRuns: 600 },
+    {
+      numRuns: 900,
+      assertCoverage: () => {
+        expect(outcome.accepted).toBeGreaterThan(30);
+        expect(outcome.nonTerminating).toBeGreaterThan(60);
+      },
+    },
   );
-  expect(outcome.accepted).toBeGreaterThan(30);
-  expect(outcome.nonTerminating).toBeGreaterThan(60);
 });

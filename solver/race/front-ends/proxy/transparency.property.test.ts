@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { serialize } from "pg-protocol";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { includesNightly } from "../../../../tests/support/nightly.ts";
+import { assertAsyncProperty } from "../../../property.testing.ts";
 import { connect } from "../../database/session.ts";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
 import { createPersistentDatabase } from "../../database/temporary-database.ts";
@@ -183,8 +184,10 @@ test("a client receives the same replies while the proxy reads its table locks",
   const property = fc.asyncProperty(fc.array(exchanges, { maxLength: 6 }), async (script) => {
     expect(await run(proxied, script)).toEqual(await run(direct, script));
   });
-  await fc.assert(property, { numRuns: 15 * Number(process.env["RACE_PROGRAMS"] ?? 1) });
-  expect([...locked].sort()).toEqual(["late", "t"]);
+  await assertAsyncProperty(property, {
+    numRuns: 24 * Number(process.env["RACE_PROGRAMS"] ?? 1),
+    assertCoverage: () => expect([...locked].sort()).toEqual(["late", "t"]),
+  });
   port.close();
   await admin.end();
 });
