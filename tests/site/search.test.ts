@@ -15,7 +15,7 @@ type SearchCase = readonly [query: string, ...pages: string[]];
 const sharedCases: readonly SearchCase[] = [
   ["expectNoRace", "docs/race/expect-no-race/"],
   ["csv import", "docs/evenly/import-export/"],
-  ["deploy", "docs/deploying/"],
+  ["deploy", "docs/deploying/", "docs/receipts/site/"],
   ["pg_snapshot_xmin", watermarkPost, ledgerPost],
   ["複式簿記", ledgerPost],
   ["vitest", "docs/race/expect-no-race/"],
