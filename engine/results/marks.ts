@@ -63,6 +63,28 @@ export function markFigure(
 }
 
 /**
+ * Marks an integer that the caller has formatted as `text`, with any separators. If `text` has decimals, the integer
+ * counts units of the last decimal place, as an amount in cents does.
+ */
+export function markInteger(
+  { value, ...source }: Source & { readonly pointer: string; readonly value: string },
+  text: string,
+): MarkAttributes {
+  if (text === formatFigureValue(value, "en", "grouped"))
+    return toAttributes({ kind: "value", ...source, format: "grouped" });
+  const decimals = text.split(".")[1]?.length ?? 0;
+  const shown = text.replaceAll(/\d/g, "#");
+  const plain = `${value.startsWith("-") ? "-" : ""}${shown.replaceAll(/[^#.]/g, "")}`;
+  const rounding = { minimumFractionDigits: decimals };
+  const layouts = [[shown, plain, -decimals] as const];
+  return toAttributes({
+    kind: "value",
+    ...source,
+    format: { language: "en", options: {}, rounding, layouts },
+  });
+}
+
+/**
  * Formats the first rows of a table. The `<table>` that gets `attributes` must contain `headers` and the returned
  * rows, with only text in its cells. `formats` has one entry for each column.
  */

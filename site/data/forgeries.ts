@@ -1,6 +1,9 @@
 import { failBuild } from "@receipts/astro/reading/fail-build.ts";
+import type { Attributes } from "../markup/markup.ts";
 import { getMemberName } from "../views/ledger-text.ts";
+import { formatSignedYen } from "../views/yen.ts";
 import { findGroup, loadSnapshot } from "./ledger.ts";
+import { createNumberMarker } from "./mark-numbers.ts";
 import { readArtifactText } from "./outputs.ts";
 import { getRun } from "./runs.ts";
 
@@ -23,6 +26,8 @@ export type BillLine = {
   readonly isPaid: boolean;
   /** The amount in the currency's minor units. */
   readonly minor: bigint;
+  /** The audit's mark for the amount, written with its sign. */
+  readonly mark: Attributes | undefined;
 };
 
 export type Forgery = {
@@ -55,10 +60,12 @@ export function loadBill(id: string): readonly BillLine[] {
   const group = findGroup(loadSnapshot(id), undefined);
   const { postings } =
     group.journals[0] ?? failBuild(undefined, `the book of "${id}" has no journal`);
-  return postings.map(({ member, kind, minor }) => ({
+  const { getMark } = createNumberMarker(id, "evenly.book");
+  return postings.map(({ member, kind, minor }, index) => ({
     member: getMemberName(group, member),
     isPaid: kind === "EXPENSE_PAID",
     minor,
+    mark: getMark(formatSignedYen(minor), `/groups/0/journals/0/postings/${index}/minor`),
   }));
 }
 

@@ -5,6 +5,8 @@ export type MarkupElement = {
   readonly tag: string;
   readonly attributes: Attributes;
   readonly children: readonly Markup[];
+  /** JSON pointers to the parts of a result that contain the numbers in this element. */
+  readonly sources?: readonly string[];
 };
 
 /**
@@ -19,6 +21,11 @@ export function element(
   ...children: readonly Markup[]
 ): MarkupElement {
   return { tag, attributes, children };
+}
+
+/** Records where an element's numbers come from, so that the build can mark them for the audit. */
+export function withSources(target: MarkupElement, ...sources: readonly string[]): MarkupElement {
+  return { ...target, sources };
 }
 
 /** Returns the attributes that are set, as pairs of name and text. */

@@ -1,6 +1,6 @@
 import type { Admission, AdmissionPrice } from "@receipts/formats/solver/admission.ts";
 import type { AdmissionMessages } from "../i18n/messages/admission.ts";
-import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
+import { element, type Markup, type MarkupElement, withSources } from "../markup/markup.ts";
 
 /**
  * Renders the number at a JSON pointer into the admission result. On statically built pages, the number links to the
@@ -66,7 +66,15 @@ export function renderWitnesses(
 ): Markup {
   return components.map((component, index) => {
     const candidates = renderFigure(`/components/${index}/candidates`, "count");
-    return renderWitness(component, messages, { candidates, bound: renderFigure("/searchBound") });
+    const witness = renderWitness(component, messages, {
+      candidates,
+      bound: renderFigure("/searchBound"),
+    });
+    return withSources(
+      witness,
+      `/components/${index}/safeOrders`,
+      `/components/${index}/allOrders`,
+    );
   });
 }
 

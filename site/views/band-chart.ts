@@ -11,7 +11,7 @@ import {
   listLineHeight,
 } from "../charts/escrow-bands.ts";
 import type { AdmissionMessages } from "../i18n/messages/admission.ts";
-import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
+import { element, type Markup, type MarkupElement, withSources } from "../markup/markup.ts";
 
 type BandMessages = AdmissionMessages["bands"];
 
@@ -35,7 +35,9 @@ export function renderBandChart(
   options: ChartOptions,
 ): MarkupElement {
   const layout = layOutEscrowBands(admission, options.frame);
-  const rows = layout.rows.map((row) => renderBandRow(row, layout, options));
+  const rows = layout.rows.map((row, index) =>
+    withSources(renderBandRow(row, layout, options), `/keys/${index}`),
+  );
   return renderChartFrame(layout, options, rows);
 }
 
@@ -62,7 +64,7 @@ export function renderChartFrame(
   );
 }
 
-function renderBandRow(row: BandRow, layout: BandLayout, options: ChartOptions): Markup {
+function renderBandRow(row: BandRow, layout: BandLayout, options: ChartOptions): MarkupElement {
   const { y, overshoots, hiddenOvershoots } = row;
   const { frame, messages } = options;
   return element(
@@ -128,7 +130,7 @@ export function renderExcess({ kind, from, to, limit, y }: BandOvershoot, label:
     element("line", { class: "excess within", x1: from, x2: limit, y1: y, y2: y }),
     element("line", { class: "excess beyond", x1: limit, x2: to, y1: y, y2: y }),
     element("line", { class: "limit", x1: limit, x2: limit, y1: y - 6, y2: y + 6 }),
-    renderLabel("refusal", position, label),
+    withSources(renderLabel("refusal", position, label), "/operations/*/why/*/shortfall"),
   ];
 }
 

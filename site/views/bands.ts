@@ -1,7 +1,7 @@
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 import { narrowFrame, wideFrame } from "../charts/escrow-bands.ts";
 import type { AdmissionMessages } from "../i18n/messages/admission.ts";
-import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
+import { element, type Markup, type MarkupElement, withSources } from "../markup/markup.ts";
 import { renderBandChart } from "./band-chart.ts";
 import {
   cell,
@@ -46,12 +46,15 @@ export function renderBandTable(
 ): Markup {
   const numbers = [messages.initial, messages.low, messages.high, messages.final];
   const head = [columnHead(messages.key), numbers.map(numberHead), columnHead(messages.limits)];
-  const rows = keys.map(({ key, initial, final, interval, bounds }) => {
+  const rows = keys.map(({ key, initial, final, interval, bounds }, index) => {
     const limits = bounds.map(({ name, kind, limit }) =>
       kind === "at_least" ? messages.atLeast(name, limit) : messages.atMost(name, limit),
     );
     const amounts = [initial, interval.low, interval.high, final].map(numberCell);
-    return row(rowHead(element("code", {}, key)), amounts, cell(limits.join("; ")));
+    return withSources(
+      row(rowHead(element("code", {}, key)), amounts, cell(limits.join("; "))),
+      `/keys/${index}`,
+    );
   });
   return scrollable(messages.title, table({ class: "intervals", head, rows }));
 }

@@ -42,6 +42,7 @@ export function renderCorrection(
     journals: journals.map((amounts, index) => ({
       title: messages.correction.journals[index] ?? "",
       code: bill.keys[index] ?? "",
+      source: `/groups/0/journals/${index}`,
       postings: amounts.map((amount) => ({ amount })),
     })),
     totals: [

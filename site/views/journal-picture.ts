@@ -1,4 +1,4 @@
-import { element, type Markup } from "../markup/markup.ts";
+import { element, type Markup, withSources } from "../markup/markup.ts";
 import { row, rowHead, table } from "./table.ts";
 import { formatSignedYen } from "./yen.ts";
 
@@ -16,6 +16,8 @@ type PicturedJournal = {
   readonly title: string;
   /** The journal's kind or idempotency key. */
   readonly code: string;
+  /** The JSON pointer to the journal in its ledger's snapshot. */
+  readonly source: string;
   readonly postings: readonly { readonly amount: bigint; readonly kind?: string }[];
 };
 
@@ -45,9 +47,10 @@ export function renderJournalPicture(picture: JournalPicture): Markup {
   const rows = postingNames.map((name, index) =>
     row(
       rowHead(name),
-      journals.map(({ postings }) => {
+      journals.map(({ postings, source }) => {
         const { amount = 0n, kind } = postings[index] ?? {};
-        return element("td", {}, formatSignedYen(amount), " ", kind && element("code", {}, kind));
+        const content = [formatSignedYen(amount), " ", kind && element("code", {}, kind)];
+        return withSources(element("td", {}, content), `${source}/postings/${index}/minor`);
       }),
     ),
   );

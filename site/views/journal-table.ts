@@ -6,7 +6,7 @@ import type {
 import type { Language } from "@receipts/formats/site/languages.ts";
 import { ledgerMessages } from "../i18n/messages/ledger.ts";
 import { formatDate } from "../i18n/messages/locale.ts";
-import { type Attributes, element, type Markup } from "../markup/markup.ts";
+import { type Attributes, element, type Markup, withSources } from "../markup/markup.ts";
 import { formatLedgerAmount, getMemberName } from "./ledger-text.ts";
 import { cell, columnHead, numberCell, numberHead, row } from "./table.ts";
 
@@ -18,8 +18,6 @@ type JournalTableOptions = {
   /** Returns the remarks after a journal's date, such as which journal it reverses. */
   readonly remarks: (journal: SnapshotJournal) => readonly Markup[];
   readonly attributes?: (journal: SnapshotJournal) => Attributes;
-  /** Returns the attributes that let an audit check the amount of a posting. */
-  readonly markPosting?: (journal: SnapshotJournal, index: number, text: string) => Attributes;
 };
 
 /** Returns a table with a heading for each journal and a row for each of its postings. */
@@ -47,7 +45,7 @@ export function renderJournalTable(
 
 function renderJournalRows(
   journal: SnapshotJournal,
-  { snapshot, group, language, remarks, markPosting }: JournalTableOptions,
+  { snapshot, group, language, remarks }: JournalTableOptions,
 ): Markup {
   const { sequence, kind, title, date, key, postings } = journal;
   const messages = ledgerMessages[language];
@@ -63,6 +61,7 @@ function renderJournalRows(
     ],
     element("span", { class: "soft" }, details, element("br"), element("code", {}, key)),
   );
+  const source = `/groups/${snapshot.groups.indexOf(group)}/journals/${group.journals.indexOf(journal)}`;
   const rows = postings.map(({ member, kind: postingKind, currency, minor }, index) =>
     row(
       cell(getMemberName(group, member)),
@@ -70,7 +69,7 @@ function renderJournalRows(
       [minor, -minor].map((side) => {
         if (side <= 0n) return numberCell("");
         const text = formatLedgerAmount(snapshot, currency, side);
-        return element("td", { class: "number", ...markPosting?.(journal, index, text) }, text);
+        return withSources(numberCell(text), `${source}/postings/${index}/minor`);
       }),
       element("td", { class: "soft" }, currency),
     ),

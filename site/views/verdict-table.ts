@@ -1,7 +1,13 @@
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 import { buildOperationTable } from "../data/operation-table.ts";
 import type { AdmissionMessages } from "../i18n/messages/admission.ts";
-import { createVerdictBadge, element, type Markup, type MarkupElement } from "../markup/markup.ts";
+import {
+  createVerdictBadge,
+  element,
+  type Markup,
+  type MarkupElement,
+  withSources,
+} from "../markup/markup.ts";
 import { renderRichText } from "./rich-text.ts";
 import { columnHead, scrollable, table } from "./table.ts";
 
@@ -19,7 +25,7 @@ export function renderVerdictTable(
   const fields = columns.map(({ name, numeric }) =>
     element("th", { scope: "col", class: numeric && "number" }, headings[name] ?? name),
   );
-  const renderRow = ({ operation, cells }: Row): Markup => {
+  const renderRow = ({ operation, cells }: Row, position: number): Markup => {
     const { id, verdict } = operation;
     const values = cells.map((cell, index) =>
       element("td", { class: columns[index]?.numeric === true && "number" }, cell),
@@ -34,7 +40,9 @@ export function renderVerdictTable(
         element("td", {}, createVerdictBadge(verdict, messages.verdicts[verdict])),
       ),
       reasons.length > 0 && renderReasonRow(reasons, columns.length),
-    ].filter((row) => row !== false);
+    ]
+      .filter((row) => row !== false)
+      .map((row) => withSources(row, `/operations/${position}`));
   };
   const head = [columnHead(messages.operation), fields, columnHead(messages.verdict)];
   const label = messages.table;
@@ -51,7 +59,13 @@ export function renderIndependenceHints(
 ): MarkupElement | undefined {
   const paragraphs = messages
     .independence(admission)
-    .map((hint) => element("p", {}, renderRichText(hint)));
+    .map((hint) =>
+      withSources(
+        element("p", {}, renderRichText(hint)),
+        "/keys/*/independentIff",
+        "/keys/*/initial",
+      ),
+    );
   return paragraphs.length === 0 ? undefined : element("div", { class: "why" }, paragraphs);
 }
 

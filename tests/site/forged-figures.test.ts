@@ -13,7 +13,7 @@ const pages = ["en", "ja"].flatMap((language) =>
 );
 
 test.each(pages)(
-  "changing any one figure of %s fails the audit, even with a matching page digest",
+  "the audit reports each changed figure of %s, even with a matching page digest",
   async (page) => {
     const html = readSiteFile(page).toString();
     const figures = [...html.matchAll(figurePattern)];
@@ -23,21 +23,27 @@ test.each(pages)(
       problems: [],
       figures: figures.length,
     });
-    for (const { 0: match, 1: text = "", index } of figures) {
-      const forged = text.replace(/[\da-z](?=[^\da-z]*$)/i, (last) => (last === "7" ? "8" : "7"));
-      const end = index + match.length;
-      const report = await auditForged(
-        page,
-        html.slice(0, end - text.length) + forged + html.slice(end),
-      );
-      expect(report, match).toMatchObject({
-        status: 1,
-        problems: [{ sentence: expect.stringContaining(page) }],
-      });
-      expect(report.problems[0]?.sentence).toContain(forged);
-    }
+    const forge = (text: string) =>
+      text.replace(/[\da-z](?=[^\da-z]*$)/i, (last) => (last === "7" ? "8" : "7"));
+    const report = await auditForged(page, html.replaceAll(figurePattern, forge));
+    expect(report.status).toBe(1);
+    expect(
+      report.problems.map(({ sentence }) => sentence.split("the page says ")[1]).sort(),
+    ).toEqual(figures.map(([, text = ""]) => `${forge(text)}.`).sort());
+    expect(report.problems.filter(({ sentence }) => !sentence.includes(page))).toEqual([]);
   },
 );
+
+test.each(pages)("every amount in the tables and escrow charts of %s has a mark", (page) => {
+  // A table's footer has totals that the page computes.
+  const html = readSiteFile(page)
+    .toString()
+    .replaceAll(/<tfoot.*?<\/tfoot>/gs, "");
+  const amounts =
+    html.match(/<(?:td|dd|b|s|tspan|text class="value")(?: [^>]*)?>[-+\u2212]?\d[\d,.]* ?</g) ?? [];
+  expect(amounts.length).toBeGreaterThan(20);
+  expect(amounts.filter((amount) => !amount.includes("data-receipts-mark="))).toEqual([]);
+});
 
 test("every figure of the site has a mark", () => {
   const tags = listContentPages().flatMap(

@@ -9,7 +9,7 @@ import {
 } from "../../charts/escrow-bands.ts";
 import type { AdmissionMessages } from "../../i18n/en/admission.ts";
 import type { WorkbenchMessages } from "../../i18n/en/workbench.ts";
-import { element, type Markup } from "../../markup/markup.ts";
+import { element, type Markup, withSources } from "../../markup/markup.ts";
 import { type AdmissionView, listDeferringKeys } from "../../workers/admission-view.ts";
 import {
   bandCenterY,
@@ -47,7 +47,7 @@ export function renderWorkbenchChart(scene: Scene, frame: BandFrame, name: strin
       if (isHolder) return "holder";
       return id === scene.selected?.id ? "selected" : undefined;
     };
-    return element(
+    const band = element(
       "g",
       { transform: `translate(0 ${index * rowHeight})`, "data-key": row.key.key },
       renderBand(row, layout, { ...options, getEmphasis }),
@@ -55,6 +55,7 @@ export function renderWorkbenchChart(scene: Scene, frame: BandFrame, name: strin
         ? renderDrift(admission.replay.drift, layout, scene)
         : renderDeferrals(row, layout, scene),
     );
+    return withSources(band, `/keys/${index}`);
   });
   return renderChartFrame({ ...layout, height: rows.length * rowHeight }, options, rows);
 }
