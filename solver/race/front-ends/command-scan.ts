@@ -37,6 +37,9 @@ type ScanOutput = {
 export function assertScanFlags(options: RaceCommandOptions): void {
   if (options.scan === undefined && options.save !== undefined)
     throw new RaceProblem("--save writes the findings of a scan. Add --scan, or remove --save.");
+  const scanFlag = (["adapter", "port"] as const).find((name) => options[name] !== undefined);
+  if (options.scan === undefined && scanFlag !== undefined)
+    throw new RaceProblem(`--${scanFlag} applies to a scan. Add --scan, or remove --${scanFlag}.`);
   const flag = singleRaceFlags.find(
     (name) => options[name] !== undefined && options[name] !== false,
   );
@@ -75,6 +78,8 @@ export async function runScan(
         scanApplication(socketDirectory, settings, {
           ...rest,
           command,
+          adapter: options.adapter,
+          port: options.port,
           isMissing: expected && ((requests, races) => lacksRace(expected, { requests }, races)),
           // A progress line that wraps cannot be erased.
           onStage: (stage) => progress(stage.slice(0, width - 1)),

@@ -12,11 +12,13 @@ import type { RaceValues } from "./values.ts";
 import { type ValuesFile, withValuesFile } from "./values-file.ts";
 
 /** What a command needs to send requests to a copy of the application of its own. */
-export type CommandContext = {
+export type CommandContext = Pick<RelayOptions, "port"> & {
   readonly serve: string;
   readonly processes: ProcessManager;
   /** The values of the earlier commands. */
   readonly values: RaceValues;
+  /** Variables for the command, but not for the server. */
+  readonly commandEnv?: NodeJS.ProcessEnv | undefined;
 };
 
 type CommandServer = {
@@ -66,7 +68,7 @@ export async function withCommandServer<Result>(
     await server.boot();
     const env = withApplicationUrl(createChildEnv(commandPort, database, values), relay.url);
     const start: CommandServer["start"] = (command, more) =>
-      processes.start(command, { ...env, ...more });
+      processes.start(command, { ...env, ...options.commandEnv, ...more });
     const result = await work({ server, relay, start });
     // The server may still write after its last response.
     await waitUntilSilent(proxy, server.isComputing, bootMsMax);

@@ -1,0 +1,31 @@
+import { dirname, join } from "node:path";
+import type { DatabaseAddress } from "../../../database/session.ts";
+
+/** Makes tests that call the application in their own process send their requests to the scan. */
+export type Adapter = {
+  /** A file that marks a project which the adapter fits. */
+  readonly projectFile: string;
+  /** The tests that it supports, as a phrase for a message. */
+  readonly supportedTests: string;
+  /** What to check if it has passed no request on. */
+  readonly advice: string;
+  readonly open: (address: DatabaseAddress) => Promise<OpenAdapter>;
+};
+
+export type OpenAdapter = {
+  /** The variables that load the adapter into the scan command. */
+  readonly env: NodeJS.ProcessEnv;
+  /** Called after the scan command has ended. */
+  readonly finish: () => Promise<AdapterReport>;
+};
+
+export type AdapterReport = {
+  readonly notes: readonly string[];
+  /** Whether a request that may have written was handled without reaching the scan. */
+  readonly hasBypass: boolean;
+};
+
+/** Returns the path of a file that the tests load. In the package, its directory is beside the bundle. */
+export function getAdapterFile(name: string): string {
+  return join(dirname(import.meta.filename), "adapter-files", name);
+}
