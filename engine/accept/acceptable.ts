@@ -1,5 +1,6 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { type FileChoices, withAcceptedChoices } from "../privacy/choices.ts";
 import { checkSecretValues } from "../privacy/secret-values.ts";
@@ -33,7 +34,7 @@ export function withSettings(accepted: RerunResult, settings: AcceptSettings): R
   );
   const byId = new Map(runs.map((run) => [run.id, run]));
   for (const run of settings.publish.length > 0 ? runs : []) checkPublished(run, accepted, runs);
-  const former = accepted.before.runs.filter(({ outputRule }) => outputRule !== undefined);
+  const former = accepted.before.runs.filter((run) => getRunPolicy(run).propagatesWithholding);
   const published = [...settings.publish, ...choices.publish];
   const listed = withWithheldList({ ...after, runs }, former, published);
   return {

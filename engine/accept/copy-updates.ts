@@ -2,6 +2,7 @@ import { lstatSync, rmSync } from "node:fs";
 import path from "node:path";
 import { describeFsError } from "@receipts/disk/fs-error.ts";
 import { isWithheld, type Run, type RunOutput } from "@receipts/formats/engine/manifest.ts";
+import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { sha256 } from "../bytes.ts";
 import { listResolvedPaths } from "../git/repositories.ts";
 import { isCommitted } from "../git/tracked-files.ts";
@@ -19,7 +20,7 @@ import {
   findDifferingCopies,
   readCopy,
 } from "../runs/comparison/output-copies.ts";
-import { createPlaceFinder, findPlaces, managesPlaces } from "../runs/comparison/output-places.ts";
+import { createPlaceFinder, findPlaces } from "../runs/comparison/output-places.ts";
 import type { Execution } from "../runs/execution/execution.ts";
 import { getKindOnDisk } from "../runs/inputs/project-view.ts";
 import { isSamePicture } from "../runs/png.ts";
@@ -130,7 +131,7 @@ function findRival(
     (other) =>
       other.id !== run.id &&
       writers.includes(other.id) &&
-      other.trackedOutputs === "update" &&
+      getRunPolicy(other).updatesTrackedCopies &&
       other.products.some(
         (it) => getOutputPath(other, it) === file && it.digest && it.digest.sha256 !== digest,
       ),
@@ -159,7 +160,7 @@ function findUnsavedContent(copy: DifferingCopy, run: Run, entry: Run): string |
 
 /** Lists the copies that have the new results, although receipts did not write them. */
 function listCurrentCopies(run: Run): CopyPlan["current"] {
-  return (managesPlaces(run) ? run.products : []).flatMap((output) => {
+  return (getRunPolicy(run).updatesAllCopies ? run.products : []).flatMap((output) => {
     const file = getOutputPath(run, output);
     const bytes = readCopy(file);
     return bytes && hasAcceptedBytes(run, output, bytes) && !wasPlaced(file, bytes)
@@ -170,7 +171,7 @@ function listCurrentCopies(run: Run): CopyPlan["current"] {
 
 /** Lists the accepted outputs that a run no longer has, and whose places are still taken. */
 function listDroppedOutputs(entry: Run, run: Run): readonly RunOutput[] {
-  if (run.trackedOutputs !== "update" && !managesPlaces(run)) return [];
+  if (!getRunPolicy(run).updatesTrackedCopies) return [];
   const names = new Set(run.products.map(({ name }) => name));
   return entry.products.filter(
     (output) => !names.has(output.name) && getKindOnDisk(getOutputPath(entry, output)) === "file",
@@ -182,7 +183,7 @@ function findReasonToKeep(
   output: RunOutput,
   { before, after }: Versions,
 ): string | undefined {
-  if (!managesPlaces(run)) return "an earlier release added the run";
+  if (!getRunPolicy(run).updatesAllCopies) return "an earlier release added the run";
   const file = getOutputPath(run, output);
   if (isWithheld(output) || findWithheldFiles(before, root).outputs.get(run.id)?.has(output.name))
     return "it is withheld";

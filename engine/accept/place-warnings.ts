@@ -1,12 +1,8 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { getOutputPath } from "../paths/outputs.ts";
 import { formatAcceptCommand } from "../privacy/accept-command.ts";
-import {
-  findPlaces,
-  findWriteBan,
-  isShared,
-  managesPlaces,
-} from "../runs/comparison/output-places.ts";
+import { findPlaces, findWriteBan, isShared } from "../runs/comparison/output-places.ts";
 import { getKindOnDisk } from "../runs/inputs/project-view.ts";
 import { formatCommand } from "../runs/report/format-command.ts";
 
@@ -17,7 +13,9 @@ export function formatSharedPlaceWarnings(
   selected: readonly Run[],
   runs: readonly Run[],
 ): readonly string[] {
-  const managed = selected.filter((run) => managesPlaces(run) && run.products.length > 0);
+  const managed = selected.filter(
+    (run) => getRunPolicy(run).updatesAllCopies && run.products.length > 0,
+  );
   if (managed.length === 0 || runs.filter(({ products }) => products.length > 0).length < 2)
     return [];
   return [...findPlaces(runs)]
@@ -30,7 +28,7 @@ export function formatSharedPlaceWarnings(
 
 /** Returns a note for each run with an output that is absent from its place, as an ignored one is in a fresh clone. */
 export function formatAbsentOutputNotes(runs: readonly Run[]): readonly string[] {
-  const managed = runs.filter(managesPlaces);
+  const managed = runs.filter((run) => getRunPolicy(run).updatesAllCopies);
   const places = managed.length === 0 ? undefined : findPlaces(runs);
   return managed.flatMap((run) => {
     const files = run.products.flatMap((output) => {
@@ -51,9 +49,7 @@ export function formatAbsentOutputNotes(runs: readonly Run[]): readonly string[]
 
 /** Returns a warning for each run that is declared by hand and has a tracked copy, but no `trackedOutputs` setting. */
 export function formatTrackedOutputWarnings(selected: readonly Run[]): readonly string[] {
-  const undecided = selected.filter(
-    (run) => !(run.trackedOutputs ?? run.observed ?? run.outputRule),
-  );
+  const undecided = selected.filter((run) => getRunPolicy(run).warnsOfTrackedCopies);
   const places = findPlaces(undecided);
   return undecided.flatMap((run) => {
     const files = run.products

@@ -1,4 +1,5 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { everyFile, isGlob } from "../paths/globs.ts";
 import { getOutputPath } from "../paths/outputs.ts";
 import { isCacheable } from "../runs/discovery/confirm.ts";
@@ -148,7 +149,7 @@ async function checkFileTimes(run: Run, observation: Observation, executor: Exec
 
 async function compareReversedTimes(run: Run, observation: Observation, executor: Executor) {
   const { accesses, copy } = observation;
-  if (run.inputRule === "read") {
+  if (getRunPolicy(run).prefersReadFiles) {
     // The files that lost a comparison of times are no inputs, so only the whole project has them.
     if (copy.files.size < 2) return [];
     const reversed = await executor.executeInCopy(copy, run, { times: "reversed" });

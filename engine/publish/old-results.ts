@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { getOutputs, type Results } from "../accept/marked-files.ts";
 import { compareFigure, getSource } from "../audit/standalone/compare-figure.ts";
 import { findFigures, isPage } from "../audit/standalone/find-figures.ts";
@@ -111,5 +112,5 @@ async function findOldText(
 
 /** Returns whether an old result of a run stops publishing. A run that an earlier release added only gets a warning. */
 function isStrict(id: string, runs: readonly Run[]): boolean {
-  return runs.some((run) => run.id === id && run.outputRule !== undefined);
+  return runs.some((run) => run.id === id && getRunPolicy(run).rejectsOldResults);
 }

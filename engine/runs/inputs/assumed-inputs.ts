@@ -1,4 +1,5 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { everyFile, matchesGlob } from "../../paths/globs.ts";
 
 // If `add` cannot find a command's inputs, it assumes that it reads every file. A change in one of them is then a reason
@@ -11,7 +12,7 @@ export function hasAssumedInputs({ globs = [] }: Run): boolean {
 
 /** Returns whether a run has the glob `**` of earlier releases, which matches untracked files and publishes tracked ones. */
 export function publishesEveryFile(run: Run): boolean {
-  return hasAssumedInputs(run) && run.inputRule === undefined;
+  return hasAssumedInputs(run) && !getRunPolicy(run).limitsAssumedInputs;
 }
 
 /**

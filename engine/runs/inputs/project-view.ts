@@ -1,6 +1,7 @@
 import { type Dirent, readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { getPageFormat, hasMarkerComment } from "../../markdown/marker-syntax.ts";
 import {
   everyFile,
@@ -118,7 +119,7 @@ function indexOutputs(runs: readonly Run[]) {
 function findMatchingFiles(
   view: Omit<ProjectView, "findMatches">,
   pattern: string,
-  { inputRule }: Run,
+  run: Run,
 ): readonly string[] {
   const parts = pattern.split("/");
   const literal = parts.findIndex(isGlob);
@@ -138,7 +139,7 @@ function findMatchingFiles(
   if (pattern !== everyFile) return files.filter((name) => matchesGlob(pattern, name)).sort();
   const isOutput = (name: string) => view.getProducers(name).length > 0;
   const ignored = findGitIgnored(files, root);
-  const untracked = findUntrackedFiles(inputRule ? files : [], root);
+  const untracked = findUntrackedFiles(getRunPolicy(run).limitsAssumedInputs ? files : [], root);
   const isLeftOut = (name: string) => ignored.has(name) || untracked.has(name) || hasMarkers(name);
   return files.filter((name) => isOutput(name) || !isLeftOut(name)).sort();
 }
