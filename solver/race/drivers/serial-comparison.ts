@@ -5,11 +5,12 @@ import { diffRows } from "../common/row-diff.ts";
 import type { Difference, SerialDifference } from "../common/violation.ts";
 import { findIdPatterns, nameEmbeddedIds } from "../result/embedded-ids.ts";
 import { type FactContext, getResponseFacts, getRowFacts, type RowFact } from "../result/facts.ts";
-import { getReturnFact, isInformative } from "../result/returned-values.ts";
+import { getReturnFact, isInformative, readReturnedLeaves } from "../result/returned-values.ts";
 import { listTableDifferences } from "../result/serial-difference.ts";
 import { findPolledResponses } from "../scheduler/polling.ts";
 import { type Fact, isEqualUpToRenaming } from "../search/renaming.ts";
 import { formatCallEnd, isSameFailure } from "./call-failures.ts";
+import { getReferenceFacts } from "./random-ids.ts";
 import type { SerialOptions } from "./serial-options.ts";
 import type { Baseline, FinishedRun, SerialRun, SerialRunner } from "./serial-runs.ts";
 
@@ -29,10 +30,29 @@ export function isEqual(
   callIndexes: readonly number[],
   comparison: Comparison,
 ): boolean {
-  const getFacts = (run: FinishedRun) => [
-    ...getTableFacts(run, finished, serial, comparison).flat(),
-    ...callIndexes.flatMap((index) => getCallFacts(run, index, serial, comparison)),
-  ];
+  const { schema, initial } = comparison.dbState;
+  const getFacts = (run: FinishedRun) => {
+    const tableFacts = getTableFacts(run, finished, serial, comparison);
+    const tables = schema.tables.map((table, index) => ({
+      table,
+      initialRows: initial[index] ?? [],
+      rows: run.tables[index] ?? [],
+      facts: tableFacts[index] ?? [],
+    }));
+    const returned = (comparison.comparesReturns ? callIndexes : []).map((index) => ({
+      fact: { text: `call ${index}`, ids: [] },
+      // A path is no place, because it can contain a random key, or an index in a list that is sorted by one.
+      values: readReturnedLeaves(run.executed.ended[index]).map(({ text }) => ({
+        place: "",
+        text,
+      })),
+    }));
+    return [
+      ...tableFacts.flat(),
+      ...callIndexes.flatMap((index) => getCallFacts(run, index, serial, comparison)),
+      ...getReferenceFacts(tables, returned),
+    ];
+  };
   return isEqualUpToRenaming(getFacts(finished), getFacts(serial));
 }
 

@@ -19,6 +19,18 @@ test.for<[unknown, string?]>([
 
 test.for<[string, IncomingHttpHeaders, string[]]>([
   [`{"data": {"access": "${token}", "sessionId": "${token}"}}`, {}, ["access", "sessionId"]],
+  ['{"pin": "048213", "took": "12.345ms", "at": "1769853600", "load": "0.12345"}', {}, ["pin"]],
+  [`Your key: ${token}.`, { "content-type": "text/plain" }, ["20 characters in the element body"]],
+  [
+    `<a href="/in?a=1&amp;token=${token}">Go</a><input name="key" value="${token}"><input type=hidden name=code value=${token}>`,
+    {},
+    ["token", "key", "code"],
+  ],
+  [
+    `<script nonce="${token}">${token}</script><input type="hidden" name="_token" value="${token}">`,
+    {},
+    [],
+  ],
   [`access_token=${token}&scope=all`, {}, ["access_token"]],
   [`${token}==\n`, {}, ["body"]],
   ["", { location: `app://back?state=${token}&code=${token}` }, ["code"]],
