@@ -162,6 +162,10 @@ function judgeScan(
 ): number {
   const { expect, strict: isStrict = false } = options;
   const hasGap = isStrict && isIncomplete(document, expected);
+  if (isStrict && expected === undefined && scan.races.some(({ verdict }) => verdict === "bounded"))
+    context.error(
+      "With --strict, a bounded race fails the scan. Raise --preemptions, or accept a saved result with --expect.\n",
+    );
   if (expected === undefined)
     return hasGap || scan.races.some((race) => failsScan(race, isStrict)) ? 1 : 0;
   const differences = compareScans(expected, document, isStrict);
