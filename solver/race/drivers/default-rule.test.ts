@@ -243,3 +243,12 @@ test.for([
     expect(await judge(schema, getKey)).toMatch(expected);
   },
 );
+
+test("a pass names a masked expiry time that the calls update, but not the time of the update", async () => {
+  const schema = `create table plans (id int primary key, until timestamptz, at timestamptz);
+    insert into plans values (1)`;
+  const extend = "update plans set until = greatest(until, now()) + '1 hour', at = now()";
+  expect(await judge(schema, (pool) => pool.query(extend).then(() => "extended"))).toMatch(
+    /^warns.*not compared with serial orders: plans.until\./s,
+  );
+});

@@ -49,8 +49,9 @@ test("a short credential, one in a page, and a lost time that is no reading of t
   ]);
 });
 
-test("a request that was recorded with GraphQL errors counts as rejected although it writes, and is raced against its cause", async () => {
-  const { races } = await scan("/vote/kim /vote/lee");
+test("a request that was recorded with GraphQL errors may have them again, and is raced against their cause", async () => {
+  const { races, out } = await scan("/vote/kim /vote/lee");
+  expect(out).not.toContain("not decided");
   expect(races).toContain("BROKEN #1 GET /vote/kim and #2 GET /vote/lee");
 });
 
