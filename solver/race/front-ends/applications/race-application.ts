@@ -131,15 +131,14 @@ export async function raceFromCurrentState(
 async function prepareDatabase(
   proxy: ProxyState,
   processes: ProcessManager,
-  { setup, prepare, serve = "", recording }: ApplicationSettings,
+  { setup, prepare, serve = "" }: ApplicationSettings,
   { onStage, port }: ApplicationOptions,
 ): Promise<Prepared> {
   onStage?.("running the setup");
   const values = new Map(
     setup === undefined ? [] : await runSetup(setup, processes, proxy.address),
   );
-  const url = port === undefined ? recording?.values[urlVariable] : toLocalUrl(port);
-  if (url !== undefined) values.set(urlVariable, url);
+  if (port !== undefined) values.set(urlVariable, toLocalUrl(port));
   if (prepare === undefined) return { values, notes: [] };
   onStage?.("running the prepare command");
   return runPrepare(proxy, { prepare, serve, processes, values, port });

@@ -3,7 +3,7 @@ import { openPort } from "../proxy/link.ts";
 import { listenDirectly } from "../proxy/listen.ts";
 import type { ProxyState } from "../proxy/proxy-state.ts";
 import { waitUntilSilent } from "../proxy/silence.ts";
-import { createChildEnv, valuesVariable, withApplicationUrl } from "./environment.ts";
+import { createChildEnv, urlVariable, valuesVariable, withApplicationUrl } from "./environment.ts";
 import { describeResponse, formatStatus } from "./http.ts";
 import { formatOutput, type ProcessManager, type RunningCommand } from "./processes.ts";
 import { openRelay, type Relay, type RelayedRequest, type RelayOptions } from "./relay.ts";
@@ -59,11 +59,11 @@ export async function withCommandServer<Result>(
     await openPort(proxy, "prepare"),
     await listenDirectly(host, () => undefined),
   ];
-  const server = createServerCopy(serve, {
-    processes,
-    env: createChildEnv(serverPort, database, values),
-  });
+  const serverEnv = createChildEnv(serverPort, database, values);
+  const server = createServerCopy(serve, { processes, env: serverEnv });
   const relay = await openRelay(server, options);
+  // The server needs its clients' address for origin checks and absolute redirects.
+  serverEnv[urlVariable] = relay.url;
   try {
     await server.boot();
     const env = withApplicationUrl(createChildEnv(commandPort, database, values), relay.url);

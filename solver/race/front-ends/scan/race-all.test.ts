@@ -61,6 +61,7 @@ async function choose(
 test.for<[string, Record<number, ScanVerdict>, string]>([
   ["aaaaa", {}, "1 5"],
   ["ababab", {}, "1 2 5 6"],
+  ["aaAwrb", {}, "1 4 6 2 2+3 4+5"],
   ["aaaA", {}, "1 3 3+4"],
   ["aaabAaa", {}, "1 4 3+5 3 7"],
   ["aAaAaAa", {}, "1 1+2 7"],
@@ -125,7 +126,7 @@ test("a pair that is skipped does not use up a partner, but the attempts are lim
 });
 
 test("a partner that writes the same task precedes those that share only a row that every request writes", async () => {
-  expect((await choose("evvve")).races).toMatch(/^1 1\+5 1\+2 1\+3 2 /);
+  expect((await choose("evvve")).races).toMatch(/^1 2 3 4 5 1\+5 1\+2 1\+3 2\+/);
 });
 
 test("a pair of an expected result is raced beyond the limit on partners", async () => {

@@ -24,6 +24,7 @@ import { confirmRejection, raceIfAccepted } from "./race-rejected.ts";
 import type { Racer, RequestPair } from "./race-requests.ts";
 import { type Recording, recordRequests } from "./record.ts";
 import { createOutputHider } from "./redact.ts";
+import { createRaceCountdown } from "./remaining-races.ts";
 import {
   createStateReader,
   getSqlName,
@@ -118,7 +119,10 @@ async function raceRecording(
     notes: [...prepared.notes, ...getStrayWriteNote(recording), ...notes],
     origin: { initial: recording.initial, values: prepared.values, getSettings },
   });
-  const summary = await raceAll(requests, (pair, task) => runRace(racer, pair, task, options), {
+  const countRemaining = await createRaceCountdown(requests);
+  const run = (pair: RequestPair, task: PairTask) =>
+    runRace(racer, pair, task, countRemaining(pair));
+  const summary = await raceAll(requests, run, {
     isMissing: options.isMissing,
     onProgress: (known) => options.onProgress(toResult(known)),
   });
@@ -130,9 +134,10 @@ function runRace(
   racer: Racer,
   pair: RequestPair,
   task: PairTask,
-  { onStage }: ScanOptions,
+  remaining: number,
 ): Promise<ScannedRace | undefined> {
-  const stage = `racing ${formatNumbers(pair)} ${formatShownRoutes(pair)}`;
+  const { onStage } = racer.options;
+  const stage = `about ${remaining} left; racing ${formatNumbers(pair)} ${formatShownRoutes(pair)}`;
   const onRun = (_: string, runs: number) => onStage?.(`${stage}: ${runs} interleavings run`);
   onStage?.(stage);
   const options = { ...racer.options, onStage: undefined, onRun };
