@@ -155,7 +155,8 @@ export async function tryAlone(
   const { status, errors } = response;
   const subject = `Sent again alone, request ${request.number}`;
   if (status !== request.status || (errors !== undefined && request.errors === undefined)) {
-    const output = formatOutput() === earlierOutput ? "" : formatOutput();
+    const isRelevant = (status ?? 500) >= 500 || formatOutput() !== earlierOutput;
+    const output = isRelevant ? formatOutput() : "";
     const mismatch = `${subject} got ${describeResponse(response)} instead of ${formatStatus(request.status)}. ${getStatusAdvice(status)}${output}`;
     return { effect, status, errors, mismatch };
   }

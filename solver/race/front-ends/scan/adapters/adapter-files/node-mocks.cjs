@@ -6,7 +6,7 @@ const { fileURLToPath } = require("node:url");
 module.exports = { findMockFile, getCallerFiles, isTestClient };
 
 const projectDirectory = process.cwd();
-const testPathPattern = /(?<![a-z])(test|spec|e2e|fixture|mock|fake|stub)/i;
+const testPathPattern = /(?<![a-z])(test|specs?\b|e2e|fixture|mock|fake|stub)/i;
 const toolPattern = /node_modules\/(?!jest-mock|@vitest)([^/]*(mock|msw|pact-)[^/]*|vite)\//;
 const inlineHandlerPattern = /Server\(\s*(async\b|function\b|[()]|\w+\s*=>)/;
 const frameworkPattern = /\b(express|fastify|koa|hono|polka)(["']\))?\(/i;

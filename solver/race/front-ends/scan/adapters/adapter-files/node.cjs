@@ -1,6 +1,7 @@
 // Preloaded into every Node process of the scan command. The application's servers in that process pass their requests
 // on to $YICHUS_URL. Mock servers answer as usual.
 const { AsyncLocalStorage } = require("node:async_hooks");
+const { EventEmitter } = require("node:events");
 const { appendFileSync } = require("node:fs");
 // Libraries such as nock replace `request` later.
 const { Server, request: sendRequest } = require("node:http");
@@ -12,7 +13,7 @@ const { YICHUS_URL, YICHUS_ADAPTER_LOG, PGPORT } = process.env;
 const { on, address, emit } = Server.prototype;
 const { write } = Socket.prototype;
 
-/** For each server, the files on the stack when it was created. */
+/** For each server and Express application, the files on the stack when it was created. */
 const creators = new WeakMap();
 /** The servers that are known to run the application. */
 const applications = new WeakSet();
@@ -20,13 +21,15 @@ const applications = new WeakSet();
 const mockRequest = new AsyncLocalStorage();
 
 if (YICHUS_URL && YICHUS_ADAPTER_LOG) {
-  Object.assign(Server.prototype, { on: recordCreator, address: detectClient, emit: dispatch });
+  EventEmitter.prototype.on = recordCreator;
+  Object.assign(Server.prototype, { address: detectClient, emit: dispatch });
   Socket.prototype.write = detectDatabaseUse;
 }
 
-/** Replaces `on`, which a server's constructor calls. */
+/** Replaces `on`, which a server's constructor and `express()` call. */
 function recordCreator(...args) {
-  if (!creators.has(this)) creators.set(this, getCallerFiles());
+  const isWatched = this instanceof Server || args[0] === "mount";
+  if (isWatched && !creators.has(this)) creators.set(this, getCallerFiles());
   return on.apply(this, args);
 }
 
@@ -39,7 +42,8 @@ function detectClient() {
 function dispatch(...args) {
   const [event, request, response] = args;
   if (event !== "request") return emit.apply(this, args);
-  const mockFile = applications.has(this) ? undefined : findMockFile(this, creators.get(this));
+  const files = creators.get(this.listeners("request")[0]) ?? creators.get(this);
+  const mockFile = applications.has(this) ? undefined : findMockFile(this, files);
   if (mockFile === undefined) {
     forward(request, response);
     return true;
