@@ -4,6 +4,7 @@ import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { type AcceptSettings, splitAcceptable, withSettings } from "../accept/acceptable.ts";
 import { collectChanges } from "../accept/changes.ts";
 import { applyCopyPlan, planCopies } from "../accept/copy-updates.ts";
+import { formatFilesToCommit } from "../accept/files-to-commit.ts";
 import { checkNotFiltered } from "../accept/filtered-files.ts";
 import { checkNotIgnored } from "../accept/ignored-files.ts";
 import { formatChangesMarkdown } from "../accept/markdown.ts";
@@ -100,6 +101,8 @@ export async function accept(
   printLine(
     `\n${changes.length} of ${rerun.comparisons.length} results accepted. Review the changes in ${pagePath}, or with: git diff ${manifestPath} ${acceptedDirectory}`,
   );
+  const saved = after.runs.filter(({ id }) => executions.has(id));
+  if (saved.length > 0) printLine(formatFilesToCommit(saved, after.runs));
   for (const message of errors) printError(message);
   return Math.max(reportRejected(rejected), errors.length > 0 ? 1 : 0);
 }

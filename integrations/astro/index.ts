@@ -70,7 +70,8 @@ export default function receipts(options: Options = {}): AstroIntegration {
         });
       },
       "astro:build:start": async ({ logger }) => {
-        rerunResult = await refresh({ log: (line) => logger.info(line) });
+        const { allowUnavailable = false } = options;
+        rerunResult = await refresh({ allowUnavailable, log: (line) => logger.info(line) });
       },
       // The Vercel adapter copies the site in an integration of its own, which runs before `publishIntegration`.
       "astro:build:done": async ({ dir }) => {

@@ -81,13 +81,15 @@ export function checkAcceptedFiles(comparison: RunComparison): RunComparison {
   return { ...comparison, verdict: "bad", findings };
 }
 
-/** Describes why a run's file in `accepted/` does not match its digest, such as `was edited or is missing`. */
+/** Describes why a run's file in `accepted/` does not match its digest, such as `is missing`. */
 export function describeAcceptedMismatch(run: Run, file: string): string {
   const output = listRunOutputs(run).find((each) => each.file === file);
   const bytes = readAccepted(run, file);
+  if (bytes === undefined) return "is missing";
   if (readLfsPointer(bytes) !== undefined) return lfsPointerProblem;
   const change = describeLineEndingChange(bytes, output?.digest?.sha256);
-  return change === undefined ? "was edited or is missing" : `${change}. ${lineEndingFix}`;
+  if (change !== undefined) return `${change}. ${lineEndingFix}`;
+  return "was edited. If a formatter rewrote it, add the line `accepted/` to its ignore file, such as .prettierignore";
 }
 
 /** Returns a finding for each input that differs from its accepted version. */

@@ -52,9 +52,9 @@ export function findDifferingCopies(
   });
 }
 
-/** Returns whether a copy is wrong. A fresh clone lacks the ignored ones. */
+/** Returns whether a copy is wrong. A fresh clone has only the tracked ones. */
 export function isStale({ bytes, state }: DifferingCopy): boolean {
-  return bytes !== undefined || state === "tracked" || state === "untracked";
+  return bytes !== undefined || state === "tracked";
 }
 
 /** Returns whether a copy is ignored and still as receipts left it, so that `git pull` could not update it. */

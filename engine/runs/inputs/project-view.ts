@@ -24,6 +24,7 @@ import {
   workDirectory,
 } from "../../project.ts";
 import { getRunOptions } from "../manifest/run-options.ts";
+import { isAcceptedCopy, namesAcceptedCopies } from "./accepted-copies.ts";
 import { isDependencyDirectory } from "./dependencies.ts";
 
 // The project as one run sees it: the working tree, with the outputs of other runs in their places, and without the
@@ -72,7 +73,10 @@ export function createProjectViews(runs: readonly Run[]): (run: Run) => ProjectV
     listings.set(directory, known);
     return known;
   };
+  const listPaths = (name: string) =>
+    getKindOnDisk(name) === "directory" ? [...listing(name).keys()] : undefined;
   return (run) => {
+    const seesAccepted = namesAcceptedCopies(run);
     const followers = new Set([run.id]);
     for (const id of followers) for (const reader of readers.get(id) ?? []) followers.add(reader);
     const own = new Set(run.products.map((product) => getOutputPath(run, product)));
@@ -94,6 +98,9 @@ export function createProjectViews(runs: readonly Run[]): (run: Run) => ProjectV
     const listEntries = (directory: string) =>
       [...new Set([...listing(directory).keys(), ...(outputsIn.get(directory) ?? [])])]
         .filter((name) => !isNeverInput(name) && getKind(name) !== undefined)
+        .filter(
+          (name) => seesAccepted || outputsIn.has(name) || !isAcceptedCopy(name, runs, listPaths),
+        )
         .sort();
     const view = { getKind, listEntries, getProducers, getWriters };
     return { ...view, findMatches: (pattern) => findMatchingFiles(view, pattern, run) };
