@@ -67,7 +67,7 @@ export async function scanApplication(
     try {
       onStage?.("starting the application");
       const adapter =
-        options.adapter && (await adapters[options.adapter].open(prepared.proxy.address));
+        options.adapter && (await adapters[options.adapter].open(prepared.proxy.address, port));
       const observed = await recordRequests(
         prepared.proxy,
         { ...options.command, ...filled.calls[0] },
@@ -83,8 +83,12 @@ export async function scanApplication(
       );
       const adapterReport = await adapter?.finish();
       const copies = await openCopies(prepared, { serve, reader, watchMs });
-      const recording = { ...(await finishRecording(observed, copies)), adapterReport };
-      const notes = [...prepared.notes, ...filled.notes, ...(adapterReport?.notes ?? [])];
+      const finished = await finishRecording(observed, copies);
+      const revision = adapter?.revise?.(finished);
+      const recording = { ...finished, ...revision, adapterReport };
+      const notes = [prepared, filled, adapterReport, revision].flatMap(
+        (each) => each?.notes ?? [],
+      );
       return await raceRecording(recording, { ...prepared, notes, copies, settings }, options);
     } finally {
       await reader.disconnect();

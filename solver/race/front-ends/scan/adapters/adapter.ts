@@ -1,5 +1,6 @@
 import { dirname, join } from "node:path";
 import type { DatabaseAddress } from "../../../database/session.ts";
+import type { Recording } from "../record.ts";
 
 /** Makes tests that call the application in their own process send their requests to the scan. */
 export type Adapter = {
@@ -9,7 +10,8 @@ export type Adapter = {
   readonly supportedTests: string;
   /** What to check if it has passed no request on. */
   readonly advice: string;
-  readonly open: (address: DatabaseAddress) => Promise<OpenAdapter>;
+  /** `port` is that of `$YICHUS_URL`. */
+  readonly open: (address: DatabaseAddress, port: number) => Promise<OpenAdapter>;
 };
 
 export type OpenAdapter = {
@@ -17,7 +19,11 @@ export type OpenAdapter = {
   readonly env: NodeJS.ProcessEnv;
   /** Called after the scan command has ended. */
   readonly finish: () => Promise<AdapterReport>;
+  /** Compares the finished recording with what the tests saw. */
+  readonly revise?: (recording: Recording) => Revision;
 };
+
+export type Revision = Pick<Recording, "requests" | "leftOut"> & Pick<AdapterReport, "notes">;
 
 export type AdapterReport = {
   readonly notes: readonly string[];

@@ -1,10 +1,16 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { Adapter } from "./adapter.ts";
+import { djangoAdapter } from "./django.ts";
 import { type AdapterName, adapterNames } from "./names.ts";
 import { nodeAdapter } from "./node.ts";
+import { railsAdapter } from "./rails.ts";
 
-export const adapters: Readonly<Record<AdapterName, Adapter>> = { node: nodeAdapter };
+export const adapters: Readonly<Record<AdapterName, Adapter>> = {
+  django: djangoAdapter,
+  rails: railsAdapter,
+  node: nodeAdapter,
+};
 
 /** Returns what to do about a scan command that sent no request. */
 export function getNoRequestAdvice(directory: string, chosen: AdapterName | undefined): string {
