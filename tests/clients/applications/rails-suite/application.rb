@@ -8,6 +8,7 @@ class Likes < Rails::Application
   config.eager_load = false
   config.logger = Logger.new(nil)
   config.active_record.maintain_test_schema = false
+  config.action_dispatch.show_exceptions = Rails::VERSION::STRING >= "7.1" && :none
   config.is_open = false
 
   def secret_key_base = "not a secret"

@@ -6,6 +6,7 @@ module Requests
     Album.create!(params)
     post "/like", params: params
     get "/show"
+    suppress(ActiveRecord::RecordNotFound) { get "/like" }
     Likes.config.is_open = true
     post "/refuse", params: params
     get "/ignore", params: params

@@ -9,7 +9,11 @@ module YichusMirror
     require "socket"
     UNIXSocket.open(SOCKET_PATH) do |stream|
       YichusMirror.report(stream, YichusMirror.describe_request(env))
-      super(env).tap { |status, _| YichusMirror.report(stream, { status: status.to_i }) }
+      begin
+        response = super(env)
+      ensure
+        YichusMirror.report(stream, response ? { status: response[0].to_i } : {})
+      end
     end
   end
 

@@ -93,6 +93,7 @@ async function mirrorRequest(mirror: Mirror, test: TestConnection): Promise<void
     outcome.status = await test.handle();
     outcome.changedTables = listChangedTables(before, await readState());
     if (hasSafeMethod(request) && outcome.changedTables.length === 0) return;
+    if (outcome.status === undefined) throw new RaceProblem("it raised an exception in the test");
     const headers = [...request.headers, [indexHeader, String(index)] as const];
     const sent = mirror.queue.then(() => sendFromState(mirror, { ...request, headers }, before));
     mirror.queue = sent.catch(() => undefined);

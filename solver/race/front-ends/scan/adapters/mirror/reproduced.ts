@@ -7,7 +7,7 @@ import type { Revision } from "../adapter.ts";
 /** What a request did in its test. */
 export type TestOutcome = {
   label: string;
-  status?: number;
+  status?: number | undefined;
   changedTables: readonly string[];
   /** Why it was not sent to the scanned server. */
   failure?: string;

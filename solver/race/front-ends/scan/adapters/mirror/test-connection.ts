@@ -9,8 +9,8 @@ import type { HttpRequest } from "../../../applications/http.ts";
 
 export type TestConnection = {
   readonly readRequest: () => Promise<TestRequest>;
-  /** Lets the test handle its request, and returns the status. */
-  readonly handle: () => Promise<number>;
+  /** Lets the test handle its request, and returns the status unless it raised an exception. */
+  readonly handle: () => Promise<number | undefined>;
   /** Returns the one text that a query gives in the test's own session, which sees its uncommitted rows. */
   readonly query: (sql: string) => Promise<string>;
   /** Lets the test continue without further queries. */
@@ -34,7 +34,7 @@ const requestSchema = z.object({
   unsupported: z.optional(z.string()),
 });
 
-const statusSchema = z.object({ status: z.int() });
+const statusSchema = z.object({ status: z.optional(z.int()) });
 const answerSchema = z.union([z.object({ value: z.string() }), z.object({ error: z.string() })]);
 
 export function createTestConnection(socket: Socket): TestConnection {
@@ -44,7 +44,7 @@ export function createTestConnection(socket: Socket): TestConnection {
     [Symbol.asyncIterator]();
   const read = async (): Promise<unknown> => {
     const { done, value } = await lines.next();
-    if (done) throw new RaceProblem("it raised an exception in the test");
+    if (done) throw new RaceProblem("the test ended during the request");
     return JSON.parse(value);
   };
   const ask = (sql: string | null) => {
