@@ -15,7 +15,8 @@ const applications = {
     env: { DJANGO_SETTINGS_MODULE: "likes.settings", PYTHONDONTWRITEBYTECODE: "1" },
   },
   rails: {
-    setup: "psql -Xc 'create table albums (id serial primary key, title text, likes int default 0)'",
+    setup:
+      "psql -Xc 'create table albums (id serial primary key, title text, likes int default 0)'",
     serve: "/usr/bin/puma -b tcp://127.0.0.1:$PORT",
     env: { RAILS_ENV: "test" },
   },
