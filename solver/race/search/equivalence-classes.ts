@@ -228,7 +228,7 @@ function assertLogsAppended(
 ): void {
   const subject = steps
     .flatMap(({ observation }) => observation?.accessSets ?? [])
-    .flatMap(({ kind, writes }) => (kind === "statement" ? [...writes] : []))
+    .flatMap(({ ownWrites = [] }) => [...ownWrites])
     .find((oid) => logs.has(oid) && !changedLogs.has(oid));
   if (subject !== undefined) throw new AssumptionError("logOnlyAppended", { subject });
 }
