@@ -3,12 +3,13 @@ import { existsSync, realpathSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { parsePlainJson } from "@receipts/formats/json/plain-json.ts";
 import { readSchemaName } from "@receipts/formats/json/schema-name.ts";
-import { parseWith } from "@receipts/formats/json/schema-problems.ts";
+import { formatIssue } from "@receipts/formats/json/schema-problems.ts";
 import type { Result } from "@receipts/formats/result.ts";
 import { type Race, raceSchema } from "@receipts/formats/solver/race.ts";
 import { type Scan, scanSchema } from "@receipts/formats/solver/scan.ts";
 import { decodeUnicode } from "@receipts/formats/tables/decode-text.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
+import type { ZodMiniType } from "zod/mini";
 import { toPortablePath } from "../common/portable-path.ts";
 import { RaceProblem } from "../common/problem.ts";
 import type { RaceResult } from "../result/race-result.ts";
@@ -107,7 +108,7 @@ export function readExpectedRace(
     throw new RaceProblem(
       `${path}: this is the result of a scan, not of a single race. Pass --scan, or save this race's result with --result.`,
     );
-  parseExpected(path, text, "race", (document) => parseWith(raceSchema, document));
+  parseExpected(path, text, "race", raceSchema);
   return decodeResult(text);
 }
 
@@ -118,7 +119,7 @@ export function readExpectedScan(path: string, context: InputContext): Scan {
     throw new RaceProblem(
       `${path}: this is the result of a single race, not of a scan. Save one with --scan and --result.`,
     );
-  const scan = parseExpected(path, text, "scan", (document) => parseWith(scanSchema, document));
+  const scan = parseExpected(path, text, "scan", scanSchema);
   if (scan.interrupted)
     throw new RaceProblem(
       `${path}: this scan was interrupted, so its result is incomplete. Run a scan to its end with --result.`,
@@ -131,13 +132,15 @@ function parseExpected<Document>(
   path: string,
   text: string,
   kind: "race" | "scan",
-  parse: (document: unknown) => Document,
+  schema: ZodMiniType<Document>,
 ): Document {
   try {
     const document = parsePlainJson(text);
     if (Object(document).schema !== `yichus.${kind}/1`)
       throw new Error(`its "schema" is not "yichus.${kind}/1"`);
-    return parse(document);
+    const parsed = schema.safeParse(document);
+    if (parsed.success) return parsed.data;
+    throw new Error(parsed.error.issues.map(formatIssue)[0]);
   } catch (error) {
     throw new RaceProblem(
       `${path}: not a yichus ${kind} result (${getErrorMessage(error)}). Save a new one with --result.`,
