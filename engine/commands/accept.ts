@@ -20,6 +20,7 @@ import { acceptedDirectory, manifestPath, reportsDirectory, root } from "../proj
 import { writeAccepted } from "../runs/comparison/accepted-files.ts";
 import type { RunComparison } from "../runs/comparison/compare.ts";
 import { readProjectManifest, saveManifest } from "../runs/manifest/manifest-file.ts";
+import { withManifestLock } from "../runs/manifest/manifest-lock.ts";
 import { loadProjectProvider, type RunProvider } from "../runs/programs/provider.ts";
 import { findToolChanges } from "../runs/programs/tools.ts";
 import { formatExplanation, formatFindings, formatProgressLine } from "../runs/report/report.ts";
@@ -60,7 +61,11 @@ export async function acceptProject(
 }
 
 /** Executes the named runs, or all, accepts their results and reports the changes. Returns the exit code. */
-export async function accept(
+export function accept(ids: readonly string[], options: Options): Promise<number> {
+  return withManifestLock(() => acceptRuns(ids, options));
+}
+
+async function acceptRuns(
   ids: readonly string[],
   { provider, previewOnly, settings = noSettings }: Options,
 ): Promise<number> {

@@ -10,7 +10,7 @@ import { everyFile, matchesGlob } from "../paths/globs.ts";
 import { type ListedOutput, listRunOutputs } from "../paths/outputs.ts";
 import { isSecret } from "./credentials.ts";
 import { findPrivateFiles, findUntrackedFiles } from "./private-files.ts";
-import { listedReason, readWithheldList } from "./withheld-list.ts";
+import { createPatternMatcher, listedReason, readWithheldList } from "./withheld-list.ts";
 
 // Decides which inputs and outputs are withheld. Everything that shows a file to the public asks here.
 
@@ -56,6 +56,9 @@ export function findWithheldFiles(runs: readonly Run[], root: string): WithheldF
     if (isRead(file, run, runs) && inputs.get(file)?.part !== "name") inputs.set(file, withholding);
   };
   for (const each of all.filter(({ output }) => isWithheld(output))) withhold(each, settingReason);
+  const matchesPattern = createPatternMatcher(readWithheldList(root), root);
+  const covered = all.filter(({ output, file }) => !output.publish && matchesPattern(file));
+  for (const each of covered) withhold(each, listedReason);
   // Each pass may withhold further inputs, whose readers the next pass looks at again.
   for (let count = -1; count !== inputs.size; ) {
     count = inputs.size;

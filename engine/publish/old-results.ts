@@ -7,6 +7,7 @@ import { compareFigure, getSource } from "../audit/standalone/compare-figure.ts"
 import { findFigures, isPage } from "../audit/standalone/find-figures.ts";
 import { sha256 } from "../bytes.ts";
 import { createGitRunner } from "../git/repositories.ts";
+import { findFrozenDirectory } from "../markdown/frozen-pages.ts";
 import { listMarkdownFiles } from "../markdown/markdown-files.ts";
 import { getPageFormat, hasMarkerComment } from "../markdown/marker-syntax.ts";
 import { listPlacedDigests } from "../ownership/placed-files.ts";
@@ -97,7 +98,7 @@ async function findOldText(
   { after }: Results,
 ): Promise<readonly OldResult[]> {
   const sources = (pages.length === 0 ? [] : listMarkdownFiles())
-    .filter((name) => getPageFormat(name) !== undefined)
+    .filter((name) => getPageFormat(name) !== undefined && findFrozenDirectory(name) === undefined)
     .map((name) => [name, readFileSync(inRoot(name), "utf8")] as const)
     .filter(([, text]) => hasMarkerComment(text));
   if (sources.length === 0) return [];

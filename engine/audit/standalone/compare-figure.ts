@@ -89,7 +89,9 @@ function compareMarker(
   source: string,
   bytes: Uint8Array,
 ): Comparison {
-  const { file, pointer } = target;
+  const { file, pointer, isMarkdown } = target;
+  // Only the site's own renderer could tell what the output should look like.
+  if (isMarkdown) return "not compared";
   if (pointer !== undefined)
     return compareRendered(`${source} ${pointer}`, readValue(file, bytes, pointer), text);
   if (!isTableName(file) || cells.length === 0) {

@@ -17,7 +17,7 @@ import { getRunOptions } from "../manifest/run-options.ts";
 import { describeSoftwareChange } from "../png.ts";
 import { formatDifferingLines, isEquivalent, variationAdvice } from "../variation.ts";
 import { getAcceptedPath, readAccepted, readAcceptedFiles } from "./accepted-files.ts";
-import { findDifferences } from "./differences.ts";
+import { describeChangedLines, findDifferences } from "./differences.ts";
 import { lfsPointerProblem, readLfsPointer } from "./lfs-pointers.ts";
 import { describeLineEndingChange, lineEndingFix } from "./line-endings.ts";
 
@@ -249,6 +249,7 @@ function locateDifferences(run: Run, file: string, bytes: Buffer): Partial<Rerun
   if (readLfsPointer(accepted)) return { message: `changed, and ${path} ${lfsPointerProblem}` };
   const { line, ...differences } = findDifferences(accepted, bytes);
   const software = describeSoftwareChange(accepted, bytes);
-  const cause = software && { message: `changed:\n    ${software}` };
-  return { source: { path, line }, ...differences, ...cause };
+  const lines = differences.differing === 0 ? describeChangedLines(accepted, bytes) : undefined;
+  const message = software ? `changed:\n    ${software}` : lines;
+  return { source: { path, line }, ...differences, ...(message && { message }) };
 }
