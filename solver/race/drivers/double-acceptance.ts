@@ -7,6 +7,7 @@ import type { SchemaTable } from "../database/schema.ts";
 import { getChangedColumns, isEqual, listRowChanges } from "../result/diagnosis/row-changes.ts";
 import { hasWrittenInStep } from "../scheduler/executed-step.ts";
 import { maskComparedValue } from "../scheduler/varying.ts";
+import { getRedirectTarget } from "./redirect-target.ts";
 import type { Comparison } from "./serial-comparison.ts";
 import type { Reply, Token } from "./serial-options.ts";
 import type { FinishedRun, SerialRun } from "./serial-runs.ts";
@@ -34,8 +35,15 @@ export function findDoubleAcceptance(
   const replies = serialRuns.map((run) =>
     [finished, run, run === one ? other : one].map((source) => read(source, run.order[0])),
   );
+  const isRedirectedAway = serialRuns.map((run) => {
+    const [raced, first, second] = [finished, run, run === one ? other : one].map((source) =>
+      getRedirectTarget(source, run.order[0] ?? -1, comparison),
+    );
+    return raced === first && second !== first;
+  });
   const isExclusive = replies.every(
-    ([raced, first, second]) => isAcceptedLike(raced, first) && !isAcceptedLike(second, first),
+    ([raced, first, second], index) =>
+      isAcceptedLike(raced, first) && (!isAcceptedLike(second, first) || isRedirectedAway[index]),
   );
   if (!isExclusive) return undefined;
   const describe = (harm: string) => ({

@@ -11,6 +11,7 @@ import { findPolledResponses } from "../scheduler/polling.ts";
 import { type Fact, isEqualUpToRenaming } from "../search/renaming.ts";
 import { formatCallEnd, isSameFailure } from "./call-failures.ts";
 import { getReferenceFacts } from "./random-ids.ts";
+import { getRedirectTarget } from "./redirect-target.ts";
 import type { SerialOptions } from "./serial-options.ts";
 import type { Baseline, FinishedRun, SerialRun, SerialRunner } from "./serial-runs.ts";
 
@@ -108,6 +109,10 @@ function describeCallDifference(
   const expected = formatCallEnd(serial.executed, index, comparison);
   if (isSameFailure(finished.executed.ended[index], serial.executed.ended[index])) return undefined;
   if (actual !== expected) return `ends with ${actual} instead of ${expected}`;
+  const [target, serialTarget] = runs.map(
+    (run) => getRedirectTarget(run, index, comparison) ?? "no page",
+  );
+  if (target !== serialTarget) return `is redirected to ${target} instead of ${serialTarget}`;
   if (comparison.comparesReturns) {
     const [rows, serialRows] = runs.map((run) => getReturned(run, index, serial, comparison).rows);
     const { added, removed } = diffRows(serialRows, rows);
@@ -155,7 +160,8 @@ function getCallFacts(
   const { readReply, comparesReturns, readingCalls } = comparison;
   if (readReply !== undefined) {
     const reply = readReply(run.executed.ended[index]);
-    return [{ text: JSON.stringify([index, reply?.status, reply?.errors]), ids: [] }];
+    const target = getRedirectTarget(run, index, comparison);
+    return [{ text: JSON.stringify([index, reply?.status, reply?.errors, target]), ids: [] }];
   }
   if (!comparesReturns) return getReads(run, index, serial, comparison);
   const returned = getReturned(run, index, serial, comparison);

@@ -84,7 +84,12 @@ export function readResponse(
     if (isCut && /\bjson\b/.test(headers["content-type"] ?? "")) return onEnd(tooLargeResponse);
     const body = decoded ?? "";
     const excerpt = getExcerpt(body.slice(0, bodyCharactersMax));
-    onEnd({ status, excerpt, ...readResponseContent(body, headers, sentHeaders) });
+    onEnd({
+      status,
+      excerpt,
+      location: headers.location,
+      ...readResponseContent(body, headers, sentHeaders),
+    });
   });
 }
 

@@ -57,3 +57,11 @@ test.for<[string, IncomingHttpHeaders, string[]]>([
   const { tokens } = readResponseContent(body, headers, { cookie: "theme=dark; session=old" });
   expect(tokens?.map(({ name }) => name)).toEqual(names);
 });
+
+test("the events of a stream have GraphQL errors and tokens", () => {
+  const body = `:\n\nevent: next\ndata: {"data":\ndata: {"access": "${token}"}}\r\n\r\ndata: {"errors": [{"message": "taken"}]}\n\nevent: complete\ndata:\n\n`;
+  expect(readResponseContent(body, { "content-type": "text/event-stream" }, {})).toMatchObject({
+    errors: "taken",
+    tokens: [{ name: "access" }],
+  });
+});

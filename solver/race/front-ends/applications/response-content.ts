@@ -30,7 +30,9 @@ export function readResponseContent(
   headers: IncomingHttpHeaders,
   sent: Readonly<Record<string, unknown>>,
 ): Pick<Reply, "errors" | "tokens"> {
-  const { document, fields } = parseBody(body, headers["content-type"]);
+  const type = headers["content-type"];
+  const texts = type?.startsWith("text/event-stream") ? listEventData(body) : [body];
+  const parts = texts.map((text) => parseBody(text, type));
   const sentNames = [
     ...Object.keys(sent),
     ...String(sent["cookie"])
@@ -43,11 +45,17 @@ export function readResponseContent(
       .filter((name) => /^location$|token|authorization/.test(name))
       .map((name): Field => [name, String(headers[name])]),
   ].filter(([name]) => !sentNames.includes(name));
-  const errors = new Set([document].flat().flatMap(listGraphqlErrors));
+  const errors = new Set(parts.flatMap(({ document }) => document).flatMap(listGraphqlErrors));
   return {
     errors: errors.size === 0 ? undefined : [...errors].sort().join(", "),
-    tokens: [...fields, ...headerFields].flatMap(listTokens),
+    tokens: [...parts.flatMap(({ fields }) => fields), ...headerFields].flatMap(listTokens),
   };
+}
+
+function listEventData(stream: string): readonly string[] {
+  return stream
+    .split(/\r?\n\r?\n/)
+    .flatMap((event) => event.match(/(?<=^data:).*/gm)?.join("\n") ?? []);
 }
 
 /** Returns the strings in a body of JSON, of form fields, of a page, or of one word. */

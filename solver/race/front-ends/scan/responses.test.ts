@@ -76,3 +76,13 @@ test.for([
     expect([status, out + error]).toEqual([code, expect.stringContaining(message)]);
   },
 );
+
+test("a redirect to another page is a refusal, and one to another id is not", async () => {
+  const { races, out } = await scan("/link /confirm /shorten");
+  expect(races).toEqual([
+    "BROKEN #1 GET /link twice",
+    "differs #2 GET /confirm twice",
+    expect.stringMatching(/^(bounded|good) #3/),
+  ]);
+  expect(out).toContain("is redirected to /home instead of /home?error");
+});
