@@ -108,7 +108,8 @@ export function describeResponse({ status, excerpt }: HttpResponse): string {
 
 /** Returns a body as text: "" if it cannot be decompressed, and `undefined` if it would become too large. */
 function decodeBody(bytes: Buffer, encoding = "identity"): string | undefined {
-  if (encoding === "identity") return bytes.toString();
+  // GraphQL Yoga sends its event streams with the encoding "none".
+  if (!/gzip|deflate|br|zstd/i.test(encoding)) return bytes.toString();
   const decompress =
     { br: zlib.brotliDecompressSync, zstd: zlib.zstdDecompressSync }[encoding] ?? zlib.unzipSync;
   try {
