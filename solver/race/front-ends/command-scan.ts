@@ -7,6 +7,7 @@ import { receiveSignals } from "./applications/sandbox.ts";
 import type { RaceCommandContext, RaceCommandOptions } from "./command-options.ts";
 import { withApplicationInput } from "./command-race.ts";
 import { type RaceInput, readExpectedScan } from "./race-input.ts";
+import { adapters, getNoRequestAdvice } from "./scan/adapters/adapters.ts";
 import { compareScans, isIncomplete, lacksRace } from "./scan/compare-scans.ts";
 import { findIncompletePath } from "./scan/incomplete-output.ts";
 import { hideRaceTokens } from "./scan/redact.ts";
@@ -78,7 +79,8 @@ export async function runScan(
         scanApplication(socketDirectory, settings, {
           ...rest,
           command,
-          adapter: options.adapter,
+          adapter: options.adapter && adapters[options.adapter],
+          noRequestAdvice: getNoRequestAdvice(rest.directory, options.adapter),
           port: options.port,
           isMissing: expected && ((requests, races) => lacksRace(expected, { requests }, races)),
           // A progress line that wraps cannot be erased.

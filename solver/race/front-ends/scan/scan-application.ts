@@ -12,9 +12,7 @@ import { type ApplicationOptions, withApplication } from "../applications/race-a
 import type { Prepared } from "../applications/run-prepare.ts";
 import { getUnreachableHint } from "../applications/sandbox.ts";
 import type { ApplicationSettings } from "../applications/settings.ts";
-import type { AdapterReport } from "./adapters/adapter.ts";
-import { adapters, getNoRequestAdvice } from "./adapters/adapters.ts";
-import type { AdapterName } from "./adapters/names.ts";
+import type { Adapter, AdapterReport } from "./adapter.ts";
 import { racePair } from "./bring-session.ts";
 import { describeRequest, type ScannedRequest } from "./choose-races.ts";
 import { type Copies, openCopies } from "./copies.ts";
@@ -41,7 +39,9 @@ import {
 export type ScanOptions = Omit<ApplicationOptions, "onRun"> &
   Pick<RaceAllOptions, "isMissing"> & {
     readonly command: CommandSettings;
-    readonly adapter?: AdapterName | undefined;
+    readonly adapter?: Adapter | undefined;
+    /** What to do if the scan command sends no request. */
+    readonly noRequestAdvice: string;
     /** Called when the scan command has failed, with the end of its output. */
     readonly onCommandFailure: (failure: string) => void;
     /** Called before the first race and after each, with what is known so far. */
@@ -66,8 +66,7 @@ export async function scanApplication(
     const reader = createStateReader(prepared.proxy.address);
     try {
       onStage?.("starting the application");
-      const adapter =
-        options.adapter && (await adapters[options.adapter].open(prepared.proxy.address, port));
+      const adapter = await options.adapter?.open(prepared.proxy.address, port);
       const observed = await recordRequests(
         prepared.proxy,
         { ...options.command, ...filled.calls[0] },
@@ -156,14 +155,14 @@ function getStrayWriteNote({ strayWrites: [strayWrite] }: Recording): readonly s
 function createNoWriteError(
   { leftOut, failure, serverOutput, adapterReport }: AdaptedRecording,
   requests: readonly ScannedRequest[],
-  { directory, adapter }: ScanOptions,
+  { noRequestAdvice }: ScanOptions,
 ): RaceProblem {
   const rejected = requests.find(({ status }) => status >= 400);
   const hide = createOutputHider(requests);
   const isSilent = requests.every(({ statements }) => statements.length === 0);
   const causes = [
     requests.length + leftOut.length === 0 &&
-      `The scan command sent no request to $${urlVariable}. ${getNoRequestAdvice(directory, adapter)}${getUnreachableHint()}`,
+      `The scan command sent no request to $${urlVariable}. ${noRequestAdvice}${getUnreachableHint()}`,
     leftOut[0] &&
       `Request ${leftOut[0].number} (${leftOut[0].shownRoute}) was left out: ${leftOut[0].reason}.`,
     rejected &&

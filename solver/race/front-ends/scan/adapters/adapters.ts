@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import type { Adapter } from "./adapter.ts";
+import type { Adapter } from "../adapter.ts";
 import { djangoAdapter } from "./django.ts";
 import { type AdapterName, adapterNames } from "./names.ts";
 import { nodeAdapter } from "./node.ts";

@@ -1,4 +1,5 @@
-import type { Adapter } from "./adapter.ts";
+import type { Adapter } from "../adapter.ts";
+import { getAdapterFile } from "./adapter-file.ts";
 import { openMirror } from "./mirror/open-mirror.ts";
 
 export const djangoAdapter: Adapter = {
@@ -8,7 +9,7 @@ export const djangoAdapter: Adapter = {
     "--adapter django needs tests that write through Django's test client. If the command sets PYTHONPATH, include $PYTHONPATH in the value.",
   open: (address, port) =>
     openMirror(address, port, {
-      file: "django.py",
+      file: getAdapterFile("django.py"),
       loadedAs: "sitecustomize.py",
       pathVariable: "PYTHONPATH",
     }),

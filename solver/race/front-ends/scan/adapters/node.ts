@@ -1,7 +1,8 @@
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import type { Adapter, AdapterReport } from "../adapter.ts";
 import { toShownRoute } from "../routes.ts";
-import { type Adapter, type AdapterReport, getAdapterFile } from "./adapter.ts";
+import { getAdapterFile } from "./adapter-file.ts";
 
 export const nodeAdapter: Adapter = {
   projectFile: "package.json",

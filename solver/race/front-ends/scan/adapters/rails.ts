@@ -1,4 +1,5 @@
-import type { Adapter } from "./adapter.ts";
+import type { Adapter } from "../adapter.ts";
+import { getAdapterFile } from "./adapter-file.ts";
 import { openMirror } from "./mirror/open-mirror.ts";
 
 export const railsAdapter: Adapter = {
@@ -8,7 +9,7 @@ export const railsAdapter: Adapter = {
     "--adapter rails needs integration tests or request specs that write; controller tests send no request. If the command sets RUBYOPT, include $RUBYOPT in the value.",
   open: (address, port) =>
     openMirror(address, port, {
-      file: "rails.rb",
+      file: getAdapterFile("rails.rb"),
       loadedAs: "yichus_mirror.rb",
       pathVariable: "RUBYLIB",
       env: {

@@ -11,9 +11,9 @@ import { computingMsMax, idleMsMax } from "../../../../common/limits.ts";
 import { RaceProblem } from "../../../../common/problem.ts";
 import type { DatabaseAddress } from "../../../../database/session.ts";
 import { type HttpRequest, hasSafeMethod, sendRequest } from "../../../applications/http.ts";
+import type { OpenAdapter } from "../../adapter.ts";
 import { loadRows } from "../../load-state.ts";
 import { createStateReader, type SavedState, type StateReader } from "../../saved-states.ts";
-import { getAdapterFile, type OpenAdapter } from "../adapter.ts";
 import { indexHeader, keepReproduced, type TestOutcome } from "./reproduced.ts";
 import { createTestConnection, type TestConnection } from "./test-connection.ts";
 import { createTestDatabase } from "./test-database.ts";
@@ -53,7 +53,7 @@ export async function openMirror(
     queue: Promise.resolve(),
   };
   const directory = await mkdtemp(join(address.host, "m"));
-  await copyFile(getAdapterFile(file), join(directory, loadedAs));
+  await copyFile(file, join(directory, loadedAs));
   // Libraries that block a test's HTTP requests leave a Unix socket alone. Its path has about 100 bytes at most.
   const socketPath = join(directory, "s");
   const server = createServer((socket) => {

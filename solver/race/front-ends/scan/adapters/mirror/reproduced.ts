@@ -1,8 +1,8 @@
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { formatStatus } from "../../../applications/http.ts";
+import type { Revision } from "../../adapter.ts";
 import { getWrittenTables } from "../../effects.ts";
 import { type RecordedRequest, type Recording, toLeftOut } from "../../record.ts";
-import type { Revision } from "../adapter.ts";
 
 /** What a request did in its test. */
 export type TestOutcome = {

@@ -1,6 +1,5 @@
-import { dirname, join } from "node:path";
-import type { DatabaseAddress } from "../../../database/session.ts";
-import type { Recording } from "../record.ts";
+import type { DatabaseAddress } from "../../database/session.ts";
+import type { Recording } from "./record.ts";
 
 /** Makes tests that call the application in their own process send their requests to the scan. */
 export type Adapter = {
@@ -30,8 +29,3 @@ export type AdapterReport = {
   /** Whether a request that may have written was handled without reaching the scan. */
   readonly hasBypass: boolean;
 };
-
-/** Returns the path of a file that the tests load. In the package, its directory is beside the bundle. */
-export function getAdapterFile(name: string): string {
-  return join(dirname(import.meta.filename), "adapter-files", name);
-}
