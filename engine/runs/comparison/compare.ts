@@ -17,7 +17,8 @@ import { getRunOptions } from "../manifest/run-options.ts";
 import { describeSoftwareChange } from "../png.ts";
 import { formatDifferingLines, isEquivalent, variationAdvice } from "../variation.ts";
 import { getAcceptedPath, readAccepted, readAcceptedFiles } from "./accepted-files.ts";
-import { describeChangedLines, findDifferences } from "./differences.ts";
+import { describeChangedLines } from "./diff-message.ts";
+import { findDifferences } from "./differences.ts";
 import { lfsPointerProblem, readLfsPointer } from "./lfs-pointers.ts";
 import { describeLineEndingChange, lineEndingFix } from "./line-endings.ts";
 

@@ -9,7 +9,7 @@ import {
 import { artifactsDirectory, root } from "../../project.ts";
 import type { RunGraph } from "../inputs/run-graph.ts";
 import type { RunComparison } from "./compare.ts";
-import { changedLinesHeading } from "./differences.ts";
+import { changedLinesHeading } from "./diff-message.ts";
 
 /** A message quotes content only after its first line. */
 const quotation = /:?\n[\s\S]*/;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { describeChangedLines } from "./differences.ts";
+import { describeChangedLines } from "./diff-message.ts";
 
 test.for([
   ["an inserted row", "a\nc\n", "a\nb\nc\n", /\)\n {4}\+ 2: b$/],
