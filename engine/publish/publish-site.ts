@@ -1,6 +1,8 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import path from "node:path";
+import { ownDirectories } from "../audit/standalone/check-files.ts";
 import { isInside } from "../audit/standalone/copy.ts";
+import { isHtml } from "../audit/standalone/find-figures.ts";
 import { isGeneratorDotfile } from "../audit/standalone/names.ts";
 import { findCopyOf, listOtherCopies } from "../audit/standalone/other-copies.ts";
 import { listReplacedFiles } from "../ownership/publish-target.ts";
@@ -28,9 +30,9 @@ export async function publishSite(
   const replaced = listReplacedFiles(path.join(top, copyPath));
   const all = listSiteFiles(top, copyPath).filter(({ file }) => !replaced.has(file));
   const otherCopies = listOtherCopies(all.map(({ name }) => name));
-  const built = all.filter(
-    ({ name }) => !dotfile.test(name) && findCopyOf(name, otherCopies) === "",
-  );
+  const built = all
+    .filter(({ name }) => isHtml(name) || !ownDirectories.test(name))
+    .filter(({ name }) => !dotfile.test(name) && findCopyOf(name, otherCopies) === "");
   checkBuiltAfterRefresh(top, built, rerun);
   const errors = new Set<string>();
   const found = [

@@ -5,7 +5,7 @@ import { executionName, isGeneratorDotfile, sumsName } from "./names.ts";
 import { type AuditReport, addProblem } from "./report.ts";
 
 /** Directories in which every file must be listed. */
-const ownDirectories = /^(artifacts|sources|schemas)\//;
+export const ownDirectories = /^(artifacts|sources|schemas)\//;
 /** Signatures are made after the build, so no list includes them. */
 const attestations = /^attestations\/[\w-]+\.sigstore\.json$/;
 /** Files that many hosts use as configuration and do not serve. */
