@@ -17,7 +17,7 @@ export type TestConnection = {
   readonly release: () => void;
 };
 
-export type TestRequest = HttpRequest & {
+type TestRequest = HttpRequest & {
   /** Why it cannot be mirrored. */
   readonly obstacle: string | undefined;
 };
