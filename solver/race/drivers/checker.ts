@@ -3,9 +3,9 @@ import { errorRule, type ResultRule, serialRule } from "../result/race-result.ts
 import { getMaskedColumnsNote } from "../result/text/masked-columns.ts";
 import type { LevelOptions } from "../search/options.ts";
 import type { RaceBackend, RuleCheck } from "./backend.ts";
-import { listFutureTimeColumns } from "./future-times.ts";
 import { createSerialCheck } from "./confirm.ts";
 import { getAllIgnoredNote } from "./coverage.ts";
+import { listFutureTimeColumns } from "./future-times.ts";
 import { createExceptionCheck } from "./serial.ts";
 import type { SerialOptions } from "./serial-options.ts";
 
