@@ -4,7 +4,6 @@ import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { encodeBuilders } from "@receipts/formats/engine/builders.ts";
 import { encodeRerunReport } from "@receipts/formats/engine/rerun-report.ts";
 import { checkMarkedFiles } from "../accept/marked-files.ts";
-import { formatUncommittedOutputNotes } from "../accept/place-warnings.ts";
 import { formatOutputWarnings } from "../accept/warnings.ts";
 import { mayReuse } from "../index.ts";
 import { manifestPath } from "../project.ts";
@@ -31,7 +30,7 @@ type RerunFlags = {
   readonly all: boolean;
   readonly twice: boolean;
   readonly json: boolean;
-  /** Fails if a run cannot be executed on this machine. If false, a run may even lack a withheld input. */
+  /** Fails if a run cannot be executed on this machine. */
   readonly mustExecute?: boolean;
   /** A share of the runs, as typed: `2/3`. */
   readonly shard?: string | undefined;
@@ -60,7 +59,6 @@ export async function rerunProject(only: string | undefined, flags: RerunFlags):
     provider: await loadProjectProvider(),
     only: (id) => selected.includes(id),
     twice,
-    mayLackWithheld: flags.mustExecute === false,
     reuse: !all && !twice && mayReuse(process.env),
     onStarted: progress.started,
     onCompared: progress.compared,
@@ -75,11 +73,7 @@ export async function rerunProject(only: string | undefined, flags: RerunFlags):
   const problems = await findOtherProblems(rerun, text, log);
   const skipped = flags.mustExecute ? formatUnavailableError(report.runs) : undefined;
   if (skipped !== undefined) problems.push(skipped);
-  const notes = [
-    ...formatToolNotes(comparisons),
-    ...formatSandboxLines(rerun.executions),
-    ...formatUncommittedOutputNotes(comparisons, rerun.after.runs),
-  ];
+  const notes = [...formatToolNotes(comparisons), ...formatSandboxLines(rerun.executions)];
   for (const line of [...notes, ...formatOutputWarnings(rerun), ...problems]) log(line);
   if (json) process.stdout.write(encodeRerunReport(report));
   return canPublish(comparisons) && problems.length === 0 ? 0 : 1;
@@ -96,7 +90,7 @@ async function findOtherProblems(
     problems.push(
       manifestText.includes("\r\n")
         ? `deploy-manifest.json has CRLF line endings. ${lineEndingFix}.`
-        : "deploy-manifest.json is not in canonical form. Run `npx --no -- receipts accept` to rewrite it. If a formatter changed it, add the line `deploy-manifest.json` to its ignore file.",
+        : "deploy-manifest.json is not in canonical form. Run `npx --no -- receipts accept` to rewrite it.",
     );
   }
   const { stale, errors, warnings } = await checkMarkedFiles(rerunResult, { write: false });

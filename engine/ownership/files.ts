@@ -10,7 +10,6 @@ import {
   writeFileSync,
 } from "node:fs";
 import path from "node:path";
-import { deferSignals } from "./defer-signals.ts";
 
 // File operations below a base directory. The base may be a symbolic link; no link below it is followed.
 
@@ -50,7 +49,6 @@ export function replaceFile(base: string, name: string, bytes: Uint8Array | stri
     path.join(base, temporaryPrefix + process.pid),
     path.join(base, name),
   ];
-  deferSignals();
   mkdirSync(path.dirname(target), { recursive: true });
   rmSync(temporary, { force: true });
   try {
@@ -83,7 +81,7 @@ export function deleteTemporaryFiles(base: string): void {
   }
 }
 
-export function isRunning(pid: number): boolean {
+function isRunning(pid: number): boolean {
   try {
     return process.kill(pid, 0);
   } catch (error) {

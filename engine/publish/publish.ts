@@ -12,7 +12,12 @@ import {
 } from "@receipts/formats/engine/manifest.ts";
 import { readAuditProgram } from "../audit/program-file.ts";
 import { sha256 } from "../bytes.ts";
-import { finishPublishing, publishRecord, replacePublished } from "../ownership/publish-target.ts";
+import {
+  checkWithheldCopies,
+  finishPublishing,
+  publishRecord,
+  replacePublished,
+} from "../ownership/publish-target.ts";
 import { checkSiteLink, writeSiteLink } from "../ownership/site-link.ts";
 import { listWithheldNames } from "../paths/outputs.ts";
 import { findWithheldDigests } from "../privacy/withheld-files.ts";
@@ -31,7 +36,6 @@ import { appendToHistory, type DeployComparison } from "./previous-deploy.ts";
 import { formatRoCrate } from "./ro-crate.ts";
 import { renderEngineSchemas } from "./schemas.ts";
 import { listSiteFiles } from "./site-files.ts";
-import { checkWithheldCopies } from "./withheld-copies.ts";
 
 /** The size of the published site. */
 export type Published = { readonly files: number; readonly bytes: number };
@@ -91,8 +95,8 @@ export async function publish(
   const names = [...reproducible.keys()].sort();
   const sums = names.map((name) => `${sha256(getFile(reproducible, name))}  ${name}\n`);
   const { packages } = own;
-  const manifest = getFile(reproducible, "deploy-manifest.json");
-  const execution = createExecutionReport(executed, sha256(manifest), { startedOn, packages });
+  const manifestSha256 = sha256(getFile(reproducible, "deploy-manifest.json"));
+  const execution = createExecutionReport(executed, manifestSha256, { startedOn, packages });
   const files = new Map([
     ...(own.formerFiles ?? []),
     ...reproducible,
@@ -103,7 +107,7 @@ export async function publish(
       Buffer.from(encodeBuilders({ ...builders, manifest: execution.manifest })),
     ] as const,
   ]);
-  checkWithheldCopies(top, directory, findWithheldDigests(rerun.after.runs, root), manifest);
+  checkWithheldCopies(top, directory, findWithheldDigests(rerun.after.runs, root));
   if (copyPath !== "") checkSiteLink(top);
   replacePublished(directory, files, own.formerFiles?.keys() ?? []);
   if (copyPath !== "") writeSiteLink(top, copyPath);

@@ -1,7 +1,6 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { inputSchema, isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
-import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { isCovered, isGlob, isWithin, listParents } from "../../paths/globs.ts";
 import { getOutputPath } from "../../paths/outputs.ts";
 import { acceptedDirectory } from "../../project.ts";
@@ -166,7 +165,7 @@ function listOutputs(run: Run, { written }: Observation): Run["products"] {
  */
 function isCertainInput(name: string, run: Run, { accesses, used, copy }: Observation): boolean {
   const wasRead = used?.get(name)?.uses.has("read") ?? false;
-  if (getRunPolicy(run).prefersReadFiles) {
+  if (run.inputRule === "read") {
     // Every machine must find the same inputs. Access times may not show the read of an empty file, and are not used
     // if git may have read the files.
     return wasRead && copy.files.get(name)?.length !== 0 && !(accesses && looksForGit(accesses));
@@ -181,9 +180,7 @@ function listUsedFiles(run: Run, observation: Observation, view: ProjectView): r
     copy.readOnly.some((each) => isWithin(name, each) && !copy.libraries.includes(each)) &&
     view.getKind(name) === "file";
   const tools = readOnly.filter((each) => !copy.readOnly.includes(each));
-  const accepted = getRunPolicy(run).separatesUnreadInputs
-    ? [`${acceptedDirectory}/${run.id}`]
-    : [];
+  const accepted = run.outputRule ? [`${acceptedDirectory}/${run.id}`] : [];
   return [...(used?.keys() ?? [])].filter(
     (name) =>
       (copy.files.has(name) || isShownInPlace(name)) &&

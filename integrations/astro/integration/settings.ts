@@ -85,7 +85,6 @@ function createOptionTable({ messages, words }: Options): OptionTable<Options> {
     messages: byLanguage(messages),
     words: byLanguage(words),
     layout: true,
-    allowUnavailable: true,
   };
 }
 

@@ -43,8 +43,7 @@ async function raceBatches(
       await session({ text: `alter table ${tables.ids?.sql} drop applied_at` });
       const dependencies = await inspectDependencies(session, tables);
       tables.inspection.dependencies = dependencies;
-      const version = readCatalogVersion(dependencies.catalog);
-      for (const statement of [probe(tables.table, dependencies), version])
+      for (const statement of [probe(dependencies), readCatalogVersion(dependencies.catalog)])
         catalogReplies.set(statement.text, await session(statement));
     });
   const createCall = (name: string, batch: readonly Operation[]) => (pool: pg.Pool) =>

@@ -75,11 +75,7 @@ export async function suggestFixes(race: RaceResult, options: SuggestOptions): P
 
 /** Returns whether a call of the failure has several transactions. A statement in autocommit mode is one. */
 function hasSeveralTransactions(analysis: FailureAnalysis): boolean {
-  // A statement on a view or a partitioned table has no references.
-  const exchanges = analysis.exchanges.filter(
-    ({ access: { references, words } }) =>
-      references.length > 0 || ["from", "into", "update"].some((word) => words.has(word)),
-  );
+  const exchanges = analysis.exchanges.filter(({ access }) => access.references.length > 0);
   return exchanges.some((one) =>
     exchanges.some((other) => one.call === other.call && one.beginStep !== other.beginStep),
   );

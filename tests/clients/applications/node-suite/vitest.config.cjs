@@ -1,1 +1,0 @@
-module.exports = { test: { globals: true, testTimeout: 120_000 } };
