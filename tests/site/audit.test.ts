@@ -117,7 +117,11 @@ test("the audit detects a flipped byte in any other file, and names only the cha
       name,
       message.includes(name),
     ]);
-    expect(reported).toEqual(names.toSorted().map((name) => ["changed", name, true]));
+    // A flipped byte inside a figure or its mark also makes that figure wrong.
+    const fileProblems = reported.filter(
+      ([kind, name]) => !(kind === "wrong figure" && names.includes(String(name))),
+    );
+    expect(fileProblems).toEqual(names.toSorted().map((name) => ["changed", name, true]));
     expect(status).toBe(1);
   }
 });
