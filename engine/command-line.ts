@@ -107,7 +107,7 @@ add it again with the same ID and all of its flags.`,
     },
     withhold: {
       valueName: "file",
-      description: "an input, an output, stdout.txt or stderr.txt to pin, but never publish",
+      description: "a file, directory, glob, stdout.txt or stderr.txt to pin, but never publish",
       many: "repeated",
     },
     needs: {
@@ -199,7 +199,8 @@ versions, and resolves merge conflicts in the manifest.`,
     },
     withhold: {
       valueName: "file",
-      description: "an input, an output, or the named runs' stdout.txt or stderr.txt to withhold",
+      description:
+        "a file, directory or glob, or the named runs' stdout.txt or stderr.txt to withhold",
       many: "repeated",
     },
     "tracked-outputs": {

@@ -1,6 +1,7 @@
 import path from "node:path";
 import { checkOptions } from "@receipts/formats/options.ts";
 import { checkMarkedFiles } from "./accept/marked-files.ts";
+import { formatUncommittedOutputNotes } from "./accept/place-warnings.ts";
 import { formatOutputWarnings } from "./accept/warnings.ts";
 import { locateSite } from "./ownership/site-link.ts";
 import { openProject, root } from "./project.ts";
@@ -12,6 +13,7 @@ import { ResultMismatchError } from "./result-mismatch.ts";
 import type { RunComparison } from "./runs/comparison/compare.ts";
 import { loadProjectProvider } from "./runs/programs/provider.ts";
 import {
+  annotateUnavailable,
   canPublish,
   formatExplanation,
   formatTally,
@@ -49,18 +51,27 @@ export type NotGood = ResultMismatchError;
  */
 export async function refresh(options: {
   readonly all?: boolean;
+  /** Reports a run that lacks a withheld input as `unavailable` and uses its accepted result, instead of throwing. */
+  readonly allowUnavailable?: boolean;
   /** Receives each line of the report. */
   readonly log?: (line: string) => void;
   /** @deprecated Use `log`. */
   readonly tell?: (line: string) => void;
 }): Promise<Rerun> {
-  const problem = checkOptions("receipts refresh", options, { all: true, log: true, tell: true });
+  const problem = checkOptions("receipts refresh", options, {
+    all: true,
+    allowUnavailable: true,
+    log: true,
+    tell: true,
+  });
   if (problem !== undefined) throw new TypeError(problem.message);
   const { all = false, tell = () => undefined, log = tell } = options;
   const { comparisons, ...rerun } = await rerunAll({
     provider: await loadProjectProvider(),
     reuse: !all && mayReuse(process.env),
+    mayLackWithheld: options.allowUnavailable === true,
   });
+  await annotateUnavailable(comparisons);
   const unsuccessful = comparisons.filter(({ verdict }) => verdict !== "good");
   if (!canPublish(comparisons)) {
     throw new ResultMismatchError(
@@ -80,6 +91,7 @@ export async function refresh(options: {
   for (const note of formatToolNotes(comparisons)) log(note);
   for (const line of formatSandboxLines(rerun.executions)) log(line);
   for (const line of formatOutputWarnings({ ...rerun, comparisons })) log(line);
+  for (const line of formatUncommittedOutputNotes(comparisons, rerun.after.runs)) log(line);
   const runs = comparisons.map(({ run, findings: _, ...outcome }) => ({ id: run.id, ...outcome }));
   const judged = comparisons.map(({ run, ...outcome }) => ({ row: run, ...outcome }));
   return { ...rerun, runs, judged };

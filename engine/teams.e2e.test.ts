@@ -193,7 +193,7 @@ test("status reports stale and unverified runs with their reasons, and executes 
       state: "stale",
       reasons: [
         "input job.sh differs from the accepted version",
-        "accepted/demo/job/stdout.txt was edited or is missing",
+        "accepted/demo/job/stdout.txt is missing",
       ],
     },
   ]);

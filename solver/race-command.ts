@@ -5,6 +5,7 @@ import { countMax, formatFlags, resultFlags } from "./command-line.ts";
 import { ignorableOrders } from "./race/common/ignored-orders.ts";
 import { runsMaxDefault, stepsMaxDefault } from "./race/common/limits.ts";
 import type { IsolationLevel, RaceCommandContext } from "./race/front-ends/command-options.ts";
+import { adapterNames } from "./race/front-ends/scan/adapters/names.ts";
 
 const levelsByFlagValue: Readonly<Record<string, readonly IsolationLevel[]>> = {
   "read-committed": ["read committed"],
@@ -33,6 +34,16 @@ const applicationFlags = {
     valueName: "command",
     description:
       "record and race the requests that this command, such as an API test suite, sends to $YICHUS_URL",
+  },
+  adapter: {
+    valueName: "name",
+    description: "scan tests that call the application in their own process",
+    choices: adapterNames,
+  },
+  port: {
+    valueName: "n",
+    description: "the port of $YICHUS_URL in a scan, for tests with a fixed address",
+    range: [1024, 65_535],
   },
   save: {
     valueName: "directory",

@@ -9,6 +9,7 @@ import {
   raceSizeBenchmark,
   referenceDataBenchmark,
 } from "./race-size.ts";
+import { raceSuiteBenchmark } from "./race-suite.ts";
 
 /** The benchmarks for exploring interleavings, both in a model and between transactions on a server. */
 export const benchmarks: readonly BenchmarkDefinition[] = [
@@ -19,5 +20,6 @@ export const benchmarks: readonly BenchmarkDefinition[] = [
   raceRowsBenchmark,
   raceProxyBenchmark,
   raceScanBenchmark,
+  raceSuiteBenchmark,
   isolationTesterBenchmark,
 ];

@@ -1,16 +1,20 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { type FileChoices, withAcceptedChoices } from "../privacy/choices.ts";
 import { checkSecretValues } from "../privacy/secret-values.ts";
+import { findWithheldFiles } from "../privacy/withheld-files.ts";
 import {
   findTarget,
   listFileSettings,
-  withWithheldLinks,
+  withListedChoices,
   withWithheldList,
 } from "../privacy/withheld-list.ts";
+import { expandPatterns } from "../privacy/withheld-patterns.ts";
 import { root } from "../project.ts";
 import type { RunComparison } from "../runs/comparison/compare.ts";
+import { withoutWithheldContent } from "../runs/comparison/withheld-content.ts";
 import { withInstalledTools } from "../runs/programs/tools.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
 
@@ -24,22 +28,27 @@ export function withSettings(accepted: RerunResult, settings: AcceptSettings): R
   const selected = new Set(comparisons.map(({ run }) => run.id));
   const files = new Set(after.runs.flatMap(listFileSettings).map((file) => file.path));
   const resolve = (name: string) => (files.has(name) ? name : findTarget(name, root));
+  const expanded = expandPatterns(settings, after.runs);
   const choices = {
     publish: settings.publish.map(resolve),
-    withhold: settings.withhold.map(resolve),
+    withhold: expanded.withhold.map(resolve),
   };
   const runs = withAcceptedChoices(after.runs, choices, new Set(executions.keys())).map((run) =>
     trackedOutputs !== undefined && selected.has(run.id) ? { ...run, trackedOutputs } : run,
   );
   const byId = new Map(runs.map((run) => [run.id, run]));
   for (const run of settings.publish.length > 0 ? runs : []) checkPublished(run, accepted, runs);
-  const former = accepted.before.runs.filter(({ outputRule }) => outputRule !== undefined);
+  const former = accepted.before.runs.filter((run) => getRunPolicy(run).propagatesWithholding);
   const published = [...settings.publish, ...choices.publish];
   const listed = withWithheldList({ ...after, runs }, former, published);
+  // The findings were written before these files were withheld.
+  const withheld = choices.withhold.length > 0 ? findWithheldFiles(runs, root) : undefined;
   return {
     ...accepted,
-    after: withWithheldLinks(listed, settings.withhold, root),
-    comparisons: comparisons.map((each) => ({ ...each, run: byId.get(each.run.id) ?? each.run })),
+    after: withListedChoices(listed, expanded, root),
+    comparisons: comparisons
+      .map((each) => ({ ...each, run: byId.get(each.run.id) ?? each.run }))
+      .map((each) => (withheld ? withoutWithheldContent(each, withheld) : each)),
   };
 }
 

@@ -9,9 +9,9 @@ import { findWithheldInputs } from "../privacy/withheld-inputs.ts";
 import { root } from "../project.ts";
 import { getAcceptedPath, readAccepted } from "../runs/comparison/accepted-files.ts";
 import type { RunComparison } from "../runs/comparison/compare.ts";
+import { diffLines, type LineChange } from "../runs/comparison/line-changes.ts";
 import { type Execution, getOutputFiles } from "../runs/execution/execution.ts";
 import { getComparableBytes, getContentDigest } from "../runs/inputs/content.ts";
-import { diffLines, type LineChange } from "./line-changes.ts";
 
 /** The changes that accepting one run makes. */
 export type RunChange = {

@@ -30,6 +30,10 @@ async function addAndAcceptPlot(variables = {}): Promise<void> {
   await acceptWith();
 }
 
+async function acceptAndReadBackup(): Promise<string> {
+  return read(/your version of \S+ as (.*)/.exec(await acceptWith())?.[1] ?? "no backup");
+}
+
 const acceptPlot = shareProject(addAndAcceptPlot);
 
 test.for(machines)(
@@ -60,20 +64,12 @@ describe("a tracked output that the user changed", () => {
     ["an unstaged edit", []],
     ["a staged edit", ["add", plot]],
     ["an edit that git status does not show", ["update-index", "--assume-unchanged", plot]],
-  ] as const)("is not overwritten after %s, and nothing is accepted", async ([, args]) => {
+  ] as const)("is backed up and replaced after %s", async ([, args]) => {
     await acceptPlot();
-    const manifest = read(manifestPath);
     write(plot, "drawn by hand\n");
     if (args.length > 0) git(...args);
     write("sales.csv", "99\n");
-    await expect(acceptWith()).rejects.toThrow(
-      `${plot}: this output of sales/plot has uncommitted changes`,
-    );
-    expect([plot, `accepted/sales/plot/${plot}`, manifestPath].map(read)).toEqual([
-      "drawn by hand\n",
-      "12\n",
-      manifest,
-    ]);
+    expect([await acceptAndReadBackup(), read(plot)]).toEqual(["drawn by hand\n", "99\n"]);
   });
 
   test("is left alone with --tracked-outputs=ignore", async () => {
@@ -96,13 +92,13 @@ describe("a tracked output that the user changed", () => {
     expect(read(plot)).toBe("12\n");
   });
 
-  test("fails rerun, and is not overwritten, in a repository that git cannot open", async () => {
+  test("fails rerun, and is backed up, in a repository that git cannot open", async () => {
     await acceptPlot();
     write(plot, "old\n");
     commit();
     write(".git/HEAD", "damaged");
     expect(await rerunReport()).toContain("differs from it");
-    await expect(acceptWith()).rejects.toThrow("uncommitted changes");
+    expect(await acceptAndReadBackup()).toBe("old\n");
   });
 });
 

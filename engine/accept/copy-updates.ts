@@ -2,9 +2,11 @@ import { lstatSync, rmSync } from "node:fs";
 import path from "node:path";
 import { describeFsError } from "@receipts/disk/fs-error.ts";
 import { isWithheld, type Run, type RunOutput } from "@receipts/formats/engine/manifest.ts";
+import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { sha256 } from "../bytes.ts";
 import { listResolvedPaths } from "../git/repositories.ts";
 import { isCommitted } from "../git/tracked-files.ts";
+import { canKeepBackups, keepBackup } from "../ownership/backups.ts";
 import { type PlacedFile, placeFiles, recordPlaced, wasPlaced } from "../ownership/placed-files.ts";
 import { isCovered, listParents } from "../paths/globs.ts";
 import { getOutputPath } from "../paths/outputs.ts";
@@ -19,7 +21,7 @@ import {
   findDifferingCopies,
   readCopy,
 } from "../runs/comparison/output-copies.ts";
-import { createPlaceFinder, findPlaces, managesPlaces } from "../runs/comparison/output-places.ts";
+import { createPlaceFinder, findPlaces } from "../runs/comparison/output-places.ts";
 import type { Execution } from "../runs/execution/execution.ts";
 import { getKindOnDisk } from "../runs/inputs/project-view.ts";
 import { isSamePicture } from "../runs/png.ts";
@@ -32,6 +34,8 @@ type CopyPlan = {
   readonly updates: readonly PlacedFile[];
   /** The copies that have the new results already. */
   readonly current: readonly Omit<PlacedFile, "realPath">[];
+  /** The unsaved content that the updates replace. */
+  readonly backups: readonly Omit<PlacedFile, "realPath">[];
   readonly deletions: readonly string[];
   readonly warnings: readonly string[];
 };
@@ -42,8 +46,8 @@ type AcceptedResult = readonly [Run, Execution];
 type Versions = Readonly<Record<"before" | "after", readonly Run[]>>;
 
 /**
- * Decides what happens to each copy, and changes nothing. Throws `UnusableFileError` if an update would destroy content
- * that is neither committed nor a previously accepted output.
+ * Decides what happens to each copy, and changes nothing. Throws `UnusableFileError` if an update would replace unsaved
+ * content in a file that has never been an accepted output of its run.
  */
 export function planCopies(results: readonly AcceptedResult[], versions: Versions): CopyPlan {
   const getPlaces = createPlaceFinder(versions.after);
@@ -53,9 +57,10 @@ export function planCopies(results: readonly AcceptedResult[], versions: Version
       // A placeholder of `normalize` would show on the page, or break the file.
       const bytes = rawProducts?.get(copy.name) ?? copy.output;
       if (copy.ban !== undefined) return { run, copy, bytes };
-      const conflict =
-        findRival(copy, run, versions.after) ?? findUnsavedContent(copy, run, getEntry(run));
-      return { run, copy, bytes, conflict };
+      const rival = findRival(copy, run, versions.after);
+      const conflict = rival ?? findUnsavedContent(copy, run, getEntry(run));
+      const backup = conflict && !rival && mayBackUp(copy, getEntry(run)) ? copy.bytes : undefined;
+      return { run, copy, bytes, conflict, backup };
     }),
   );
   // A command that puts the time into a PNG leaves such a copy whenever the user runs it.
@@ -63,7 +68,9 @@ export function planCopies(results: readonly AcceptedResult[], versions: Version
     ({ copy, conflict }) => conflict && copy.bytes && isSamePicture(copy.bytes, copy.output),
   );
   const writable = copies.filter((each) => each.copy.ban === undefined && !kept.includes(each));
-  const conflicts = writable.flatMap(({ conflict }) => conflict ?? []);
+  const conflicts = writable
+    .filter(({ backup }) => !backup)
+    .flatMap(({ conflict }) => conflict ?? []);
   if (conflicts.length > 0)
     throw new UnusableFileError([...conflicts, "Nothing was accepted."].join("\n"));
   const dropped = results.flatMap(([run]) =>
@@ -77,6 +84,9 @@ export function planCopies(results: readonly AcceptedResult[], versions: Version
   return {
     updates: writable.map(({ copy, bytes }) => ({ ...copy, bytes })),
     current: results.flatMap(([run]) => listCurrentCopies(run)),
+    backups: writable.flatMap(({ copy: { file }, backup }) =>
+      backup ? { file, bytes: backup } : [],
+    ),
     deletions: dropped.flatMap(({ file, reason }) => (reason ? [] : file)),
     warnings: [
       ...banned.map(
@@ -100,9 +110,13 @@ export function planCopies(results: readonly AcceptedResult[], versions: Version
 export function applyCopyPlan({
   updates,
   current,
+  backups,
   deletions,
   warnings,
 }: CopyPlan): readonly string[] {
+  const saved = backups.map(
+    ({ file, bytes }) => `saved    your version of ${file} as ${keepBackup(file, bytes)}`,
+  );
   placeFiles(updates);
   recordPlaced(current);
   for (const file of deletions) {
@@ -113,6 +127,7 @@ export function applyCopyPlan({
     }
   }
   return [
+    ...saved,
     ...updates.map(({ file }) => `updated  ${file}`),
     ...deletions.map((file) => `deleted  ${file}`),
     ...warnings,
@@ -130,7 +145,7 @@ function findRival(
     (other) =>
       other.id !== run.id &&
       writers.includes(other.id) &&
-      other.trackedOutputs === "update" &&
+      getRunPolicy(other).updatesTrackedCopies &&
       other.products.some(
         (it) => getOutputPath(other, it) === file && it.digest && it.digest.sha256 !== digest,
       ),
@@ -157,9 +172,15 @@ function findUnsavedContent(copy: DifferingCopy, run: Run, entry: Run): string |
   return `${file}: this output of ${run.id} has uncommitted changes, which accept would overwrite. ${fix} the file. To keep it as it is: ${formatAcceptCommand(run.id, "--tracked-outputs=ignore")}`;
 }
 
+/** Returns whether a copy is an accepted output of the run. A link may lead to any other file. */
+function mayBackUp({ name, file, bytes }: DifferingCopy, { products }: Run): boolean {
+  const wasAccepted = products.some((output) => output.name === name && output.digest);
+  return wasAccepted && bytes !== undefined && lstatSync(inRoot(file)).isFile() && canKeepBackups();
+}
+
 /** Lists the copies that have the new results, although receipts did not write them. */
 function listCurrentCopies(run: Run): CopyPlan["current"] {
-  return (managesPlaces(run) ? run.products : []).flatMap((output) => {
+  return (getRunPolicy(run).updatesAllCopies ? run.products : []).flatMap((output) => {
     const file = getOutputPath(run, output);
     const bytes = readCopy(file);
     return bytes && hasAcceptedBytes(run, output, bytes) && !wasPlaced(file, bytes)
@@ -170,7 +191,7 @@ function listCurrentCopies(run: Run): CopyPlan["current"] {
 
 /** Lists the accepted outputs that a run no longer has, and whose places are still taken. */
 function listDroppedOutputs(entry: Run, run: Run): readonly RunOutput[] {
-  if (run.trackedOutputs !== "update" && !managesPlaces(run)) return [];
+  if (!getRunPolicy(run).updatesTrackedCopies) return [];
   const names = new Set(run.products.map(({ name }) => name));
   return entry.products.filter(
     (output) => !names.has(output.name) && getKindOnDisk(getOutputPath(entry, output)) === "file",
@@ -182,7 +203,7 @@ function findReasonToKeep(
   output: RunOutput,
   { before, after }: Versions,
 ): string | undefined {
-  if (!managesPlaces(run)) return "an earlier release added the run";
+  if (!getRunPolicy(run).updatesAllCopies) return "an earlier release added the run";
   const file = getOutputPath(run, output);
   if (isWithheld(output) || findWithheldFiles(before, root).outputs.get(run.id)?.has(output.name))
     return "it is withheld";

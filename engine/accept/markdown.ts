@@ -1,9 +1,9 @@
 import { getRunTitle } from "@receipts/formats/engine/manifest.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { reportsDirectory } from "../project.ts";
+import type { LineChange } from "../runs/comparison/line-changes.ts";
 import type { FileChange, RunChange, ValueChange } from "./changes.ts";
 import { formatChangeTally, headings, headlines, listChangesOfKind } from "./headlines.ts";
-import type { LineChange } from "./line-changes.ts";
 
 /** Beyond this many changes, only their number is shown. */
 const shownChangesMax = 40;

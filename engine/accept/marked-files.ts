@@ -1,6 +1,7 @@
 import { isUtf8 } from "node:buffer";
 import { readFileSync } from "node:fs";
 import { discardsStderr } from "@receipts/formats/engine/manifest.ts";
+import { findFrozenDirectory } from "../markdown/frozen-pages.ts";
 import { listMarkdownFiles } from "../markdown/markdown-files.ts";
 import { getPageFormat, hasMarkerComment, mayBeProse } from "../markdown/marker-syntax.ts";
 import type { MarkerProblem, UnfilledMarker } from "../markdown/pair-comments.ts";
@@ -27,7 +28,17 @@ export async function checkMarkedFiles(
   { write }: { readonly write: boolean },
 ): Promise<MarkerReport> {
   const reports: MarkerReport[] = [];
-  for (const file of listMarkdownFiles()) reports.push(await checkFile(file, rerun, write));
+  const frozen = new Set<string>();
+  for (const file of listMarkdownFiles()) {
+    const directory = findFrozenDirectory(file);
+    if (directory === undefined) reports.push(await checkFile(file, rerun, write));
+    else if (!frozen.has(directory) && hasMarkerComment(readFileSync(inRoot(file), "utf8")))
+      frozen.add(directory);
+  }
+  if (frozen.size > 0) {
+    const note = `${[...frozen].join(", ")}: the figures of frozen versions are neither updated nor checked.`;
+    reports.push({ ...emptyReport, warnings: [note] });
+  }
   return {
     stale: reports.flatMap(({ stale }) => stale),
     errors: reports.flatMap(({ errors }) => errors),

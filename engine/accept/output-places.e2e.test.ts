@@ -36,7 +36,7 @@ const acceptPages = shareProject(async () => {
 });
 
 describe("an output that git does not track", () => {
-  test("is written and updated, and may be absent only if git ignores it", async () => {
+  test("is written and updated, and may be absent with a warning", async () => {
     await acceptPages();
     write("value", "2\n");
     await acceptWith();
@@ -47,21 +47,23 @@ describe("an output that git does not track", () => {
       output: expect.stringMatching(/lacks ignored\/b.*\n.*receipts accept site\/pages/),
     });
     runInProject("rm -r new");
-    expect(await rerunReport()).toContain("new/a, is missing");
+    expect((await publishSite()).output).toContain("lacks new/a");
   });
 
   test.for([
-    ["an edited ignored file", "echo mine > ignored/b", "ignored/b: this output"],
+    [
+      "a link to another file",
+      "echo mine > ignored/c; ln -sf c ignored/b",
+      "ignored/b: this output",
+    ],
     ["a file in place of its directory", "rm -r new; echo mine > new", "new: this is in the way"],
     ...nightly(
-      ["an edited untracked file", "echo mine > new/a", "new/a: this output"],
       ["a directory", "rm new/a; mkdir new/a", "new/a: this is in the way"],
       ["a broken link", "ln -sf nowhere new/a", "new/a: this is in the way"],
     ),
-  ] as const)("fails rerun and stops accept if it meets %s", async ([, edit, message]) => {
+  ] as const)("stops accept if it meets %s", async ([, edit, message]) => {
     await acceptPages();
     runInProject(edit);
-    expect(await rerunReport()).not.toMatch(/^good/);
     write("value", "2\n");
     const manifest = read(manifestPath);
     await expect(acceptWith()).rejects.toThrow(message);

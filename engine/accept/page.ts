@@ -1,9 +1,9 @@
 import { getRunTitle } from "@receipts/formats/engine/manifest.ts";
 import { escapeHtml } from "@receipts/formats/text/escape-html.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
+import type { LineChange } from "../runs/comparison/line-changes.ts";
 import type { FileChange, RunChange, ValueChange } from "./changes.ts";
 import { formatChangeTally, headings, headlines, listChangesOfKind } from "./headlines.ts";
-import type { LineChange } from "./line-changes.ts";
 
 const style = `
 :root { color-scheme: light dark; --paper: light-dark(#fbfaf7, #161512); --ink: light-dark(#1c1b19, #ece8df);

@@ -1,9 +1,10 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { hasEarlierOutputPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { publishesEveryFile } from "../runs/inputs/assumed-inputs.ts";
 
 /** Returns one warning for all runs that an earlier release added, and for which today's defaults are safer. */
 export function formatStoredRunWarnings(runs: readonly Run[]): readonly string[] {
-  const writers = runs.filter((run) => run.observed && !run.outputRule && run.products.length > 0);
+  const writers = runs.filter(hasEarlierOutputPolicy);
   const publishers = runs.filter(publishesEveryFile);
   const describe = (group: readonly Run[], risk: string) =>
     group.length === 0 ? [] : `  ${group.map(({ id }) => id).join(", ")}: ${risk}.`;

@@ -1,5 +1,6 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { everyFile, isGlob } from "../paths/globs.ts";
+import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
+import { everyFile, isGlob, isWithin } from "../paths/globs.ts";
 import { getOutputPath } from "../paths/outputs.ts";
 import { isCacheable } from "../runs/discovery/confirm.ts";
 import { declareObserved, inferGlobs, withLists } from "../runs/discovery/declare.ts";
@@ -124,7 +125,7 @@ async function verifyOrAssume(run: Run, observation: Observation, executor: Exec
 
 function withChosenInputs(run: Run, chosen: readonly string[], project: Executor): Run {
   const names = chosen.filter(
-    (name) => !run.products.some((it) => getOutputPath(run, it) === name),
+    (name) => !run.products.some((it) => isWithin(getOutputPath(run, it), name)),
   );
   const missing = names.find((name) => project.view.getKind(name) !== "file");
   if (missing === undefined) return withInputs(run, names, project);
@@ -148,7 +149,7 @@ async function checkFileTimes(run: Run, observation: Observation, executor: Exec
 
 async function compareReversedTimes(run: Run, observation: Observation, executor: Executor) {
   const { accesses, copy } = observation;
-  if (run.inputRule === "read") {
+  if (getRunPolicy(run).prefersReadFiles) {
     // The files that lost a comparison of times are no inputs, so only the whole project has them.
     if (copy.files.size < 2) return [];
     const reversed = await executor.executeInCopy(copy, run, { times: "reversed" });

@@ -85,6 +85,8 @@ test.for([
   ["a marker", marker("a.json /total", "7552"), "same"],
   ["a changed marker", marker("a.json /total", "<b>9 999!</b>"), "says 9 999!"],
   ["a marker with typographic quotes", marker("a.json /a  <b>", "R&amp;D “x”"), "not compared"],
+  ["a code block with a line number", marker("a.json", `1 ${escapeHtml(outputs["a.json"])}`), "not compared"],
+  ["a changed code block", marker("a.json", escapeHtml(outputs["a.json"]).replace("7552", "7553")), "has 7552; the page lacks it"],
   ["an unclosed marker", "<!-- receipts a/b a.json /total -->1", "not compared"],
   ["a table in a marker", markedTable, "same"],
   ["a changed table in a marker", markedTable.replace("0.25", "0.26"), "/0/share is 0.25"],

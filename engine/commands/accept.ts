@@ -4,6 +4,7 @@ import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { type AcceptSettings, splitAcceptable, withSettings } from "../accept/acceptable.ts";
 import { collectChanges } from "../accept/changes.ts";
 import { applyCopyPlan, planCopies } from "../accept/copy-updates.ts";
+import { formatFilesToCommit } from "../accept/files-to-commit.ts";
 import { checkNotFiltered } from "../accept/filtered-files.ts";
 import { checkNotIgnored } from "../accept/ignored-files.ts";
 import { formatChangesMarkdown } from "../accept/markdown.ts";
@@ -19,6 +20,7 @@ import { acceptedDirectory, manifestPath, reportsDirectory, root } from "../proj
 import { writeAccepted } from "../runs/comparison/accepted-files.ts";
 import type { RunComparison } from "../runs/comparison/compare.ts";
 import { readProjectManifest, saveManifest } from "../runs/manifest/manifest-file.ts";
+import { withManifestLock } from "../runs/manifest/manifest-lock.ts";
 import { loadProjectProvider, type RunProvider } from "../runs/programs/provider.ts";
 import { findToolChanges } from "../runs/programs/tools.ts";
 import { formatExplanation, formatFindings, formatProgressLine } from "../runs/report/report.ts";
@@ -59,7 +61,11 @@ export async function acceptProject(
 }
 
 /** Executes the named runs, or all, accepts their results and reports the changes. Returns the exit code. */
-export async function accept(
+export function accept(ids: readonly string[], options: Options): Promise<number> {
+  return withManifestLock(() => acceptRuns(ids, options));
+}
+
+async function acceptRuns(
   ids: readonly string[],
   { provider, previewOnly, settings = noSettings }: Options,
 ): Promise<number> {
@@ -100,6 +106,8 @@ export async function accept(
   printLine(
     `\n${changes.length} of ${rerun.comparisons.length} results accepted. Review the changes in ${pagePath}, or with: git diff ${manifestPath} ${acceptedDirectory}`,
   );
+  const saved = after.runs.filter(({ id }) => executions.has(id));
+  if (saved.length > 0) printLine(formatFilesToCommit(saved, after.runs));
   for (const message of errors) printError(message);
   return Math.max(reportRejected(rejected), errors.length > 0 ? 1 : 0);
 }

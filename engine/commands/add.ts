@@ -14,14 +14,18 @@ import { formatRunSummary } from "../add/summary.ts";
 import { createEditGuard } from "../ownership/edit-file.ts";
 import { checkArtifacts } from "../ownership/run-files.ts";
 import { getStreamPath } from "../paths/outputs.ts";
+import { formatAcceptCommand } from "../privacy/accept-command.ts";
 import { joinChoices, splitStreamChoices, withNewRunChoices } from "../privacy/choices.ts";
-import { withWithheldLinks, withWithheldList } from "../privacy/withheld-list.ts";
+import { findRenamedInputs } from "../privacy/renamed-inputs.ts";
+import { withListedChoices, withWithheldList } from "../privacy/withheld-list.ts";
+import { expandPatterns, isPattern } from "../privacy/withheld-patterns.ts";
 import { artifactsDirectory, manifestPath, root } from "../project.ts";
 import { CannotRecordError } from "../runs/discovery/observe.ts";
 import { TimeoutError } from "../runs/execution/process.ts";
 import { withSettingsOf, withSuccessorsWithheld } from "../runs/inputs/kept-settings.ts";
 import { createRunGraph } from "../runs/inputs/run-graph.ts";
 import { readProjectManifest, saveManifest } from "../runs/manifest/manifest-file.ts";
+import { withManifestLock } from "../runs/manifest/manifest-lock.ts";
 import { findProgram } from "../runs/programs/program.ts";
 import { loadProjectProvider } from "../runs/programs/provider.ts";
 import { formatCommand } from "../runs/report/format-command.ts";
@@ -45,7 +49,11 @@ export async function addFromShell(
 }
 
 /** Observes and verifies a command, then adds or replaces its run. Throws `CannotRunError` before any change. */
-export async function add(
+export function add(...request: Parameters<typeof addRun>): Promise<number> {
+  return withManifestLock(() => addRun(...request));
+}
+
+async function addRun(
   id: string,
   command: readonly string[],
   options: AddOptions,
@@ -68,13 +76,16 @@ export async function add(
   const { files, streams } = splitStreamChoices(options, [id]);
   if (!options.stderr && Object.values(streams).flat().includes(getStreamPath(id, "stderr.txt")))
     throw new CannotRunError("add: stderr.txt is not recorded. Pass --stderr too.");
-  const choices = resolveInputChoices(files);
-  const chosen = [...choices.publish, ...choices.withhold];
+  const paths = resolveInputChoices(files);
+  const chosen = [...paths.publish, ...paths.withhold.filter((name) => !isPattern(name))];
   const context = { runs: manifest.runs, provider, chosen, warn: printError, input };
   // Data may arrive late, and then also explains a failure.
   const proposal = await proposeOrReject(requested, context).finally(input?.check);
   const observed = former ? withFormerResults(proposal.run, former, manifest.runs) : proposal.run;
-  const runChoices = joinChoices(toRunChoices(choices, observed), streams);
+  const choices = expandPatterns(paths, [observed]);
+  const explicit = joinChoices(toRunChoices(choices, observed), streams);
+  const renamed = findRenamedInputs(observed, manifest, explicit);
+  const runChoices = joinChoices(explicit, { publish: [], withhold: [...renamed.keys()] });
   const replaced = former ? [former] : [];
   const others = withSettingsOf(
     replaced,
@@ -91,9 +102,13 @@ export async function add(
   checkArtifacts([run], runs);
   const published = [...choices.publish, ...runChoices.publish];
   const listed = withWithheldList({ ...manifest, runs }, replaced, published);
-  saveManifest(withWithheldLinks(listed, choices.withhold, root));
+  saveManifest(withListedChoices(listed, choices, root));
   if (former) printLine(`replaced ${id}, which was: ${formatCommand(former)}`);
   for (const line of formatRunSummary(run, proposal, runs)) printLine(line);
+  for (const [name, vanished] of renamed)
+    printLine(
+      `${name} may be the withheld ${vanished}, which is missing, so it is withheld too. To publish it: ${formatAcceptCommand(id, "--publish", name)}`,
+    );
   if (input?.isPending())
     printLine(
       `Standard input is a pipe that has sent nothing yet, and the command got no input. If it needs some, remove the run. ${pipeAdvice}`,

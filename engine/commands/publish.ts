@@ -19,12 +19,17 @@ export async function publish(
   checkTarget(copy);
   const startedOn = new Date();
   try {
-    const rerun = await refresh({ all: true, log: printLine });
+    const rerun = await refresh({ all: true, allowUnavailable, log: printLine });
     const skipped = allowUnavailable ? undefined : formatUnavailableError(rerun.runs);
     if (skipped !== undefined) throw new ResultMismatchError(skipped);
     const { files, bytes } = await publishInto(top, rerun, { startedOn, warn: printLine });
     for (const line of formatFileLists(rerun.after.runs)) printLine(line);
-    for (const line of formatAbsentOutputNotes(rerun.after.runs)) printLine(line);
+    // `refresh` has reported the untracked ones.
+    const absent = formatAbsentOutputNotes(
+      rerun.after.runs,
+      (_, { state }) => state !== "untracked",
+    );
+    for (const line of absent) printLine(line);
     printLine(`${files} files, ${Math.ceil(bytes / 1024)} kB in ${directory}`);
     printLine("If a later build step changes these files, publish again.");
     printLine(

@@ -5,9 +5,14 @@ import { withWithheldList } from "../privacy/withheld-list.ts";
 import { manifestPath } from "../project.ts";
 import { withSettingsOf } from "../runs/inputs/kept-settings.ts";
 import { readProjectManifest, saveManifest } from "../runs/manifest/manifest-file.ts";
+import { withManifestLock } from "../runs/manifest/manifest-lock.ts";
 
 /** Removes runs from the manifest, with their accepted files and artifacts. Returns the exit code. */
-export async function remove(ids: readonly string[]): Promise<number> {
+export function remove(ids: readonly string[]): Promise<number> {
+  return withManifestLock(() => removeRuns(ids));
+}
+
+async function removeRuns(ids: readonly string[]): Promise<number> {
   const { manifest } = await readProjectManifest();
   const unknown = ids.filter((id) => !manifest.runs.some((run) => run.id === id));
   if (unknown.length > 0) {

@@ -4,6 +4,7 @@ import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { encodeBuilders } from "@receipts/formats/engine/builders.ts";
 import { encodeRerunReport } from "@receipts/formats/engine/rerun-report.ts";
 import { checkMarkedFiles } from "../accept/marked-files.ts";
+import { formatUncommittedOutputNotes } from "../accept/place-warnings.ts";
 import { formatOutputWarnings } from "../accept/warnings.ts";
 import { mayReuse } from "../index.ts";
 import { manifestPath } from "../project.ts";
@@ -30,7 +31,7 @@ type RerunFlags = {
   readonly all: boolean;
   readonly twice: boolean;
   readonly json: boolean;
-  /** Fails if a run cannot be executed on this machine. */
+  /** Fails if a run cannot be executed on this machine. If false, a run may even lack a withheld input. */
   readonly mustExecute?: boolean;
   /** A share of the runs, as typed: `2/3`. */
   readonly shard?: string | undefined;
@@ -59,6 +60,7 @@ export async function rerunProject(only: string | undefined, flags: RerunFlags):
     provider: await loadProjectProvider(),
     only: (id) => selected.includes(id),
     twice,
+    mayLackWithheld: flags.mustExecute === false,
     reuse: !all && !twice && mayReuse(process.env),
     onStarted: progress.started,
     onCompared: progress.compared,
@@ -73,7 +75,11 @@ export async function rerunProject(only: string | undefined, flags: RerunFlags):
   const problems = await findOtherProblems(rerun, text, log);
   const skipped = flags.mustExecute ? formatUnavailableError(report.runs) : undefined;
   if (skipped !== undefined) problems.push(skipped);
-  const notes = [...formatToolNotes(comparisons), ...formatSandboxLines(rerun.executions)];
+  const notes = [
+    ...formatToolNotes(comparisons),
+    ...formatSandboxLines(rerun.executions),
+    ...formatUncommittedOutputNotes(comparisons, rerun.after.runs),
+  ];
   for (const line of [...notes, ...formatOutputWarnings(rerun), ...problems]) log(line);
   if (json) process.stdout.write(encodeRerunReport(report));
   return canPublish(comparisons) && problems.length === 0 ? 0 : 1;
@@ -90,7 +96,7 @@ async function findOtherProblems(
     problems.push(
       manifestText.includes("\r\n")
         ? `deploy-manifest.json has CRLF line endings. ${lineEndingFix}.`
-        : "deploy-manifest.json is not in canonical form. Run `npx --no -- receipts accept` to rewrite it.",
+        : "deploy-manifest.json is not in canonical form. Run `npx --no -- receipts accept` to rewrite it. If a formatter changed it, add the line `deploy-manifest.json` to its ignore file.",
     );
   }
   const { stale, errors, warnings } = await checkMarkedFiles(rerunResult, { write: false });

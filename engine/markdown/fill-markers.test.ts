@@ -87,7 +87,7 @@ test.for([
   [marker("table.csv /5/share"), "table.csv has 2 entries, from /0 on"],
   [marker("said.txt /2"), "said.txt is read as lines, and has the pointers /0 to /1."],
   [
-    marker("stdout.txt /total"),
+    marker("stdout.txt /1"),
     "standard output (stdout.txt) is read as lines, and has only the pointer /0. To select a JSON value, make the command write a .json file",
   ],
   [marker("no.json /a"), "the run has no output no.json"],
@@ -235,4 +235,44 @@ test("a value made of Markdown syntax is parsed back as the same plain text", as
     expect(paragraph).toMatchObject({ children: [{}, {}, { type: "text", value }, {}, {}] });
   });
   await fc.assert(property, { numRuns: 200, seed: 1 });
+});
+
+test.for([
+  ['{"total": 2.50}\n', "/total", "2.50"],
+  ['[{"n": 7}]\n', "/0/n", "7"],
+  ["[\n4,\n5\n]\n", "/1", "4,"],
+] as const)("standard output %j at %s shows %s", async ([output, pointer, value]) => {
+  const { text } = await filled(`Is ${marker(`stdout.txt ${pointer}`)}`, { "stdout.txt": output });
+  expect(text).toBe(`Is ${marker(`stdout.txt ${pointer}`, value)}`);
+});
+
+const generated = "## Tools\n\n| tool | n |\n|---|---|\n| [saw](saw.md) | 3 |\n";
+const inserted = marker("list.md as markdown");
+
+test.for([
+  ["", ""],
+  ["> ", "> "],
+  ["- Item\n\n  ", "  "],
+])(
+  "Markdown inserted after %j survives a formatter, but not an edit",
+  async ([before, indentation]) => {
+    const outputs = { "list.md": generated };
+    const { text } = await filled(before + inserted, outputs);
+    expect(text).toContain(`\n${indentation}| [saw](saw.md) | 3 |\n`);
+    expect(text).not.toContain("```");
+    const formatted = text.replace("|---|---|", "| ----- | --- |");
+    expect(await filled(formatted, outputs)).toEqual({ text: formatted, stale: [], errors: [] });
+    for (const edited of [text.replace("3", "4"), text.replace("saw.md", "axe.md")])
+      expect(await filled(edited, outputs)).toMatchObject({ text, stale: [{}] });
+  },
+);
+
+test.for([
+  [inserted, "a\n<!-- /receipts -->\nb", "has a marker or an unclosed code block"],
+  [inserted, people, "has a marker or an unclosed code block"],
+  [inserted, "```\na", "has a marker or an unclosed code block"],
+  [`| ${inserted} |`, generated, "on a line of its own"],
+] as const)("%s refuses the output %j", async ([page, output, message]) => {
+  const { text, errors } = await filled(page, { "list.md": output });
+  expect([text, errors[0]?.message]).toEqual([page, expect.stringContaining(message)]);
 });

@@ -1,6 +1,7 @@
 import { decodeTerminalText, UnreadableResultError } from "../results/result-text.ts";
 import { getResultValue, isTableName, parseTableResult } from "../results/result-value.ts";
 import { findMarkers, type Marker } from "./find-markers.ts";
+import { findLineStart } from "./markdown-layout.ts";
 import type { PageFormat } from "./marker-syntax.ts";
 import type { CommentPair, MarkerProblem } from "./pair-comments.ts";
 import { type MarkerContent, renderContent } from "./render-value.ts";
@@ -34,6 +35,8 @@ type Dialect<Found extends CommentPair> = {
     readonly markers: readonly Found[];
     readonly errors: readonly MarkerProblem[];
   };
+  /** Returns whether Markdown can be inserted at a marker. */
+  readonly takesMarkdown: (marker: Found, page: string) => boolean;
   readonly render: (content: MarkerContent, marker: Found, page: string) => string;
   readonly shows: (content: MarkerContent, marker: Found, page: string) => boolean;
   /** Returns whether a marker still works after the page was filled. */
@@ -42,6 +45,7 @@ type Dialect<Found extends CommentPair> = {
 
 const rest = {
   find: findRestMarkers,
+  takesMarkdown: () => false,
   render: renderRestContent,
   shows: showsRestContent,
   isIntact: () => true,
@@ -56,11 +60,13 @@ export function fillMarkers(
   if (format === "rest") return fillPage(text, getOutputs, rest);
   return fillPage<Marker>(text, getOutputs, {
     find: (page) => findMarkers(page, { isMdx: format === "mdx" }),
+    takesMarkdown: ({ outer }, page) =>
+      /^[\s>]*$/.test(page.slice(findLineStart(page, outer.start), outer.start)),
     render: renderContent,
     shows: showsContent,
     isIntact: (before, after, isChanged) =>
       before.pointer === undefined
-        ? !isChanged || after.block !== undefined
+        ? !isChanged || before.isMarkdown || after.block !== undefined
         : after.isInHtml === before.isInHtml,
   });
 }
@@ -71,7 +77,13 @@ async function fillPage<Found extends CommentPair>(
   dialect: Dialect<Found>,
 ): Promise<FillResult> {
   const found = dialect.find(text);
-  const errors = await omitProse(found.errors, getOutputs);
+  const misplaced = found.markers
+    .filter((marker) => marker.isMarkdown && !dialect.takesMarkdown(marker, text))
+    .map((marker) => ({
+      line: marker.line,
+      message: `${formatTarget(marker)} cannot be inserted as Markdown here. Put the marker on a line of its own in a Markdown or MDX page`,
+    }));
+  const errors = await omitProse([...found.errors, ...misplaced], getOutputs);
   if (errors.length > 0) return { text, stale: [], errors };
   const lineEnding = /\r\n?|\n/.exec(text)?.[0] ?? "\n";
   const stale: StaleFigure[] = [];
@@ -146,7 +158,8 @@ function readContent(
   }
 }
 
-function selectContent({ file, pointer }: CommentPair, bytes: Uint8Array): ReadResult {
+function selectContent({ file, pointer, isMarkdown }: CommentPair, bytes: Uint8Array): ReadResult {
+  if (isMarkdown) return readMarkdown(file, bytes);
   if (pointer !== undefined) {
     const found = getResultValue(file, bytes, pointer);
     return found.ok ? { ok: true, value: { kind: "value", text: String(found.value) } } : found;
@@ -161,6 +174,17 @@ function selectContent({ file, pointer }: CommentPair, bytes: Uint8Array): ReadR
     Array.from({ length }, (_, column) => row[column] ?? ""),
   );
   return { ok: true, value: { kind: "table", rows } };
+}
+
+/** Reads generated Markdown, and refuses any that would end its marker early or hide the closing comment. */
+function readMarkdown(file: string, bytes: Uint8Array): ReadResult {
+  const text = decodeTerminalText(file, bytes).replace(/^\n+/, "").trimEnd();
+  const page = `<!-- receipts a/b c as markdown -->\n\n${text}\n\n<!-- /receipts -->`;
+  const outer = findMarkers(page).markers[0]?.outer;
+  if (outer?.start === 0 && outer.end === page.length)
+    return { ok: true, value: { kind: "markdown", text } };
+  const reason = `${file} has a marker or an unclosed code block, so it cannot be inserted as Markdown. Correct the output`;
+  return { ok: false, reason };
 }
 
 function describeControlCharacter({ id, file }: CommentPair, value: string): string | undefined {

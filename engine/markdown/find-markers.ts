@@ -54,6 +54,7 @@ export function findMarkers(text: string, { isMdx = false } = {}): FoundMarkers 
   const markers = pairs.map((pair) => createMarker(pair, { text, layout, isMdx }));
   // No value has several paragraphs, so this is the author's text between the halves of two different markers.
   const overlong = markers
+    .filter(({ isMarkdown }) => !isMarkdown)
     .filter(({ start, end, block }) => block === undefined && hasParagraphs(text.slice(start, end)))
     .map(createOverlongError);
   return { markers, errors: [...errors, ...overlong], layout };

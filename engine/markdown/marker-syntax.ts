@@ -40,6 +40,8 @@ export type MarkerTarget = {
   readonly id: string;
   readonly file: string;
   readonly pointer: string | undefined;
+  /** The comment ends in `as markdown`, so the file is inserted without escapes. */
+  readonly isMarkdown?: true;
 };
 
 /**
@@ -65,7 +67,7 @@ export function parseMarkerComment(text: string, start: number): MarkerComment {
     const [, id, file, pointer] =
       /^receipts\s+(\S+)\s+([^\s/].*?)(?:(?<!\s)\s+(\/.*))?$/.exec(body) ?? [];
     if (id !== undefined && file !== undefined) {
-      return { kind: "open", length, target: { id, file, pointer } };
+      return { kind: "open", length, target: createTarget(id, file, pointer) };
     }
   }
   if (/^[-*]*\s*\//.test(body)) return { kind: "prose end" };
@@ -103,4 +105,10 @@ export function getPageFormat(name: string): PageFormat | undefined {
   if (/\.mdx$/i.test(name)) return "mdx";
   if (/\.re?st$/i.test(name)) return "rest";
   return /\.(?:[qr]?md|markdown)$/i.test(name) ? "markdown" : undefined;
+}
+
+function createTarget(id: string, file: string, pointer: string | undefined): MarkerTarget {
+  const [, source] = /^(.*\S)\s+as\s+markdown$/i.exec(file) ?? [];
+  if (source === undefined || pointer !== undefined) return { id, file, pointer };
+  return { id, file: source, pointer, isMarkdown: true };
 }

@@ -4,7 +4,7 @@ import { type Marker, prettierIgnore } from "./find-markers.ts";
 
 /** The part of an output that a marker shows. */
 export type MarkerContent =
-  | { readonly kind: "value" | "code"; readonly text: string }
+  | { readonly kind: "value" | "code" | "markdown"; readonly text: string }
   /** The first row is the heading. All rows have the same length. */
   | { readonly kind: "table"; readonly rows: readonly (readonly string[])[] };
 
@@ -32,13 +32,18 @@ const delimiters = { left: ":---", right: "---:", center: ":---:", none: "---" }
 export function renderContent(content: MarkerContent, marker: Marker, page: string): string {
   if (content.kind === "value") return escapeBraces(renderValue(content.text, marker));
   const { block, indentation, start } = marker;
+  if (content.kind === "markdown") return renderBlock(content.text.split("\n"), indentation);
   const source = block === undefined ? "" : page.slice(block.start, block.end);
   const lines =
     content.kind === "table"
       ? renderTable(content.rows, marker)
       : renderCode(content.text, source, marker);
   const ignore = prettierIgnore.exec(page.slice(start, block?.start ?? start)) ?? [];
-  const indented = ["", ...ignore, ...lines, ""].map((line) =>
+  return renderBlock([...ignore, ...lines], indentation);
+}
+
+function renderBlock(lines: readonly string[], indentation: string): string {
+  const indented = ["", ...lines, ""].map((line) =>
     line === "" ? indentation.trimEnd() : indentation + line,
   );
   return `\n${indented.join("\n")}\n${indentation}`;

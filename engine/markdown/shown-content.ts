@@ -14,6 +14,11 @@ import {
 export function showsContent(content: MarkerContent, marker: Marker, page: string): boolean {
   const node = marker.block?.node;
   const shown = page.slice(marker.start, marker.end);
+  if (content.kind === "markdown") {
+    const indentation = new RegExp(`^[ \\t>]{0,${marker.indentation.length}}`, "gm");
+    const unindented = shown.replaceAll(/\r\n?/g, "\n").replaceAll(indentation, "");
+    return encodeStructure(unindented) === encodeStructure(content.text);
+  }
   const isEvaluated = /(?<!\\)(?:\\\\)*(?:\{|<(?!\s))/.test(shown.replace(prettierIgnore, ""));
   if (marker.isMdx && content.kind !== "code" && isEvaluated) return false;
   if (content.kind === "table") {
@@ -36,6 +41,14 @@ export function showsContent(content: MarkerContent, marker: Marker, page: strin
   // The full stops keep white space at both ends, and keep the value from starting a block.
   const [paragraph] = parseMarkdown(`.${shown.replaceAll(quoteMarks, " ")}.`);
   return paragraph !== undefined && getText(paragraph) === `.${value}.`;
+}
+
+/** Encodes the syntax tree of a Markdown text, without its positions and line wrapping. */
+function encodeStructure(markdown: string): string {
+  return JSON.stringify(parseMarkdown(markdown), (key, value) => {
+    if (key === "position") return undefined;
+    return value?.type === "text" ? collapse(value.value) : value;
+  });
 }
 
 /** Returns the text of a paragraph or cell, or undefined if it has markup. A bare URL is a link without a position. */

@@ -10,6 +10,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import path from "node:path";
+import { deferSignals } from "./defer-signals.ts";
 
 // File operations below a base directory. The base may be a symbolic link; no link below it is followed.
 
@@ -49,6 +50,7 @@ export function replaceFile(base: string, name: string, bytes: Uint8Array | stri
     path.join(base, temporaryPrefix + process.pid),
     path.join(base, name),
   ];
+  deferSignals();
   mkdirSync(path.dirname(target), { recursive: true });
   rmSync(temporary, { force: true });
   try {
@@ -81,7 +83,7 @@ export function deleteTemporaryFiles(base: string): void {
   }
 }
 
-function isRunning(pid: number): boolean {
+export function isRunning(pid: number): boolean {
   try {
     return process.kill(pid, 0);
   } catch (error) {

@@ -5,6 +5,7 @@ import { writeFilesAtomic } from "@receipts/disk/write.ts";
 import { sha256 } from "../bytes.ts";
 import { artifactsDirectory, inRoot } from "../project.ts";
 import { UnusableFileError } from "../unusable-file.ts";
+import { deferSignals } from "./defer-signals.ts";
 import { appendToRecord, readRecord, readRecordLines } from "./record.ts";
 
 // Writes outputs to their places among the user's files, and keeps a local record of their content.
@@ -55,6 +56,7 @@ export function placeFiles(files: readonly PlacedFile[]): void {
     }
   }
   recordPlaced(files, "writing");
+  deferSignals();
   const error = writeFilesAtomic(
     files.map(({ realPath, bytes }) => ({ path: realPath, chunks: [bytes] })),
   );

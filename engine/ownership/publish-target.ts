@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { existsSync } from "node:fs";
 import path from "node:path";
 import { z } from "zod";
 import { sha256, tryParseJson } from "../bytes.ts";
@@ -11,6 +11,7 @@ import {
   formatPath,
   type OwnedDirectory,
 } from "./owned-directory.ts";
+import { readRecord } from "./record.ts";
 
 // A finished copy has no record of its own: hosts drop hidden files, and the audit rejects unlisted ones. Its
 // `execution.json` and `SHA256SUMS` serve as the record, as they do in the copies of earlier releases.
@@ -57,6 +58,7 @@ export function replacePublished(
       `${formatPath(base, edited)} is no longer published, but was changed since receipts wrote it. Move or delete it, then try again.`,
     );
   }
+  checkCompressedLeftovers(base, write);
   changeFiles(directory, { write, remove });
 }
 
@@ -66,26 +68,29 @@ export function finishPublishing(directory: string, execution: Buffer): void {
   deleteRecord(getPublishTarget(directory));
 }
 
-/** Throws if a file of the site, which publishing into `copy` leaves in place, has one of the `withheld` digests. */
-export function checkWithheldCopies(
-  base: string,
-  copy: string,
-  withheld: ReadonlyMap<unknown, string>,
-): void {
-  if (withheld.size === 0 || !existsSync(base)) return;
-  const replaced = new Set(
-    listPublishedFiles(copy, metadata).map(([name]) => path.join(copy, name)),
+/** Returns the paths of the files that the previous publish wrote into a directory, even if it was interrupted. */
+export function listReplacedFiles(base: string): ReadonlySet<string> {
+  if (!existsSync(base)) return new Set();
+  const files = [
+    ...listPublishedFiles(base, metadata),
+    ...(readRecord(path.join(base, publishRecord)) ?? []),
+  ];
+  return new Set(files.map(([name]) => path.join(base, name)));
+}
+
+/** Throws if a precompressed version of a withdrawn file would stay public. */
+function checkCompressedLeftovers(base: string, write: ReadonlyMap<string, Buffer>): void {
+  const previous = listReplacedFiles(base);
+  const leftover = [...previous]
+    .filter(
+      (file) => !write.has(path.relative(base, file)) && file !== path.join(base, "execution.json"),
+    )
+    .flatMap((file) => [`${file}.gz`, `${file}.br`, `${file}.zst`])
+    .find((file) => !previous.has(file) && existsSync(file));
+  if (leftover === undefined) return;
+  throw new UnusableFileError(
+    `${formatPath(leftover)} is the compressed version of a file that is no longer published. Move or delete it, then try again.`,
   );
-  for (const name of readdirSync(base, { recursive: true, encoding: "utf8" }).sort()) {
-    const file = path.join(base, name);
-    const stat = !replaced.has(file) && existsSync(file) ? statSync(file) : undefined;
-    if (!stat?.isFile() || stat.size === 0) continue;
-    const original = withheld.get(sha256(readFileSync(file)));
-    if (original === undefined) continue;
-    throw new UnusableFileError(
-      `${formatPath(base, name)}: a copy of the withheld ${original}. Nothing was published. Delete it and exclude it from the site's build, or make the original public with accept --publish.`,
-    );
-  }
 }
 
 function getPublishTarget(base: string, unsummed: readonly string[] = []): OwnedDirectory {
@@ -93,7 +98,8 @@ function getPublishTarget(base: string, unsummed: readonly string[] = []): Owned
     base,
     record: path.join(base, publishRecord),
     listed: () => listPublishedFiles(base, [...metadata, ...unsummed]),
-    advice: `Move what is in the way, or publish to another directory, such as ${formatPath(base, "receipts")}.`,
+    advice:
+      "Move what is in the way, or publish to another directory. If a build step such as a minifier changed these files, build again and publish after that step, or exclude them from it.",
   };
 }
 

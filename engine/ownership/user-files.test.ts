@@ -116,9 +116,12 @@ test("accept does not overwrite a manifest that was edited while the runs execut
   const script = `import { appendFileSync } from "node:fs";
     import { accept } from "${new URL("../commands/accept.ts", import.meta.url)}";
     import { loadProjectProvider } from "${new URL("../runs/programs/provider.ts", import.meta.url)}";
-    const accepting = accept([], { provider: await loadProjectProvider(), previewOnly: false });
-    appendFileSync("deploy-manifest.json", "\\n");
-    await accepting;`;
+    const provider = await loadProjectProvider();
+    const requirements = () => {
+      appendFileSync("deploy-manifest.json", "\\n");
+      return provider.requirements();
+    };
+    await accept([], { provider: { ...provider, requirements }, previewOnly: false });`;
   const before = readFiles(directory)["deploy-manifest.json"];
   const ran = spawnSync(process.execPath, ["--input-type=module", "-e", script], {
     cwd: directory,

@@ -3,7 +3,7 @@ import { findProjectBoundary, isInWorkingTree, listResolvedPaths } from "../git/
 import { findFilters, findIgnoreRules } from "../git/rules.ts";
 import { findTrackedFiles } from "../git/tracked-files.ts";
 import { resolveRealPath } from "../paths/real-path.ts";
-import { listedReason, readWithheldList } from "./withheld-list.ts";
+import { createPatternMatcher, listedReason, readWithheldList } from "./withheld-list.ts";
 
 /** Project files by name, each with a reason such as `git ignores it`. */
 type Reasons = ReadonlyMap<string, string>;
@@ -50,13 +50,15 @@ function askAboutFiles(names: readonly string[], project: string): Reasons {
   const [rules, filters] = [findIgnoreRules(files, root), findFilters(files, root)];
   const boundary = findProjectBoundary(root);
   const listed = readWithheldList(root);
+  const matchesPattern = createPatternMatcher(listed, root);
   const getReason = (file: string, isTarget: boolean) => {
     const [rule, filter] = [rules.get(file), filters.get(file)];
     if (isTarget && !isInWorkingTree(file, boundary))
       return "it is behind a link that leaves the repository";
     if (typeof rule === "symbol" || typeof filter === "symbol") return noGitReason;
     if (rule !== undefined) return "git ignores it";
-    if (listed.has(path.relative(root, file).normalize())) return listedReason;
+    const name = path.relative(root, file).normalize();
+    if (listed.has(name) || matchesPattern(name)) return listedReason;
     return filter === undefined || filter === "lfs"
       ? undefined
       : `git stores it through the filter ${filter}`;

@@ -5,11 +5,12 @@ import {
   type Run,
   type RunOutput,
 } from "@receipts/formats/engine/manifest.ts";
+import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { everyFile, matchesGlob } from "../paths/globs.ts";
 import { type ListedOutput, listRunOutputs } from "../paths/outputs.ts";
 import { isSecret } from "./credentials.ts";
 import { findPrivateFiles, findUntrackedFiles } from "./private-files.ts";
-import { listedReason, readWithheldList } from "./withheld-list.ts";
+import { createPatternMatcher, listedReason, readWithheldList } from "./withheld-list.ts";
 
 // Decides which inputs and outputs are withheld. Everything that shows a file to the public asks here.
 
@@ -55,10 +56,13 @@ export function findWithheldFiles(runs: readonly Run[], root: string): WithheldF
     if (isRead(file, run, runs) && inputs.get(file)?.part !== "name") inputs.set(file, withholding);
   };
   for (const each of all.filter(({ output }) => isWithheld(output))) withhold(each, settingReason);
+  const matchesPattern = createPatternMatcher(readWithheldList(root), root);
+  const covered = all.filter(({ output, file }) => !output.publish && matchesPattern(file));
+  for (const each of covered) withhold(each, listedReason);
   // Each pass may withhold further inputs, whose readers the next pass looks at again.
   for (let count = -1; count !== inputs.size; ) {
     count = inputs.size;
-    for (const each of all.filter(({ run }) => run.ignoredOutputs ?? run.outputRule)) {
+    for (const each of all.filter(({ run }) => getRunPolicy(run).withholdsIgnoredOutputs)) {
       const reason = getDefaultReason(each.run, each.output);
       if (reason !== undefined) withhold(each, reason);
     }
@@ -70,8 +74,9 @@ export function findWithheldFiles(runs: readonly Run[], root: string): WithheldF
     if (reason !== undefined) outputs.set(run.id, own.set("stderr.txt", { part: "name", reason }));
   }
   const exposed = all.flatMap(({ run, output, file }) => {
-    const reason =
-      (run.ignoredOutputs ?? run.outputRule) ? undefined : getDefaultReason(run, output);
+    const reason = getRunPolicy(run).withholdsIgnoredOutputs
+      ? undefined
+      : getDefaultReason(run, output);
     return reason === undefined ? [] : [{ id: run.id, file, reason }];
   });
   return { inputs, outputs, exposed };
@@ -103,7 +108,10 @@ function getPublicPart(...settings: readonly RunOutput["publish"][]): Withholdin
 }
 
 function getStreamReason(run: Run, inputs: WithholdingByName): string | undefined {
-  const source = run.outputRule && run.products.length > 0 && findWithheldSource(run, inputs);
+  const source =
+    getRunPolicy(run).withholdsStreams &&
+    run.products.length > 0 &&
+    findWithheldSource(run, inputs);
   return source ? `the run writes files, and reads the withheld ${source}` : undefined;
 }
 
@@ -112,7 +120,8 @@ function isRead(file: string, writer: Run, runs: readonly Run[]): boolean {
   return runs.some((run) =>
     run.materials.some(
       ({ name, from }) =>
-        name === file && (from === writer.id || (writer.outputRule ?? run.outputRule)),
+        name === file &&
+        (from === writer.id || [writer, run].some((it) => getRunPolicy(it).propagatesWithholding)),
     ),
   );
 }
@@ -163,7 +172,8 @@ function findWithheldSources(
 }
 
 function getUnreadReason(name: string, run: Run): string | undefined {
-  if (run.inputRule && isGuessed(name, run)) return "only the glob ** matches it";
+  if (getRunPolicy(run).limitsAssumedInputs && isGuessed(name, run))
+    return "only the glob ** matches it";
   return run.unread?.includes(name) ? "no run is known to read its content" : undefined;
 }
 
@@ -199,13 +209,17 @@ function createOutputRule(
       ? `${reasons.get(file)}, and the run reads the withheld ${source}`
       : undefined;
   };
-  const getOthersReason = ({ outputRule }: Run, file: string): string | undefined => {
+  const getOthersReason = (run: Run, file: string): string | undefined => {
     if (isWithheld({ publish: settings.get(file) })) return "a run that reads it withholds it";
-    return outputRule && marked.has(file) ? "another run that writes it withholds it" : undefined;
+    return getRunPolicy(run).propagatesWithholding && marked.has(file)
+      ? "another run that writes it withholds it"
+      : undefined;
   };
   return (run: Run, { publish, part, path: file }: ListedOutput): string | undefined => {
     if (publish !== undefined)
-      return publish === "content" && run.outputRule ? getOthersReason(run, file) : undefined;
+      return publish === "content" && getRunPolicy(run).propagatesWithholding
+        ? getOthersReason(run, file)
+        : undefined;
     const reason = getOthersReason(run, file);
     if (reason !== undefined || settings.has(file)) return reason;
     if (listed.has(file.normalize())) return listedReason;

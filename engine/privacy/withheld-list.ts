@@ -2,12 +2,13 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { isWithheld, type Manifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { createGitRunner } from "../git/repositories.ts";
-import { isWithin } from "../paths/globs.ts";
+import { isCovered, isGlob, isWithin } from "../paths/globs.ts";
 import { listRunOutputs } from "../paths/outputs.ts";
 import { resolveRealPath } from "../paths/real-path.ts";
 import { manifestPath } from "../project.ts";
 
-// The manifest's `withheld` list keeps a file private after the run that withheld it has let go of it.
+// The manifest's `withheld` list keeps a file private after the run that withheld it has let go of it. Its globs
+// keep files private that do not exist yet.
 
 export const listedReason = `the "withheld" list in ${manifestPath} has it`;
 
@@ -21,6 +22,23 @@ export function readWithheldList(root: string): ReadonlySet<string> {
   const { withheld = [] }: Partial<Manifest> = text.includes('"withheld"') ? JSON.parse(text) : {};
   const targets = withheld.map((name) => findTarget(name, root));
   return new Set([...withheld, ...targets].map((name) => name.normalize()));
+}
+
+/**
+ * Returns a test for the files that the globs among some names cover, also behind a linked directory. Unlike an input
+ * glob, these match dotfiles and any letter case, so that no file is published by surprise.
+ */
+export function createPatternMatcher(
+  names: Iterable<string>,
+  root: string,
+): (name: string) => boolean {
+  const fold = (name: string) => name.normalize().toLowerCase().replaceAll(".", "\0");
+  const patterns = [...names].filter(isGlob).flatMap((glob) => {
+    const start = glob.lastIndexOf("/", glob.search(/[*?]/)) + 1;
+    const target = path.posix.join(findTarget(glob.slice(0, start), root), glob.slice(start));
+    return [...new Set([glob, target])].map(fold);
+  });
+  return (name) => isCovered(fold(name), patterns);
 }
 
 /** Returns those of the files whose content git has ever committed under a name in the list. */
@@ -46,15 +64,15 @@ export function withWithheldList(
   return names.size === 0 ? manifest : { ...manifest, withheld: [...names].sort() };
 }
 
-/** Lists the `chosen` paths that lead through a symbolic link, which may get another target. */
-export function withWithheldLinks(
+/** Lists the chosen patterns, and the chosen paths that lead through a symbolic link, which may get another target. */
+export function withListedChoices(
   manifest: Manifest,
-  chosen: readonly string[],
+  { withhold, patterns }: Readonly<Record<"withhold" | "patterns", readonly string[]>>,
   root: string,
 ): Manifest {
-  const links = chosen.filter((name) => findTarget(name, root) !== name);
-  if (links.length === 0) return manifest;
-  return withWithheldList({ ...manifest, withheld: [...(manifest.withheld ?? []), ...links] }, []);
+  const names = [...patterns, ...withhold.filter((name) => findTarget(name, root) !== name)];
+  if (names.length === 0) return manifest;
+  return withWithheldList({ ...manifest, withheld: [...(manifest.withheld ?? []), ...names] }, []);
 }
 
 /** Returns the file in the project that a path leads to, or the path itself if it leaves the project. */

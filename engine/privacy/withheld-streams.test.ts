@@ -84,11 +84,11 @@ test("add and publish warn of a public stream, and publish refuses its copy once
 });
 
 test("a committed file stays withheld if it is renamed after its run is removed", async () => {
-  newRepository({ "a.csv": "PRIVATE\n", "open.csv": "open\n" });
+  newRepository({ "a.csv": "PRIVATE\n", "open.log": "open\n" });
   await added("demo/a", "wc -l a.csv", { withhold: ["a.csv"] });
   await receipts("remove demo/a");
-  git("mv", "a.csv", "b.csv");
-  const { materials } = await added("demo/b", "wc -l b.csv open.csv");
+  git("mv", "a.csv", "b.log");
+  const { materials } = await added("demo/b", "wc -l b.log open.log");
   expect(materials.map(({ publish }) => publish)).toEqual(["name", undefined]);
 });
 

@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from "node:fs";
 import path from "node:path";
-import { getText, tokenizeHtml } from "../audit/standalone/html.ts";
+import { getAttribute, getText, type HtmlToken, tokenizeHtml } from "../audit/standalone/html.ts";
 import { getPageFormat } from "../markdown/marker-syntax.ts";
 import type { CommentPair } from "../markdown/pair-comments.ts";
 import { inRoot } from "../project.ts";
@@ -52,7 +52,7 @@ export function findOldPassages(
       passages: listPassages(text, getPageFormat(name) ?? "markdown"),
     }))
     .filter(({ passages }) => passages.length > 0);
-  const pages = marked.length === 0 ? [] : files.map((file) => readPage(top, file));
+  const pages = marked.length === 0 ? [] : files.flatMap((file) => readPage(top, file) ?? []);
   return marked.flatMap(({ name, text, passages }) => {
     const own = findOwnPages(name, text, pages);
     const source = { name, own, time: statSync(inRoot(name)).mtimeMs };
@@ -64,14 +64,27 @@ export function findOldPassages(
   });
 }
 
-function readPage(top: string, file: string): Page {
-  const words = splitWords(getText(tokenizeHtml(readFileSync(file, "utf8")), " "));
+/** Returns undefined for a page of a frozen version, which has the same sentences with earlier figures. */
+function readPage(top: string, file: string): Page | undefined {
+  const tokens = tokenizeHtml(readFileSync(file, "utf8"));
+  const version = findDocusaurusVersion(tokens);
+  if (version !== undefined && version !== "current") return undefined;
+  const words = splitWords(getText(tokens, " "));
+  const route = toRoute(path.relative(top, file));
   return {
     file,
-    route: toRoute(path.relative(top, file)),
+    // Once a version is frozen, Docusaurus serves the current one below /next.
+    route: version === undefined ? route : route.replace(/\/next(?=\/|$)/, ""),
     text: ` ${words.join(" ")} `,
     time: statSync(file).mtimeMs,
   };
+}
+
+function findDocusaurusVersion(tokens: readonly HtmlToken[]): string | undefined {
+  const meta = tokens
+    .filter((token) => token.kind === "tag")
+    .find((tag) => tag.name === "meta" && getAttribute(tag, "name") === "docusaurus_version");
+  return meta && getAttribute(meta, "content");
 }
 
 /** Returns `/a` for each of `a.md`, `a/index.md` and `a/index.html`. */

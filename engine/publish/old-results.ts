@@ -1,11 +1,14 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { getOutputs, type Results } from "../accept/marked-files.ts";
 import { compareFigure, getSource } from "../audit/standalone/compare-figure.ts";
-import { findFigures, isPage } from "../audit/standalone/find-figures.ts";
+import { findFigures, isHtml } from "../audit/standalone/find-figures.ts";
+import { findCopyOf, isRunFileOf, type OtherCopy } from "../audit/standalone/other-copies.ts";
 import { sha256 } from "../bytes.ts";
 import { createGitRunner } from "../git/repositories.ts";
+import { findFrozenDirectory } from "../markdown/frozen-pages.ts";
 import { listMarkdownFiles } from "../markdown/markdown-files.ts";
 import { getPageFormat, hasMarkerComment } from "../markdown/marker-syntax.ts";
 import { listPlacedDigests } from "../ownership/placed-files.ts";
@@ -25,7 +28,7 @@ export async function findOldResults(
   built: readonly SiteFile[],
   results: Results,
 ): Promise<readonly OldResult[]> {
-  const pages = built.filter(({ name }) => isPage(name)).map(({ file }) => file);
+  const pages = built.filter(({ name }) => isHtml(name)).map(({ file }) => file);
   const figures = pages.flatMap((file) => findOldFigures(file, results));
   return [
     ...findOldOutputs(
@@ -36,6 +39,20 @@ export async function findOldResults(
     ...figures,
     ...(figures.some(({ isError }) => isError) ? [] : await findOldText(top, pages, results)),
   ];
+}
+
+/** Compares the figures of the other copies in a site with the outputs of those copies. */
+export function findWrongArchivedFigures(
+  all: readonly SiteFile[],
+  others: readonly OtherCopy[],
+  results: Results,
+): readonly OldResult[] {
+  const files = new Map(all.map(({ name, file }) => [name, file]));
+  return all.flatMap(({ name, file }) => {
+    const copy = findCopyOf(name, others);
+    if (copy === "" || !isHtml(name) || isRunFileOf(name, others)) return [];
+    return findOldFigures(file, results, (output) => files.get(`${copy}artifacts/${output}`));
+  });
 }
 
 /** Finds the files with the name of an output, and with bytes that receipts once left in its place. */
@@ -78,11 +95,21 @@ function hasTrackedSource(file: string, bytes: Buffer, directory: string): boole
 }
 
 /** Compares the marked figures of a page with the results, as the audit will. */
-function findOldFigures(file: string, results: Results): readonly OldResult[] {
+function findOldFigures(
+  file: string,
+  results: Results,
+  findArchived?: (output: string) => string | undefined,
+): readonly OldResult[] {
   return findFigures(readFileSync(file, "utf8")).flatMap((figure) => {
     const { run, output } = getSource(figure);
     const outputs = getOutputs(run, results);
-    const bytes = typeof outputs === "string" ? undefined : outputs.get(output);
+    const current = typeof outputs === "string" ? undefined : outputs.get(output);
+    const archived = findArchived?.(`${run}/${output}`);
+    const bytes = archived === undefined ? current : readFileSync(archived);
+    if (figure.kind === "marker" && (bytes === undefined || bytes === "withheld")) {
+      const message = `the page shows ${run} ${output}, which is not a published output`;
+      return [{ file, message, isError: false }];
+    }
     const comparison = compareFigure(figure, bytes === "withheld" ? undefined : bytes);
     if (typeof comparison === "string") return [];
     const isError = figure.kind !== "marker" || isStrict(run, results.after.runs);
@@ -96,7 +123,7 @@ async function findOldText(
   { after }: Results,
 ): Promise<readonly OldResult[]> {
   const sources = (pages.length === 0 ? [] : listMarkdownFiles())
-    .filter((name) => getPageFormat(name) !== undefined)
+    .filter((name) => getPageFormat(name) !== undefined && findFrozenDirectory(name) === undefined)
     .map((name) => [name, readFileSync(inRoot(name), "utf8")] as const)
     .filter(([, text]) => hasMarkerComment(text));
   if (sources.length === 0) return [];
@@ -111,5 +138,5 @@ async function findOldText(
 
 /** Returns whether an old result of a run stops publishing. A run that an earlier release added only gets a warning. */
 function isStrict(id: string, runs: readonly Run[]): boolean {
-  return runs.some((run) => run.id === id && run.outputRule !== undefined);
+  return runs.some((run) => run.id === id && getRunPolicy(run).rejectsOldResults);
 }

@@ -2,6 +2,7 @@ import { spawnSync } from "node:child_process";
 import { once } from "node:events";
 import fs from "node:fs";
 import { createServer } from "node:http";
+import { brotliCompressSync, gzipSync } from "node:zlib";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { audit, auditText, placeOf } from "../audit/standalone/index.ts";
 import { sha256 } from "../bytes.ts";
@@ -55,18 +56,20 @@ async function publishDist(
 
 const auditAt = async (address: string) => audit(await placeOf(address));
 
-/** Changes the number on the home page together with the page's digest. */
-function forge(executionFile: string): void {
-  const digest = () => sha256(Buffer.from(read("dist/index.html")));
+/** Changes the number on a page together with the page's digest. */
+function forge(executionFile: string, file = "dist/index.html"): void {
+  const digest = () => sha256(Buffer.from(read(file)));
   const before = digest();
-  write("dist/index.html", read("dist/index.html").replace(">42<", ">99<"));
+  write(file, read(file).replace(/>\d+</, ">99<"));
   write(executionFile, read(executionFile).replace(before, digest()));
 }
 
 /** Serves the project as hosts of single-page applications do: a missing file gets a page. */
 async function serve(): Promise<string> {
   const server = createServer(({ url = "" }, response) =>
-    fs.readFile(inRoot(`.${url}`), (error, bytes) => response.end(error ? "<p>Home" : bytes)),
+    fs.readFile(inRoot(`.${decodeURIComponent(url)}`), (error, bytes) =>
+      response.end(error ? "<p>Home" : bytes),
+    ),
   );
   onTestFinished(() => void server.close());
   await once(server.listen(0, "127.0.0.1"), "listening");
@@ -154,22 +157,92 @@ test("a generator's dotfile may be absent but not changed, and any other dotfile
   ]);
 });
 
-test("a forged marker fails the audit, but is only named in an archived version or an older copy", async () => {
+test("a forged marker fails the audit, but is only named in an older copy", async () => {
   await prepare();
-  await publishDist({
-    "index.html": marker,
-    "v1/deploy-manifest.json": "",
-    "v1/index.html": marker.replace("42", "1"),
-  });
+  await publishDist({ "index.html": marker });
   forge("dist/execution.json");
   expect(await auditAt("dist")).toMatchObject({ figures: 1, problems: [{ name: "index.html" }] });
   write(
     "dist/execution.json",
     read("dist/execution.json").replace(/,\s*"checkedMarkers": true/, ""),
   );
-  expect(auditText(await auditAt("dist"))).toMatch(
-    /^0 figures.* in index.html, v1\/index.html.*^clean/ms,
-  );
+  expect(auditText(await auditAt("dist"))).toMatch(/^0 figures.* in index.html.*^clean/ms);
+});
+
+const archive = (directory: string) => ({
+  [`${directory}/deploy-manifest.json`]: "",
+  [`${directory}/execution.json`]: "",
+  [`${directory}/artifacts/a/b/stdout.txt`]: "17\n",
+  [`${directory}/sources/template.html`]: marker,
+});
+
+// biome-ignore format: one case per line
+test.for([
+  ["beside a stray manifest", "v1/index.html", "42", { "v1/deploy-manifest.json": "" }],
+  ["beside a stray site link", "v1/index.html", "42", { "v1/receipts-site.json": "" }],
+  ["in an archived version", "v1/index.html", "17", archive("v1")],
+  ["in an archived Astro site", "v1/index.html", "17", { ...archive("v1/receipts"), "v1/receipts-site.json": "" }],
+  ["on the site's own page in sources/", "sources/index.html", "42", {}],
+] as const)("a wrong figure %s stops publishing, and fails the audit", async ([, name, value, files]) => {
+  await prepare();
+  const message = `is ${value}; the page says 99`;
+  await expect(publishDist({ ...files, [name]: marker.replace("42", "99") })).rejects.toThrow(message);
+  await publishDist({ [name]: `<p>${marker.replace("42", value)}` });
+  expect(await auditAt("dist")).toMatchObject({ status: 0, figures: value === "42" ? 1 : 0 });
+  forge("dist/execution.json", `dist/${name}`);
+  expect((await auditAt("dist")).problems).toMatchObject([{ sentence: expect.stringContaining(message) }]);
+});
+
+test.for([
+  ["a.csv.gz", () => gzipSync(secret)],
+  ["a.csv.br", () => brotliCompressSync(secret)],
+  ["a.html", () => `<a href="data:text/csv;base64,${btoa(secret)}">`],
+  ["deploy-manifest.json", () => read("deploy-manifest.json")],
+] as const)("a site whose %s discloses a withheld file is refused", async ([name, getContent]) => {
+  await prepare();
+  write("dist/x/0-invalid.gz", "text");
+  fs.writeFileSync(`dist/x/${name}`, getContent());
+  await expect(publishDist({})).rejects.toThrow(new RegExp(`${name}: .* the withheld staff.csv`));
+});
+
+test("a compressed version of a file that is no longer published stops publishing", async () => {
+  await prepare();
+  await publishDist({ "artifacts/a/b/t.csv.zst": "compressed" });
+  await runReceipts(".", ["remove", "a/b"]);
+  expect(await runReceipts(".", ["publish", "dist"])).toMatchObject({
+    status: 2,
+    output: expect.stringContaining("t.csv.zst"),
+  });
+});
+
+test("publishing warns about a removed run's figure, and about files that would fail the audit", async () => {
+  await prepare();
+  write("dist/a\\b.txt", "");
+  fs.symlinkSync("index.html", "dist/link.html");
+  expect(await publishDist({ "index.html": marker.replace("a/b", "a/gone") })).toEqual([
+    expect.stringContaining("a/gone stdout.txt, which is not a published output"),
+    expect.stringContaining("a\\b.txt: warning"),
+    expect.stringContaining("link.html: warning"),
+  ]);
+});
+
+test("publishing into a subdirectory warns that the site around it is not checked", async () => {
+  await prepare();
+  write("dist/index.html", page);
+  const { output } = await runReceipts(".", ["publish", "dist/receipts"]);
+  expect(output).toContain("dist: warning: this looks like a site");
+});
+
+test("a site passes with a colon in a file name, on a host that refuses to serve .htaccess", async () => {
+  await prepare();
+  await publishDist({ "Help:Rows.html": page, "x/.htaccess": "" });
+  const copy = await placeOf(`${await serve()}dist`);
+  const report = await audit({
+    ...copy,
+    read: (name) =>
+      name === "x/.htaccess" ? Promise.reject(new Error("HTTP 403")) : copy.read(name),
+  });
+  expect(auditText(report)).toMatch(/^1 figure.*htaccess: this host does not serve.*^clean/ms);
 });
 
 const sentence = `We **now** have ${marker} [rows](a/1.md).\n`;

@@ -1,18 +1,19 @@
-import { statSync } from "node:fs";
+import { existsSync, readdirSync, statSync } from "node:fs";
 import path from "node:path";
-import { listOtherCopies } from "../audit/standalone/check-figures.ts";
+import { ownDirectories } from "../audit/standalone/check-files.ts";
+import { isInside } from "../audit/standalone/copy.ts";
+import { isHtml } from "../audit/standalone/find-figures.ts";
 import { isGeneratorDotfile } from "../audit/standalone/names.ts";
+import { findCopyOf, listOtherCopies } from "../audit/standalone/other-copies.ts";
+import { listReplacedFiles } from "../ownership/publish-target.ts";
 import { isWithin } from "../paths/globs.ts";
 import { inRoot, root } from "../project.ts";
 import { ResultMismatchError } from "../result-mismatch.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
-import { findOldResults } from "./old-results.ts";
+import { findOldResults, findWrongArchivedFigures } from "./old-results.ts";
 import { type BuildInfo, type Published, publish } from "./publish.ts";
 import { listSiteFiles, type SiteFile } from "./site-files.ts";
 
-/** The files that publishing itself writes. */
-const ownFile =
-  /^(?:(?:artifacts|sources|schemas)\/.*|SHA256SUMS|audit\.m?js|(?:deploy-manifest|diff|history|builders|ro-crate-metadata|execution)\.json)$/;
 const dotfile = /(?:^|\/)\.[^/]*/;
 
 /**
@@ -26,14 +27,19 @@ export async function publishSite(
   warn: (line: string) => void,
 ): Promise<Published> {
   const [top, copyPath] = [path.resolve(root, directory), build.copyPath ?? ""];
-  const all = listSiteFiles(top, copyPath);
+  const replaced = listReplacedFiles(path.join(top, copyPath));
+  const all = listSiteFiles(top, copyPath).filter(({ file }) => !replaced.has(file));
   const otherCopies = listOtherCopies(all.map(({ name }) => name));
   const built = all
-    .filter(({ name }) => !ownFile.test(name) && !dotfile.test(name))
-    .filter(({ name }) => !otherCopies.some((other) => name.startsWith(other)));
+    .filter(({ name }) => isHtml(name) || !ownDirectories.test(name))
+    .filter(({ name }) => !dotfile.test(name) && findCopyOf(name, otherCopies) === "");
   checkBuiltAfterRefresh(top, built, rerun);
   const errors = new Set<string>();
-  for (const { file, message, isError } of await findOldResults(top, built, rerun)) {
+  const found = [
+    ...(await findOldResults(top, built, rerun)),
+    ...findWrongArchivedFigures(all, otherCopies, rerun),
+  ];
+  for (const { file, message, isError } of found) {
     if (isError) errors.add(`${path.relative(".", file)}: ${message}`);
     else warn(`${path.relative(".", file)}: warning: ${message}. Build the site again.`);
   }
@@ -47,7 +53,32 @@ export async function publishSite(
       `${path.relative(".", path.join(top, name))}: warning: the upload to GitHub Pages leaves out dotfiles, and the audit would then fail. Rename it, or upload hidden files too.`,
     );
   }
+  for (const [file, message] of listUncoveredPaths(top, copyPath))
+    warn(`${path.relative(".", file)}: warning: ${message}`);
   return published;
+}
+
+/** Returns the paths in and around a site that the audit cannot cover, each with a message. */
+function listUncoveredPaths(top: string, copyPath: string): readonly (readonly [string, string])[] {
+  const found: [string, string][] = [];
+  for (const entry of readdirSync(top, { recursive: true, withFileTypes: true })) {
+    const file = path.join(entry.parentPath, entry.name);
+    if (entry.isSymbolicLink())
+      found.push([
+        file,
+        "a symbolic link is not checked, and fails the audit of this directory. Replace it with a copy, and publish again.",
+      ]);
+    else if (!isInside(path.relative(top, file)))
+      found.push([file, "the audit rejects this name. Rename it, and publish again."]);
+  }
+  const parent = path.dirname(top);
+  const hasHomePage = (directory: string) => existsSync(path.join(directory, "index.html"));
+  if (copyPath === "" && parent !== root && hasHomePage(parent) && !hasHomePage(top))
+    found.push([
+      parent,
+      "this looks like a site, and was not checked for old figures or withheld files. To cover it, publish into it instead of its subdirectory.",
+    ]);
+  return found.sort();
 }
 
 /** Throws if the whole site was built before an output was refreshed, and so may show the old one. */

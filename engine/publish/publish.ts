@@ -12,12 +12,7 @@ import {
 } from "@receipts/formats/engine/manifest.ts";
 import { readAuditProgram } from "../audit/program-file.ts";
 import { sha256 } from "../bytes.ts";
-import {
-  checkWithheldCopies,
-  finishPublishing,
-  publishRecord,
-  replacePublished,
-} from "../ownership/publish-target.ts";
+import { finishPublishing, publishRecord, replacePublished } from "../ownership/publish-target.ts";
 import { checkSiteLink, writeSiteLink } from "../ownership/site-link.ts";
 import { listWithheldNames } from "../paths/outputs.ts";
 import { findWithheldDigests } from "../privacy/withheld-files.ts";
@@ -36,6 +31,7 @@ import { appendToHistory, type DeployComparison } from "./previous-deploy.ts";
 import { formatRoCrate } from "./ro-crate.ts";
 import { renderEngineSchemas } from "./schemas.ts";
 import { listSiteFiles } from "./site-files.ts";
+import { checkWithheldCopies } from "./withheld-copies.ts";
 
 /** The size of the published site. */
 export type Published = { readonly files: number; readonly bytes: number };
@@ -95,8 +91,8 @@ export async function publish(
   const names = [...reproducible.keys()].sort();
   const sums = names.map((name) => `${sha256(getFile(reproducible, name))}  ${name}\n`);
   const { packages } = own;
-  const manifestSha256 = sha256(getFile(reproducible, "deploy-manifest.json"));
-  const execution = createExecutionReport(executed, manifestSha256, { startedOn, packages });
+  const manifest = getFile(reproducible, "deploy-manifest.json");
+  const execution = createExecutionReport(executed, sha256(manifest), { startedOn, packages });
   const files = new Map([
     ...(own.formerFiles ?? []),
     ...reproducible,
@@ -107,7 +103,7 @@ export async function publish(
       Buffer.from(encodeBuilders({ ...builders, manifest: execution.manifest })),
     ] as const,
   ]);
-  checkWithheldCopies(top, directory, findWithheldDigests(rerun.after.runs, root));
+  checkWithheldCopies(top, directory, findWithheldDigests(rerun.after.runs, root), manifest);
   if (copyPath !== "") checkSiteLink(top);
   replacePublished(directory, files, own.formerFiles?.keys() ?? []);
   if (copyPath !== "") writeSiteLink(top, copyPath);

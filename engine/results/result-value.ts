@@ -15,8 +15,8 @@ export type ResultValue =
 
 /**
  * Returns the value at a JSON pointer of a result. A table (`.csv`, `.tsv`) is a list of its rows by heading,
- * so that `/0/people` is a cell; any other text is a list of its lines. A number is returned as it was written.
- * Throws `UnreadableResultError`.
+ * so that `/0/people` is a cell; any other text is a list of its lines. Standard output is read as JSON unless the
+ * pointer is a line number. A number is returned as it was written. Throws `UnreadableResultError`.
  */
 export function getResultValue(name: string, bytes: Uint8Array, pointer: string): ResultValue {
   if (pointer !== "" && !pointer.startsWith("/")) {
@@ -35,7 +35,7 @@ export function getResultValue(name: string, bytes: Uint8Array, pointer: string)
       reason: `${name} has several columns with the heading in ${pointer}. Rename one`,
     };
   }
-  if (!isJsonName(name) && !isTableName(name) && Array.isArray(document)) {
+  if (!isReadAsJson(name, pointer) && !isTableName(name) && Array.isArray(document)) {
     const subject = name === "stdout.txt" ? `standard output (${name})` : name;
     const range =
       document.length === 1 ? "only the pointer /0" : `the pointers /0 to /${document.length - 1}`;
@@ -58,7 +58,7 @@ export function getResultValue(name: string, bytes: Uint8Array, pointer: string)
 export function countEntries(name: string, bytes: Uint8Array, pointer: string): number | undefined {
   if (isTableName(name))
     return pointer === "" ? parseTableResult(name, bytes).length - 1 : undefined;
-  const list = name.endsWith(".json")
+  const list = isReadAsJson(name, pointer)
     ? getAtPointer(readResult(name, bytes, pointer), pointer)
     : undefined;
   return Array.isArray(list) ? list.length : undefined;
@@ -69,7 +69,7 @@ const ambiguous = Symbol("ambiguous");
 
 /** Parses a result by its file extension. Throws `UnreadableResultError`. */
 function readResult(name: string, bytes: Uint8Array, pointer: string): unknown {
-  if (isJsonName(name)) return parseOnce(parsedJson, name, bytes, parseJsonResult);
+  if (isReadAsJson(name, pointer)) return parseOnce(parsedJson, name, bytes, parseJsonResult);
   if (!isTableName(name)) return decodeTerminalText(name, bytes).replace(/\n$/, "").split("\n");
   const [rawHeading = [], ...rows] = parseOnce(parsedTables, name, bytes, parseTableResult);
   // A pointer may leave out the spaces around a heading, as in `city, people`.
@@ -116,8 +116,9 @@ export function parseJsonResult(
   }
 }
 
-function isJsonName(name: string): boolean {
-  return name.endsWith(".json");
+/** Returns whether a pointer selects from JSON. The content never decides, so a figure cannot change its meaning. */
+function isReadAsJson(name: string, pointer: string): boolean {
+  return name.endsWith(".json") || (name === "stdout.txt" && !/^(?:\/\d+)?$/.test(pointer));
 }
 
 export function isTableName(name: string): boolean {

@@ -14,6 +14,7 @@ import {
   type UnexecutedRun,
 } from "./execution/execute-run.ts";
 import { createExecutor } from "./execution/executor.ts";
+import { MissingWithheldError } from "./inputs/read-inputs.ts";
 import { resolveRun } from "./inputs/resolve-run.ts";
 import { type RunGraph, withProducers } from "./inputs/run-graph.ts";
 import { loadPrograms, type ProgramSet, type RunProvider } from "./programs/provider.ts";
@@ -71,8 +72,12 @@ export async function executeAndDiscover(
     checkSecretValues(discovered.run, discovered.execution, context.graph.runs);
     return discovered;
   } catch (error) {
-    const verdict = error instanceof UnavailableError ? getUnavailableVerdict(process.env) : "fail";
-    return { verdict, reason: getErrorMessage(error) };
+    const { mayLackWithheld = false } = context;
+    const isUnavailable =
+      error instanceof UnavailableError ||
+      (mayLackWithheld && error instanceof MissingWithheldError);
+    const verdict = isUnavailable ? getUnavailableVerdict(process.env) : "fail";
+    return { verdict, reason: getErrorMessage(error), mayLackWithheld };
   }
 }
 

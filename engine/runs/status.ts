@@ -12,7 +12,7 @@ import {
   isStale,
 } from "./comparison/output-copies.ts";
 import { findInstalledTracer } from "./execution/tracing/strace.ts";
-import { hasAssumedInputs, withAssumedInputs } from "./inputs/assumed-inputs.ts";
+import { hasAssumedInputs, isPackageFile, withAssumedInputs } from "./inputs/assumed-inputs.ts";
 import { type InputContent, readContent } from "./inputs/content.ts";
 import { type ResolvedRun, resolveRun } from "./inputs/resolve-run.ts";
 import { createRunGraph, type RunGraph, runInDependencyOrder } from "./inputs/run-graph.ts";
@@ -61,7 +61,8 @@ function getStatus(resolved: ResolvedRun, pipeline: Pipeline, text: string): Omi
   if (isUnaccepted(entry)) return { state: "stale", reasons: ["no accepted result yet", ...notes] };
   const inputs = describeChangedInputs(resolved, pipeline.graph);
   // Only an execution can show whether an assumed input matters.
-  const isDecisive = !hasAssumedInputs(entry) || missing !== undefined;
+  const isDecisive =
+    missing !== undefined || (inputs.length > 0 && hasChangedSource(resolved, pipeline.graph));
   const others = describeOtherChanges(resolved);
   if (others.length > 0 || (isDecisive && inputs.length > 0)) {
     return { state: "stale", reasons: [...new Set([...inputs, ...others]), ...notes] };
@@ -87,6 +88,18 @@ function getStatus(resolved: ResolvedRun, pipeline: Pipeline, text: string): Omi
   );
   const reasons = [...findings.map((each) => `last execution: ${formatFinding(each)}`), ...notes];
   return { state: verdict === "good" ? "current" : "stale", reasons };
+}
+
+/** Returns whether an input changed that is neither assumed nor a package file. */
+function hasChangedSource(resolved: ResolvedRun, graph: RunGraph): boolean {
+  const { entry, run } = resolved;
+  if (hasAssumedInputs(entry)) return false;
+  if (findEntryChanges(entry, run).length > 0) return true;
+  const sources = {
+    ...entry,
+    materials: entry.materials.filter((it) => !isPackageFile(entry, it)),
+  };
+  return describeChangedInputs({ ...resolved, entry: sources, run: sources }, graph).length > 0;
 }
 
 function findMissingTool(run: Run, programs: ProgramSet): string | undefined {

@@ -21,7 +21,7 @@ export default function receipts(options: Options = {}): AstroIntegration {
   const startedOn = new Date();
   let settings: Settings | undefined;
   let rerunResult: Rerun | undefined;
-  let hasAdapter = false;
+  let mayBeCopiedEarly = false;
   const publish = async (dir: URL, warn: (line: string) => void): Promise<string | undefined> => {
     if (rerunResult === undefined || settings === undefined) return undefined;
     const directory = fileURLToPath(dir);
@@ -50,7 +50,8 @@ export default function receipts(options: Options = {}): AstroIntegration {
           warn: (message) => logger.warn(message),
         });
         settings = resolved;
-        hasAdapter = config.adapter !== undefined;
+        const copySteps = takeCopySteps(config.integrations);
+        mayBeCopiedEarly = config.adapter !== undefined && copySteps.length === 0;
         const layout = chooseLayout(options.layout, config, new URL("./layouts/", import.meta.url));
         for (const { prefix } of resolved.languages) {
           for (const [pattern, entrypoint] of routes) {
@@ -62,7 +63,7 @@ export default function receipts(options: Options = {}): AstroIntegration {
           }
         }
         updateConfig({
-          integrations: [appendLast(publishIntegration)],
+          integrations: [appendLast([publishIntegration, ...copySteps])],
           vite: {
             plugins: [createVirtualModules(resolved, layout), servePublishedFiles(resolved)],
             ssr: { noExternal: ["@receipts/astro"] },
@@ -70,11 +71,12 @@ export default function receipts(options: Options = {}): AstroIntegration {
         });
       },
       "astro:build:start": async ({ logger }) => {
-        rerunResult = await refresh({ log: (line) => logger.info(line) });
+        const { allowUnavailable = false } = options;
+        rerunResult = await refresh({ allowUnavailable, log: (line) => logger.info(line) });
       },
-      // The Vercel adapter copies the site in an integration of its own, which runs before `publishIntegration`.
+      // Another adapter may copy the site in an integration of its own, which runs before `publishIntegration`.
       "astro:build:done": async ({ dir }) => {
-        if (hasAdapter) await publish(dir, () => undefined);
+        if (mayBeCopiedEarly) await publish(dir, () => undefined);
       },
       "astro:build:generated": ({ dir }) => {
         if (settings !== undefined) finishPages(fileURLToPath(dir), settings);
@@ -86,15 +88,23 @@ export default function receipts(options: Options = {}): AstroIntegration {
   };
 }
 
-/** Returns an integration that adds another one after all others, including those that integrations add. */
-function appendLast(integration: AstroIntegration, round = 1): AstroIntegration {
-  const name = `${integration.name}/${round}`;
+/** Removes and returns the integration in which the Vercel adapter copies the site, so that it can run after publishing. */
+function takeCopySteps(integrations: AstroIntegration[]): AstroIntegration[] {
+  const findIndex = (name: string) => integrations.findIndex((each) => each.name === name);
+  const index = findIndex("astro:copy-vercel-output");
+  // Astro is iterating over this list, so only a later entry can be removed.
+  return index > findIndex("@receipts/astro") ? integrations.splice(index, 1) : [];
+}
+
+/** Returns an integration that adds these after all others, including those that integrations add. */
+function appendLast(last: AstroIntegration[], round = 1): AstroIntegration {
+  const name = `@receipts/astro/publish/${round}`;
   return {
     name,
     hooks: {
       "astro:config:setup": ({ config, updateConfig }) => {
         const isLast = config.integrations.at(-1)?.name === name || round === appendRoundsMax;
-        updateConfig({ integrations: [isLast ? integration : appendLast(integration, round + 1)] });
+        updateConfig({ integrations: isLast ? last : [appendLast(last, round + 1)] });
       },
     },
   };

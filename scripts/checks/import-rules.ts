@@ -77,7 +77,8 @@ const raceOrder = [
   "common", "sql", "database", "database/rows", "scheduler", "search",
   "result", "result/diagnosis", "result/text", "result/page",
   "drivers", "drivers/replay", "drivers/suggest",
-  "front-ends/proxy", "front-ends/files", "front-ends/functions", "front-ends/applications", "front-ends/scan", "front-ends",
+  "front-ends/proxy", "front-ends/files", "front-ends/functions", "front-ends/applications",
+  "front-ends/scan", "front-ends/scan/adapters/mirror", "front-ends/scan/adapters", "front-ends",
   ".",
 ];
 const raceOrderMessage = `${raceMessage} Its directories import each other only in the order of raceOrder in scripts/checks/import-rules.ts.`;

@@ -17,6 +17,7 @@ export type TestProgram = {
 };
 
 const moreApplicationsTestFile = "tests/clients/more-applications.nightly.test.ts";
+const mirrorTestFile = "tests/clients/mirror-adapters.test.ts";
 
 export const psql: TestProgram = {
   name: "psql",
@@ -54,7 +55,27 @@ export const rails: TestProgram = {
     spawnSync("/usr/bin/ruby", ["-e", "%w[railties activerecord bundler pg puma].each { gem _1 }"])
       .status === 0,
   testedFeature: "a race of a Rails application",
-  neededOnlyBy: [moreApplicationsTestFile, "tests/packages/application-quick-starts.test.ts"],
+  neededOnlyBy: [
+    moreApplicationsTestFile,
+    mirrorTestFile,
+    "tests/packages/application-quick-starts.test.ts",
+  ],
+};
+
+export const pytestDjango: TestProgram = {
+  name: "Debian's pytest-django",
+  packages: ["python3-pytest", "python3-pytest-django"],
+  isInstalled: () => hasPythonPackages("pytest", "pytest_django"),
+  testedFeature: "the Django adapter under pytest",
+  neededOnlyBy: [mirrorTestFile],
+};
+
+export const rspecRails: TestProgram = {
+  name: "Debian's rspec-rails",
+  packages: ["ruby-rspec-rails"],
+  isInstalled: () => spawnSync("/usr/bin/ruby", ["-e", "gem 'rspec-rails'"]).status === 0,
+  testedFeature: "the Rails adapter under RSpec",
+  neededOnlyBy: [mirrorTestFile],
 };
 
 export const jdbc: TestProgram = {
@@ -95,6 +116,8 @@ const programs: readonly TestProgram[] = [
   django,
   sqlAlchemy,
   rails,
+  pytestDjango,
+  rspecRails,
   jdbc,
   mkdocsAndJupyter,
   toTestProgram(chromium),

@@ -24,17 +24,21 @@ import { readDirectoryFiles } from "./read-directory.ts";
 
 type Program = (typeof downloadablePrograms)[number];
 
-/** Each program's directory, the dependencies that stay outside its bundle, its example, and the manuals in its README. */
+const adapterFiles = "solver/race/front-ends/scan/adapters/adapter-files";
+
+/** Each program's directory, the dependencies and files that stay outside its bundle, its example, and the manuals in its README. */
 const packageConfigs = {
   yichus: {
     directory: "solver",
     manuals: ["race", "admit", "bosatsu", "interleave"],
     unbundled: [],
+    copied: { "bin/adapter-files": adapterFiles },
     example: "content/demos/admission",
   },
   evenly: {
     directory: "ledger",
     unbundled: ["@electric-sql/pglite"],
+    copied: {},
     example: "content/demos/ledger/kyoto",
     manuals: ["evenly"],
   },
@@ -55,6 +59,7 @@ const packageInputs = [
   "tsconfig.json",
   "LICENSE",
   "{solver,ledger,lib,scripts/pack,scripts/programs}/**/*.{ts,mjs,json,md,sql}",
+  `${adapterFiles}/**/*.*`,
   "content/demos/{admission,ledger/kyoto}/**/*.*",
 ];
 
@@ -89,7 +94,7 @@ export async function buildProgramPackage(program: Program): Promise<NpmPackage>
 }
 
 async function bundleAndPack(binDirectory: string, program: Program): Promise<NpmPackage> {
-  const { directory, unbundled, example, manuals } = packageConfigs[program];
+  const { directory, unbundled, copied, example, manuals } = packageConfigs[program];
   const bundleInputs = [...(await bundleProgram(program, binDirectory, { asPackage: true }))];
   for (const [name, module] of Object.entries(getLibraryModules(program))) {
     if (!commonJsModules.includes(name)) continue;
@@ -105,6 +110,9 @@ async function bundleAndPack(binDirectory: string, program: Program): Promise<Np
     ...(await readDirectoryFiles(binDirectory, "bin")),
     ...(await readDirectoryFiles(inRoot(example), "example")),
   ]);
+  for (const [target, source] of Object.entries<string>(copied))
+    for (const [file, bytes] of await readDirectoryFiles(inRoot(source), target))
+      files.set(file, bytes);
   for (const name of unbundled) {
     const packagePath = `node_modules/${name}`;
     for (const [file, bytes] of await readDirectoryFiles(inRoot(packagePath), packagePath)) {

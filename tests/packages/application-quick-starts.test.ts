@@ -35,12 +35,8 @@ test.for([
 );
 
 test.skipIf(!psql.isInstalled())(
-  "the scan and the races of docs/race/applications.md find the bug in the Node example",
-  async () => {
-    const example = inSections(readBlocks("frameworks"), "Install", "Node");
-    const firstRace = example.findIndex(({ attributes }) => attributes.has("exit"));
-    await checkPage("applications", (blocks) => [...example.slice(0, firstRace), ...blocks]);
-  },
+  "the scan and the races of docs/race/applications.md find the bug in its example",
+  () => checkPage("applications", (blocks) => blocks),
 );
 
 test.for([

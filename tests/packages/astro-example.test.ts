@@ -99,6 +99,18 @@ const hooks = {
 };
 export default { ...example, base: "/docs", build: { format: "preserve" }, adapter: { name: "adapter", hooks } };`;
 
+test("the Vercel adapter's copy passes its audit, although a minifier follows the integration", () => {
+  const minifier = `example.integrations.push({ name: "minifier", hooks: { "astro:build:done": ({ dir }) => appendFileSync(new URL("index.html", dir), " ") } });`;
+  const config = adapterConfig
+    .replace("cpSync", "appendFileSync, cpSync")
+    .replace('"copy"', '"astro:copy-vercel-output"')
+    .replace("./deployed", "./.vercel");
+  writeFileSync(path.join(directory, "vercel.config.mjs"), `${config}\n${minifier}`);
+  const { status, output } = build(directory, "--config", "vercel.config.mjs");
+  expect(status, output).toBe(0);
+  runReceipts("audit", ".vercel");
+});
+
 const captionsPage = `---
 layout: ../layouts/page.astro
 ---

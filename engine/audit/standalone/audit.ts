@@ -6,7 +6,7 @@ import { addClaim, type Claims } from "./claims.ts";
 import { type PublishedCopy, readEach, readOrReport } from "./copy.ts";
 import { addCrateClaims, addDeployClaims } from "./deploy-documents.ts";
 import { addExecutionClaims } from "./execution.ts";
-import { findFigures, isPage, type PageFigure } from "./find-figures.ts";
+import { findFigures, isHtml, type PageFigure } from "./find-figures.ts";
 import { addManifestClaims, getManifestSchema, readRuns } from "./manifest.ts";
 import { executionName, manifestName } from "./names.ts";
 import { listGaps, listInexactGaps, listWithheldGaps } from "./not-checked.ts";
@@ -64,7 +64,8 @@ export async function audit(
   const pages = new Map<string, PageFigure[]>();
   await readEach(names, async (name) => {
     const bytes = await checkFile(copy, name, claims.get(name) ?? [], report);
-    if (bytes !== undefined && isPage(name))
+    const isRunFile = claims.get(name)?.some(({ from }) => from === manifestName);
+    if (bytes !== undefined && isHtml(name) && !isRunFile)
       pages.set(name, findFigures(new TextDecoder().decode(bytes)));
     options.onFile?.(name, names.length);
   });

@@ -3,14 +3,16 @@ import type { Claims } from "./claims.ts";
 import { compareFigure, getSource } from "./compare-figure.ts";
 import { isInside, type PublishedCopy, readOrReport } from "./copy.ts";
 import type { PageFigure } from "./find-figures.ts";
-import { manifestName, siteLinkName } from "./names.ts";
+import { manifestName } from "./names.ts";
+import { findCopyOf, isRunFileOf, listOtherCopies, type OtherCopy } from "./other-copies.ts";
 import { type AuditReport, addProblem } from "./report.ts";
 
 type LocatedFigure = { page: string; figure: PageFigure };
 
 /**
  * Compares the figures of each page with the outputs that the manifest lists. Markdown markers are compared only if
- * the publisher compared them too, which releases before 0.6.0 did not.
+ * the publisher compared them too, which releases before 0.6.0 did not. A figure of another copy in the site must match
+ * that copy's output, but is not counted, because this manifest does not cover that output.
  */
 export async function checkFigures(
   copy: PublishedCopy,
@@ -20,17 +22,16 @@ export async function checkFigures(
 ): Promise<void> {
   const otherCopies = listOtherCopies([...claims.keys()]);
   const isComparable = ({ page, figure }: LocatedFigure) =>
-    (checkedMarkers || figure.kind !== "marker") &&
-    !otherCopies.some((directory) => page.startsWith(directory));
+    (checkedMarkers || figure.kind !== "marker") && !isRunFileOf(page, otherCopies);
   const all = [...pages.keys()]
     .sort()
     .flatMap((page) => (pages.get(page) ?? []).map((figure) => ({ page, figure })));
   const skipped = all.filter((each) => !isComparable(each));
-  for (const [name, figures] of groupByOutput(all.filter(isComparable))) {
+  for (const [name, figures] of groupByOutput(all.filter(isComparable), otherCopies, claims)) {
     const bytes = await readOutput(copy, name, claims, report);
     for (const each of figures) {
       const comparison = bytes === "damaged" ? "not compared" : compareFigure(each.figure, bytes);
-      if (comparison === "not compared") skipped.push(each);
+      if (comparison === "not compared" || !isOwnOutput(name)) skipped.push(each);
       if (typeof comparison === "object")
         addProblem(report, "wrong figure", each.page, `${each.page}: ${comparison.difference}.`);
     }
@@ -42,19 +43,21 @@ export async function checkFigures(
   report.notChecked.push({ gap: "figures", sentence });
 }
 
-/** Returns the directories that have a published copy of their own, such as an archived version of the site. */
-export function listOtherCopies(names: readonly string[]): string[] {
-  return names
-    .filter((name) => name.endsWith(`/${manifestName}`) || name.endsWith(`/${siteLinkName}`))
-    .map((name) => name.slice(0, name.lastIndexOf("/") + 1))
-    .filter((directory) => directory !== "/");
+function isOwnOutput(name: string): boolean {
+  return name.startsWith("artifacts/");
 }
 
-function groupByOutput(figures: readonly LocatedFigure[]): Map<string, LocatedFigure[]> {
+function groupByOutput(
+  figures: readonly LocatedFigure[],
+  otherCopies: readonly OtherCopy[],
+  claims: Claims,
+): Map<string, LocatedFigure[]> {
   const groups = new Map<string, LocatedFigure[]>();
   for (const each of figures) {
     const { run, output } = getSource(each.figure);
-    const name = `artifacts/${run}/${output}`;
+    const own = `artifacts/${run}/${output}`;
+    const nearest = findCopyOf(each.page, otherCopies) + own;
+    const name = claims.has(nearest) ? nearest : own;
     const group = groups.get(name) ?? [];
     groups.set(name, group);
     group.push(each);
@@ -62,15 +65,15 @@ function groupByOutput(figures: readonly LocatedFigure[]): Map<string, LocatedFi
   return groups;
 }
 
-/** Reads an output again, and verifies its digest. Returns undefined if the manifest does not list it. */
+/** Reads an output again, and verifies its digest. Returns undefined if it is not listed. */
 async function readOutput(
   copy: PublishedCopy,
   name: string,
   claims: Claims,
   report: AuditReport,
 ): Promise<Bytes | "damaged" | undefined> {
-  const claim = claims.get(name)?.find(({ from }) => from === manifestName);
-  if (claim === undefined || !isInside(name)) return undefined;
+  const claim = claims.get(name)?.find(({ from }) => from === manifestName || !isOwnOutput(name));
+  if (claim === undefined || !isInside(name.replace(/^\//, ""))) return undefined;
   const bytes = await readOrReport(copy, name, { problems: [] });
   if (bytes !== undefined && (await sha256Of(bytes)) === claim.sha256) return bytes;
   // The check of the files has reported the cause, unless the file was intact then.

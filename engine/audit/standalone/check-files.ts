@@ -5,12 +5,14 @@ import { executionName, isGeneratorDotfile, sumsName } from "./names.ts";
 import { type AuditReport, addProblem } from "./report.ts";
 
 /** Directories in which every file must be listed. */
-const ownDirectories = /^(artifacts|sources|schemas)\//;
+export const ownDirectories = /^(artifacts|sources|schemas)\//;
 /** Signatures are made after the build, so no list includes them. */
 const attestations = /^attestations\/[\w-]+\.sigstore\.json$/;
 /** Files that many hosts use as configuration and do not serve. */
 const hostFiles =
   /^\/?(?:_headers|_redirects|_routes\.json|_worker\.js(?:\/.*\.m?js)?|CNAME|404\.html)$/;
+/** Apache answers with HTTP 403 for these. */
+const apacheFiles = /^(?!artifacts\/|sources\/)(?:.*\/)?\.htaccess$/;
 
 /** Compares one file with every claim about it. */
 export async function checkFile(
@@ -25,7 +27,8 @@ export async function checkFile(
     return undefined;
   }
   const before = report.problems.length;
-  const bytes = await readOrReport(copy, name, report);
+  const mayBeRefused = copy.list === undefined && apacheFiles.test(name);
+  const bytes = await readOrReport(copy, name, mayBeRefused ? { problems: [] } : report);
   if (bytes === undefined) {
     const isReported = report.problems.slice(before).some((problem) => problem.name === name);
     if (!isReported) reportAbsent(copy, name, claims, report);
@@ -54,7 +57,7 @@ function reportAbsent(
   claims: readonly Claim[],
   report: AuditReport,
 ): void {
-  if (copy.list === undefined && hostFiles.test(name)) {
+  if (copy.list === undefined && (hostFiles.test(name) || apacheFiles.test(name))) {
     const message = `${name}: this host does not serve it. Audit a directory to check it.`;
     report.notChecked.push({ gap: "kept by the host", sentence: message });
   } else if (isGeneratorDotfile(name)) {

@@ -89,16 +89,29 @@ function compareMarker(
   source: string,
   bytes: Uint8Array,
 ): Comparison {
-  const { file, pointer } = target;
+  const { file, pointer, isMarkdown } = target;
+  // Only the site's own renderer could tell what the output should look like.
+  if (isMarkdown) return "not compared";
   if (pointer !== undefined)
     return compareRendered(`${source} ${pointer}`, readValue(file, bytes, pointer), text);
-  if (!isTableName(file) || cells.length === 0) {
-    // A theme can add line numbers and labels to a code block.
-    return collapseSpaces(decodeTerminalText(file, bytes)) === text ? "same" : "not compared";
-  }
+  if (!isTableName(file) || cells.length === 0)
+    return compareCodeBlock(source, decodeTerminalText(file, bytes), text);
   return compareTable(source, parseTableResult(file, bytes), cells, ({ label, value, shown }) =>
     compareRendered(label, value, shown),
   );
+}
+
+/** A theme can add line numbers and labels to a code block, or leave it to a script, but it removes no number. */
+function compareCodeBlock(source: string, output: string, shown: string): Comparison {
+  if (collapseSpaces(output) === shown) return "same";
+  if (!/\d/.test(shown)) return "not compared";
+  let end = 0;
+  for (const [number] of output.matchAll(/\d+(?:\.\d+)?/g)) {
+    const start = shown.indexOf(number, end);
+    if (start < 0) return { difference: `${source} has ${number}; the page lacks it` };
+    end = start + number.length;
+  }
+  return "not compared";
 }
 
 /** Returns the first difference between two tables. */

@@ -124,7 +124,7 @@ export async function saveWhileReading(
 
 /** Returns whether a path is relative, uses forward slashes and stays inside the copy. */
 export function isInside(name: string): boolean {
-  return !/^\/|\\|:|(^|\/)\.{0,2}(\/|$)/.test(name);
+  return !/^\/|\\|^[a-z]:|(^|\/)\.{0,2}(\/|$)/i.test(name);
 }
 
 /** Reads a file, or returns `undefined`. Reports a read error, but leaves a missing file to the caller. */

@@ -16,9 +16,8 @@ const quotedMarkLengthMax = 200;
 const tableParts = /^\/?(?:thead|tbody|tr|th|td|colgroup|col)$/;
 const mayHaveFigures = new RegExp(`${markAttribute}|<!--\\s*receipts\\s`, "i");
 
-/** Returns whether a file of a published copy is a page, and not an input or output of a run. */
-export function isPage(name: string): boolean {
-  return /\.html?$/i.test(name) && !/^(?:artifacts|sources)\//.test(name);
+export function isHtml(name: string): boolean {
+  return /\.html?$/i.test(name);
 }
 
 /** Returns the marked figures and tables of a page, with the text that it shows for them. */

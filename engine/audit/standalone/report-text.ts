@@ -1,5 +1,5 @@
 import { formatCount } from "@receipts/formats/text/plural.ts";
-import { isPage } from "./find-figures.ts";
+import { isHtml } from "./find-figures.ts";
 import { executionName, manifestName } from "./names.ts";
 import type { AuditReport, Trusted } from "./report.ts";
 
@@ -30,7 +30,7 @@ export function auditText(report: AuditReport): string {
       "Only line endings differ. A program converted this copy to CRLF (git with core.autocrlf, an editor, or an FTP client in text mode). Copy it again in binary mode.",
     );
   }
-  if (wrong.some(({ kind, name }) => kind === "extra" || (kind === "changed" && isPage(name)))) {
+  if (wrong.some(({ kind, name }) => kind === "extra" || (kind === "changed" && isHtml(name)))) {
     lines.push(
       "If this is your site and a build step ran after publishing, publish again after that step: npx --no -- receipts publish DIRECTORY",
     );

@@ -10,7 +10,7 @@ import {
   type RunOutputs,
   withDigests,
 } from "../execution/execution.ts";
-import { hasAssumedInputs, withAssumedInputs } from "../inputs/assumed-inputs.ts";
+import { hasAssumedInputs, isPackageFile, withAssumedInputs } from "../inputs/assumed-inputs.ts";
 import { getDependencyPath, isInHome } from "../inputs/dependencies.ts";
 import type { ResolvedRun } from "../inputs/resolve-run.ts";
 import { findManifestLine } from "../manifest/manifest-file.ts";
@@ -54,7 +54,7 @@ export function compareRun(
     if ("execution" in result)
       return checkPointers(entry, compareExecuted(entry, result, manifestText));
     if (result.verdict === "fail") return fail(result.reason);
-    return checkPointers(entry, compareSkipped(resolved, result.reason, manifestText));
+    return checkPointers(entry, compareSkipped(resolved, result, manifestText));
   } catch (error) {
     return fail(getErrorMessage(error));
   }
@@ -92,21 +92,34 @@ function compareExecuted(entry: Run, executed: ExecutedRun, manifestText: string
   };
 }
 
-function compareSkipped(resolved: ResolvedRun, reason: string, manifestText: string): RunResult {
+function compareSkipped(
+  resolved: ResolvedRun,
+  { reason, mayLackWithheld }: UnexecutedRun,
+  manifestText: string,
+): RunResult {
   const { entry, run } = resolved;
   const changes = findEntryChanges(entry, run);
   if (changes.length > 0) {
     const findings = [createFinding("requires", run.requires.join(", "), reason), ...changes];
     return { comparison: { run: entry, verdict: "bad", findings } };
   }
-  const [materials, accepted] = [resolved.readInputs(), readAcceptedOutputs(entry)];
-  const comparison = compareUnavailable(entry, { materials, accepted, reason }, manifestText);
+  const lacking = mayLackWithheld ? resolved.listMissingWithheld() : [];
+  const [materials, accepted] = [resolved.readInputs(lacking), readAcceptedOutputs(entry)];
+  const present = {
+    ...entry,
+    materials: entry.materials.filter(({ name }) => !lacking.includes(name)),
+  };
+  const comparison = {
+    ...compareUnavailable(present, { materials, accepted, reason }, manifestText),
+    run: entry,
+  };
   return { comparison, ...(accepted && { accepted: { ...accepted, materials, reason } }) };
 }
 
 /** Compares an execution of `run` with its manifest entry, which may list other files, and with the accepted files. */
 export function compareWithEntry(entry: Run, run: Run, execution: Execution, text: string) {
-  if (hasAssumedInputs(entry) && !isUnaccepted(entry)) {
+  const hasPackageFile = entry.materials.some((input) => isPackageFile(entry, input));
+  if ((hasAssumedInputs(entry) || hasPackageFile) && !isUnaccepted(entry)) {
     const measured = withDigests(run, execution);
     const materials = measured.materials.filter(({ name }) => execution.materials.has(name));
     const current = { ...run, materials };

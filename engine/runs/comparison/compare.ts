@@ -17,6 +17,7 @@ import { getRunOptions } from "../manifest/run-options.ts";
 import { describeSoftwareChange } from "../png.ts";
 import { formatDifferingLines, isEquivalent, variationAdvice } from "../variation.ts";
 import { getAcceptedPath, readAccepted, readAcceptedFiles } from "./accepted-files.ts";
+import { describeChangedLines } from "./diff-message.ts";
 import { findDifferences } from "./differences.ts";
 import { lfsPointerProblem, readLfsPointer } from "./lfs-pointers.ts";
 import { describeLineEndingChange, lineEndingFix } from "./line-endings.ts";
@@ -81,13 +82,15 @@ export function checkAcceptedFiles(comparison: RunComparison): RunComparison {
   return { ...comparison, verdict: "bad", findings };
 }
 
-/** Describes why a run's file in `accepted/` does not match its digest, such as `was edited or is missing`. */
+/** Describes why a run's file in `accepted/` does not match its digest, such as `is missing`. */
 export function describeAcceptedMismatch(run: Run, file: string): string {
   const output = listRunOutputs(run).find((each) => each.file === file);
   const bytes = readAccepted(run, file);
+  if (bytes === undefined) return "is missing";
   if (readLfsPointer(bytes) !== undefined) return lfsPointerProblem;
   const change = describeLineEndingChange(bytes, output?.digest?.sha256);
-  return change === undefined ? "was edited or is missing" : `${change}. ${lineEndingFix}`;
+  if (change !== undefined) return `${change}. ${lineEndingFix}`;
+  return "was edited. If a formatter rewrote it, add the line `accepted/` to its ignore file, such as .prettierignore";
 }
 
 /** Returns a finding for each input that differs from its accepted version. */
@@ -247,6 +250,7 @@ function locateDifferences(run: Run, file: string, bytes: Buffer): Partial<Rerun
   if (readLfsPointer(accepted)) return { message: `changed, and ${path} ${lfsPointerProblem}` };
   const { line, ...differences } = findDifferences(accepted, bytes);
   const software = describeSoftwareChange(accepted, bytes);
-  const cause = software && { message: `changed:\n    ${software}` };
-  return { source: { path, line }, ...differences, ...cause };
+  const lines = differences.differing === 0 ? describeChangedLines(accepted, bytes) : undefined;
+  const message = software ? `changed:\n    ${software}` : lines;
+  return { source: { path, line }, ...differences, ...(message && { message }) };
 }

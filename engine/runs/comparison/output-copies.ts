@@ -1,4 +1,5 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { withoutCarriageReturns } from "../../audit/standalone/index.ts";
 import { isText } from "../../bytes.ts";
 import { placeFiles, wasPlaced } from "../../ownership/placed-files.ts";
@@ -10,7 +11,7 @@ import { isSamePicture } from "../png.ts";
 import { isEquivalent, normalizeOutput } from "../variation.ts";
 import { createFinding, type RunComparison } from "./compare.ts";
 import { findDifferences } from "./differences.ts";
-import { findWriteBan, isShared, managesPlaces, type Place, type Places } from "./output-places.ts";
+import { findWriteBan, isShared, type Place, type Places } from "./output-places.ts";
 
 // Compares each output with its copy: the file in its place, such as a plot that a page shows.
 
@@ -36,7 +37,7 @@ export function findDifferingCopies(
   getPlaces: () => Places,
   replaced: Run = run,
 ): readonly DifferingCopy[] {
-  if (run.trackedOutputs !== "update" && !managesPlaces(run)) return [];
+  if (!getRunPolicy(run).updatesTrackedCopies) return [];
   return run.products.flatMap((entry) => {
     const [file, output] = [getOutputPath(run, entry), products.get(entry.name)];
     const bytes = readCopy(file);
@@ -44,16 +45,16 @@ export function findDifferingCopies(
     if (output === undefined || (bytes && isCurrent(run, bytes, output, isNew))) return [];
     const place = getPlaces().get(file);
     if (place === undefined || isShared(place)) return [];
-    if (place.state !== "tracked" && !managesPlaces(run)) return [];
+    if (place.state !== "tracked" && !getRunPolicy(run).updatesAllCopies) return [];
     const ban = findWriteBan(run, entry, place);
     if (bytes === undefined && (place.state === "sparse" || ban !== undefined)) return [];
     return [{ ...place, name: entry.name, file, bytes, output, ban }];
   });
 }
 
-/** Returns whether a copy is wrong. A fresh clone lacks the ignored ones. */
+/** Returns whether a copy is wrong. A fresh clone has only the tracked ones. */
 export function isStale({ bytes, state }: DifferingCopy): boolean {
-  return bytes !== undefined || state === "tracked" || state === "untracked";
+  return bytes !== undefined || state === "tracked";
 }
 
 /** Returns whether a copy is ignored and still as receipts left it, so that `git pull` could not update it. */

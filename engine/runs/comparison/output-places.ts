@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { isWithheld, type Run, type RunOutput } from "@receipts/formats/engine/manifest.ts";
+import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { findProjectBoundary, isInWorkingTree, listResolvedPaths } from "../../git/repositories.ts";
 import { findIgnoreRules, unknown } from "../../git/rules.ts";
 import { findTrackedFiles } from "../../git/tracked-files.ts";
@@ -68,11 +69,6 @@ export function createPlaceFinder(runs: readonly Run[]): () => Places {
   };
 }
 
-/** Returns whether a run keeps all of its outputs current, and not only those that git tracks. */
-export function managesPlaces({ outputRule, trackedOutputs }: Run): boolean {
-  return outputRule !== undefined && trackedOutputs !== "ignore";
-}
-
 /** Returns whether several runs write a file that git does not track, which is then neither written nor checked. */
 export function isShared({ state, writers }: Place): boolean {
   return state !== "tracked" && writers.length > 1;
@@ -81,6 +77,6 @@ export function isShared({ state, writers }: Place): boolean {
 /** Returns why receipts never writes an output to its place, if there is a reason. */
 export function findWriteBan(run: Run, output: RunOutput, { state }: Place): string | undefined {
   if (state === "outside") return "it is behind a link that leaves the repository";
-  const isExposed = managesPlaces(run) && isWithheld(output) && state !== "ignored";
+  const isExposed = getRunPolicy(run).updatesAllCopies && isWithheld(output) && state !== "ignored";
   return isExposed ? "it is withheld, and git does not ignore it" : undefined;
 }

@@ -1,10 +1,15 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
-import { findWithheldFiles, type WithheldFiles } from "../../privacy/withheld-files.ts";
+import {
+  findWithheldFiles,
+  findWithheldSource,
+  type WithheldFiles,
+} from "../../privacy/withheld-files.ts";
 import { artifactsDirectory, root } from "../../project.ts";
 import type { RunGraph } from "../inputs/run-graph.ts";
 import type { RunComparison } from "./compare.ts";
+import { changedLinesHeading } from "./diff-message.ts";
 
 /** A message quotes content only after its first line. */
 const quotation = /:?\n[\s\S]*/;
@@ -31,12 +36,13 @@ export function createRedactor(graph: RunGraph): Redactor {
   };
 }
 
-function withoutWithheldContent(
+export function withoutWithheldContent(
   comparison: RunComparison,
   { inputs, outputs }: WithheldFiles,
 ): RunComparison {
   const { run, findings } = comparison;
   const own = outputs.get(run.id);
+  const source = findWithheldSource(run, inputs);
   const redact = (finding: RerunFinding): RerunFinding => {
     const { accepted: _accepted, actual: _actual, ...rest } = finding;
     const { part, name, message } = finding;
@@ -55,9 +61,15 @@ function withoutWithheldContent(
       differing: 0,
     };
   };
+  // Nobody has reviewed the new lines of a public output yet, and they may quote the withheld input.
+  const omitLines = (finding: RerunFinding): RerunFinding => {
+    if (source === undefined || !finding.message.startsWith(changedLinesHeading)) return finding;
+    const place = `${artifactsDirectory}/${run.id}/`;
+    return { ...finding, message: `changed (the run reads the withheld ${source}: see ${place})` };
+  };
   return {
     ...comparison,
-    findings: findings.map(redact),
+    findings: findings.map(redact).map(omitLines),
     ...(own && { withheldOutputs: [...own.keys()] }),
   };
 }

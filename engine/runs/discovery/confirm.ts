@@ -1,4 +1,5 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { listParents } from "../../paths/globs.ts";
 import { findPrivateFiles } from "../../privacy/private-files.ts";
 import { root } from "../../project.ts";
@@ -44,8 +45,8 @@ export async function confirmInputs(run: Run, execution: Execution, executor: Ex
 }
 
 /** Returns whether an observation can be cached. No footprint covers the size of a probed file that is no input. */
-export function isCacheable({ inputRule }: Run): boolean {
-  return inputRule === undefined;
+export function isCacheable(run: Run): boolean {
+  return !getRunPolicy(run).prefersReadFiles;
 }
 
 function withFootprint(verified: VerifiedRun, observation?: Observation): VerifiedRun {

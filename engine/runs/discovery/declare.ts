@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { inputSchema, isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
+import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { isCovered, isGlob, isWithin, listParents } from "../../paths/globs.ts";
 import { getOutputPath } from "../../paths/outputs.ts";
 import { acceptedDirectory } from "../../project.ts";
@@ -165,7 +166,7 @@ function listOutputs(run: Run, { written }: Observation): Run["products"] {
  */
 function isCertainInput(name: string, run: Run, { accesses, used, copy }: Observation): boolean {
   const wasRead = used?.get(name)?.uses.has("read") ?? false;
-  if (run.inputRule === "read") {
+  if (getRunPolicy(run).prefersReadFiles) {
     // Every machine must find the same inputs. Access times may not show the read of an empty file, and are not used
     // if git may have read the files.
     return wasRead && copy.files.get(name)?.length !== 0 && !(accesses && looksForGit(accesses));
@@ -180,7 +181,9 @@ function listUsedFiles(run: Run, observation: Observation, view: ProjectView): r
     copy.readOnly.some((each) => isWithin(name, each) && !copy.libraries.includes(each)) &&
     view.getKind(name) === "file";
   const tools = readOnly.filter((each) => !copy.readOnly.includes(each));
-  const accepted = run.outputRule ? [`${acceptedDirectory}/${run.id}`] : [];
+  const accepted = getRunPolicy(run).separatesUnreadInputs
+    ? [`${acceptedDirectory}/${run.id}`]
+    : [];
   return [...(used?.keys() ?? [])].filter(
     (name) =>
       (copy.files.has(name) || isShownInPlace(name)) &&

@@ -1,5 +1,6 @@
 import { lstatSync, readlinkSync } from "node:fs";
 import path from "node:path";
+import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { findTrackedFiles } from "../../git/tracked-files.ts";
 import { isCovered } from "../../paths/globs.ts";
 import { resolveRealPath } from "../../paths/real-path.ts";
@@ -8,7 +9,7 @@ import type { Workspace } from "./workspace.ts";
 
 /** Throws if the command gave another target to a link that git tracks. A link is no output, so it would stay stale. */
 export function checkTrackedLinks({ run, copy, links }: Workspace): void {
-  if (run.trackedOutputs !== "update") return;
+  if (!getRunPolicy(run).updatesTrackedCopies) return;
   for (const [name, target] of links) {
     const file = path.join(copy, name);
     if (!lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink()) continue;

@@ -13,6 +13,8 @@ export type ExecutionContext = ExecutorContext & {
    * accepted digests: those came from the default settings.
    */
   readonly elsewhere?: boolean;
+  /** Makes a run that lacks a withheld input unavailable. Otherwise it fails, because the file may have been renamed. */
+  readonly mayLackWithheld?: boolean;
 };
 
 /** The result of the execution stage, and of a cache hit. */
@@ -28,7 +30,10 @@ export type ExecutedRun = {
 };
 
 /** A run that has no execution: this machine lacks a requirement, or the attempt failed. */
-export type UnexecutedRun = { readonly verdict: "unavailable" | "fail"; readonly reason: string };
+export type UnexecutedRun = Pick<ExecutionContext, "mayLackWithheld"> & {
+  readonly verdict: "unavailable" | "fail";
+  readonly reason: string;
+};
 
 /** Executes a run with only its inputs. A traced run is repeated later, once its inputs are known. */
 export async function executeRun(

@@ -15,6 +15,7 @@ import { listProgramFiles, type Program, splitSearchPath } from "../programs/pro
 import { setDirectoryTimes, setTime } from "./file-times.ts";
 import { getMatplotlibSettings } from "./fixed-settings.ts";
 import { copyGitDirectory, type GitDirectory } from "./git-directory.ts";
+import { linkLibraries } from "./linked-libraries.ts";
 import { fixedScratch, hasBubblewrap, listHiddenDirectories } from "./sandbox/bubblewrap.ts";
 import { findInstallations } from "./sandbox/installations.ts";
 import type { ExecutionSettings } from "./settings.ts";
@@ -165,9 +166,8 @@ function stageFiles(workspace: Workspace, layout: WorkspaceLayout): void {
   const canMount = options.isTraced && hasBubblewrap();
   const isShown = (name: string) => readOnly.some((directory) => isWithin(name, directory));
   for (const name of readOnly) {
-    const source = resolveRealPath(inRoot(name));
-    if (canMount) mounts.set(name, source);
-    else fs.symlinkSync(source, createParents(copy, name));
+    if (canMount) mounts.set(name, resolveRealPath(inRoot(name)));
+    else linkLibraries(name, copy);
   }
   const directories = layout.directories.filter((each) => !isShown(each));
   for (const name of directories) fs.mkdirSync(path.join(copy, name), { recursive: true });

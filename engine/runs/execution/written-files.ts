@@ -49,6 +49,7 @@ export function collectWrittenFiles(workspace: Workspace, accesses?: Accesses): 
   };
   const mayHaveChanged = (name: string, entry: fs.Dirent) =>
     !mounts.has(name) &&
+    !workspace.readOnly.includes(name) &&
     !isPrivateCopy(name, workspace) &&
     !(workspace.hasRepository && name === ".git") &&
     !(options.isTraced && entry.name === "__pycache__") &&

@@ -1,8 +1,21 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { everyFile, matchesGlob } from "../../paths/globs.ts";
 
 // If `add` cannot find a command's inputs, it assumes that it reads every file. A change in one of them is then a reason
-// to execute the run, but only its outputs decide the verdict.
+// to execute the run, but only its outputs decide the verdict. The same holds for Node's package files, which change
+// with every version and dependency.
+
+const packageFile =
+  /(?:^|\/)(?:package(?:-lock)?\.json|npm-shrinkwrap\.json|pnpm-lock\.yaml|yarn\.lock|bun\.lockb?)$/;
+
+/** Returns whether an input of an observed run is a `package.json` or a lock file that no run writes. */
+export function isPackageFile(
+  { observed }: Run,
+  { name, from }: Run["materials"][number],
+): boolean {
+  return observed === true && from === undefined && packageFile.test(name);
+}
 
 /** Returns whether a run's inputs are all files of the project, most of which it never reads. */
 export function hasAssumedInputs({ globs = [] }: Run): boolean {
@@ -11,7 +24,7 @@ export function hasAssumedInputs({ globs = [] }: Run): boolean {
 
 /** Returns whether a run has the glob `**` of earlier releases, which matches untracked files and publishes tracked ones. */
 export function publishesEveryFile(run: Run): boolean {
-  return hasAssumedInputs(run) && run.inputRule === undefined;
+  return hasAssumedInputs(run) && !getRunPolicy(run).limitsAssumedInputs;
 }
 
 /**
@@ -28,9 +41,17 @@ export function listGuessedInputs(run: Run, runs: readonly Run[]): ReadonlySet<s
   return new Set(inputs.map(({ name }) => name));
 }
 
-/** Returns a run with the input files and links of another version of it, if its inputs are assumed. */
+/** Returns a run with the package files of another version of it, or with all inputs and links if they are assumed. */
 export function withAssumedInputs(run: Run, { materials, links }: Run): Run {
-  if (!hasAssumedInputs(run)) return run;
+  if (!hasAssumedInputs(run)) {
+    const inputs = run.materials.map((input) => {
+      const other = isPackageFile(run, input)
+        ? materials.find(({ name }) => name === input.name)
+        : undefined;
+      return other?.digest ? { ...input, digest: other.digest, bytes: other.bytes } : input;
+    });
+    return { ...run, materials: inputs };
+  }
   const { links: _, ...rest } = run;
   return { ...rest, materials, ...(links && { links }) };
 }

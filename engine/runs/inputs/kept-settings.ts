@@ -1,5 +1,6 @@
 import path from "node:path";
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
+import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { getOutputPath } from "../../paths/outputs.ts";
 import { hasPublishSetting } from "../../privacy/withheld-inputs.ts";
 import { findListedContent } from "../../privacy/withheld-list.ts";
@@ -38,11 +39,12 @@ export function resemblesWithheldInput(
  * or all if the run has lost a withheld input. `keeps` tells whether the run still has an input of its manifest entry.
  */
 export function findWithheldSuccessors(
-  { id, outputRule }: Run,
+  entry: Run,
   names: readonly string[],
   { runs, keeps }: { readonly runs: readonly Run[]; readonly keeps: (name: string) => boolean },
 ): readonly string[] {
-  if (outputRule === undefined) return [];
+  if (!getRunPolicy(entry).propagatesWithholding) return [];
+  const { id } = entry;
   const former = runs.find((run) => run.id === id)?.materials ?? [];
   const added = names.filter((name) => !former.some((input) => input.name === name));
   // A database's log comes and goes.

@@ -1,6 +1,7 @@
 import { type Dirent, readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { getPageFormat, hasMarkerComment } from "../../markdown/marker-syntax.ts";
 import {
   everyFile,
@@ -23,6 +24,7 @@ import {
   workDirectory,
 } from "../../project.ts";
 import { getRunOptions } from "../manifest/run-options.ts";
+import { isAcceptedCopy, namesAcceptedCopies } from "./accepted-copies.ts";
 import { isDependencyDirectory } from "./dependencies.ts";
 
 // The project as one run sees it: the working tree, with the outputs of other runs in their places, and without the
@@ -71,7 +73,10 @@ export function createProjectViews(runs: readonly Run[]): (run: Run) => ProjectV
     listings.set(directory, known);
     return known;
   };
+  const listPaths = (name: string) =>
+    getKindOnDisk(name) === "directory" ? [...listing(name).keys()] : undefined;
   return (run) => {
+    const seesAccepted = namesAcceptedCopies(run);
     const followers = new Set([run.id]);
     for (const id of followers) for (const reader of readers.get(id) ?? []) followers.add(reader);
     const own = new Set(run.products.map((product) => getOutputPath(run, product)));
@@ -93,6 +98,9 @@ export function createProjectViews(runs: readonly Run[]): (run: Run) => ProjectV
     const listEntries = (directory: string) =>
       [...new Set([...listing(directory).keys(), ...(outputsIn.get(directory) ?? [])])]
         .filter((name) => !isNeverInput(name) && getKind(name) !== undefined)
+        .filter(
+          (name) => seesAccepted || outputsIn.has(name) || !isAcceptedCopy(name, runs, listPaths),
+        )
         .sort();
     const view = { getKind, listEntries, getProducers, getWriters };
     return { ...view, findMatches: (pattern) => findMatchingFiles(view, pattern, run) };
@@ -118,7 +126,7 @@ function indexOutputs(runs: readonly Run[]) {
 function findMatchingFiles(
   view: Omit<ProjectView, "findMatches">,
   pattern: string,
-  { inputRule }: Run,
+  run: Run,
 ): readonly string[] {
   const parts = pattern.split("/");
   const literal = parts.findIndex(isGlob);
@@ -138,7 +146,7 @@ function findMatchingFiles(
   if (pattern !== everyFile) return files.filter((name) => matchesGlob(pattern, name)).sort();
   const isOutput = (name: string) => view.getProducers(name).length > 0;
   const ignored = findGitIgnored(files, root);
-  const untracked = findUntrackedFiles(inputRule ? files : [], root);
+  const untracked = findUntrackedFiles(getRunPolicy(run).limitsAssumedInputs ? files : [], root);
   const isLeftOut = (name: string) => ignored.has(name) || untracked.has(name) || hasMarkers(name);
   return files.filter((name) => isOutput(name) || !isLeftOut(name)).sort();
 }

@@ -7,6 +7,9 @@ import { hasAssumedInputs } from "./assumed-inputs.ts";
 import { type InputContent, readContent } from "./content.ts";
 import { getKindOnDisk } from "./project-view.ts";
 
+/** This machine lacks a withheld input of a run. */
+export class MissingWithheldError extends Error {}
+
 /** Returns the output of a run by its path in the project. Throws if there is none. */
 export type OutputReader = (id: string, name: string) => InputContent;
 
@@ -28,8 +31,8 @@ export function readInputs(
     (input) => isWithheld(input) && !input.from && !existsSync(path.join(directory, input.name)),
   );
   if (missing !== undefined && run.observed) {
-    throw new Error(
-      `needs the withheld input ${missing.name}, which is missing. Provide the file. If it was renamed or is no longer read, repeat: receipts add ${run.id} -- COMMAND`,
+    throw new MissingWithheldError(
+      `needs the withheld input ${missing.name}, which is missing. Provide the file, or publish with --allow-unavailable. If it was renamed or is no longer read, repeat: receipts add ${run.id} -- COMMAND`,
     );
   }
   return new Map(

@@ -1,7 +1,7 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { root } from "../../project.ts";
 import type { InputContent } from "./content.ts";
-import { readInputs } from "./read-inputs.ts";
+import { MissingWithheldError, readInputs } from "./read-inputs.ts";
 import type { RunGraph } from "./run-graph.ts";
 
 /** The result of the inputs stage. */
@@ -10,11 +10,28 @@ export type ResolvedRun = {
   readonly entry: Run;
   /** The run with its current inputs, such as new matches of its globs. */
   readonly run: Run;
-  /** Reads those inputs. Throws if one is missing. */
-  readonly readInputs: () => ReadonlyMap<string, InputContent>;
+  /** Reads those inputs, except the `omitted` ones. Throws if one is missing. */
+  readonly readInputs: (omitted?: readonly string[]) => ReadonlyMap<string, InputContent>;
+  /** Returns the withheld inputs that this machine lacks. */
+  readonly listMissingWithheld: () => readonly string[];
 };
 
 export function resolveRun(entry: Run, graph: RunGraph): ResolvedRun {
   const run = graph.getCurrent(entry);
-  return { entry, run, readInputs: () => readInputs(run, root, graph.readOutput) };
+  const read = (materials: Run["materials"]) =>
+    readInputs({ ...run, materials }, root, graph.readOutput);
+  const isMissingWithheld = (input: Run["materials"][number]) => {
+    try {
+      read([input]);
+      return false;
+    } catch (error) {
+      return error instanceof MissingWithheldError;
+    }
+  };
+  return {
+    entry,
+    run,
+    readInputs: (omitted = []) => read(run.materials.filter(({ name }) => !omitted.includes(name))),
+    listMissingWithheld: () => run.materials.filter(isMissingWithheld).map(({ name }) => name),
+  };
 }

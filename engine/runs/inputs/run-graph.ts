@@ -5,7 +5,11 @@ import { manifestPath } from "../../project.ts";
 import { UnusableFileError } from "../../unusable-file.ts";
 import { withCurrentInputs } from "./current-inputs.ts";
 import { createProjectViews, type ProjectView } from "./project-view.ts";
-import { createStoredOutputReader, type OutputReader } from "./read-inputs.ts";
+import {
+  createStoredOutputReader,
+  MissingWithheldError,
+  type OutputReader,
+} from "./read-inputs.ts";
 
 /** The runs of a manifest and the dependencies between them, for one rerun. */
 export type RunGraph = {
@@ -41,10 +45,10 @@ export function createRunGraph(runs: readonly Run[]): RunGraph {
       const bytes = results.has(id) ? results.get(id)?.get(name) : stored(id, name);
       if (bytes !== undefined) return bytes;
       // A run that cannot execute here passes on its accepted outputs, and a withheld one is not among them.
-      const problem = unexecuted.has(id)
-        ? `is withheld, and ${id} cannot execute on this machine`
-        : `${id} failed to produce`;
-      throw new Error(`needs ${name}, which ${problem}`);
+      if (!unexecuted.has(id)) throw new Error(`needs ${name}, which ${id} failed to produce`);
+      throw new MissingWithheldError(
+        `needs ${name}, which is withheld, and ${id} cannot execute on this machine`,
+      );
     },
     setOutputs(run, products) {
       if (products !== undefined && products.size < run.products.length) unexecuted.add(run.id);

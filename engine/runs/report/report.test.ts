@@ -76,3 +76,14 @@ test("a workflow gets ten annotations on accepted lines, and the tenth counts th
   expect(errors[9]).toBe("::error::4 more findings are in the log.");
   expect(written.join("")).toMatch(/set-output name=tally::13 runs, 13 bad/);
 });
+
+test("an unavailable run gets a warning that names RECEIPTS_DEPLOY, and no error", async () => {
+  const write = vi.spyOn(process.stdout, "write").mockReturnValue(true);
+  vi.stubEnv("GITHUB_ACTIONS", "true");
+  vi.stubEnv("GITHUB_STEP_SUMMARY", "/dev/null");
+  vi.stubEnv("GITHUB_OUTPUT", "");
+  await reportToWorkflow([{ ...differing("a/b", 1), verdict: "unavailable" }]);
+  expect(write.mock.calls.join("").match(/^::(?:warning|error).*$/gm)).toEqual([
+    expect.stringMatching(/^::warning title=a\/b was not run::.*RECEIPTS_DEPLOY=1/),
+  ]);
+});

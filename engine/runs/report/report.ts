@@ -123,7 +123,8 @@ export async function reportToWorkflow(comparisons: readonly RunComparison[]): P
   if (process.env["GITHUB_ACTIONS"] !== "true") return;
   // The package includes an HTTP client, which takes longer to load than most runs take to compare.
   const core = await import("@actions/core");
-  const unsuccessful = comparisons.filter(({ verdict }) => verdict !== "good");
+  await annotateUnavailable(comparisons);
+  const unsuccessful = comparisons.filter((each) => !canPublish([each]));
   const annotations = unsuccessful.flatMap(({ run, findings }) =>
     findings.map((finding) => ({ run, finding })),
   );
@@ -153,6 +154,17 @@ export async function reportToWorkflow(comparisons: readonly RunComparison[]): P
     ]),
   ]);
   await core.summary.write();
+}
+
+/** Writes a warning annotation for each unavailable run, when running in a workflow. */
+export async function annotateUnavailable(comparisons: readonly RunComparison[]): Promise<void> {
+  if (process.env["GITHUB_ACTIONS"] !== "true") return;
+  for (const { run, findings } of comparisons.filter(({ verdict }) => verdict === "unavailable")) {
+    const advice =
+      "Its accepted result was not checked. Set RECEIPTS_DEPLOY=1 to make such a run fail.";
+    const lines = [...findings.map(({ message }) => `${run.id}: ${message}`), advice];
+    (await import("@actions/core")).warning(lines.join("\n"), { title: `${run.id} was not run` });
+  }
 }
 
 function formatDigests({ run, withheldOutputs = [] }: RunComparison): readonly string[] {

@@ -12,4 +12,6 @@ export type Options = {
   readonly words?: Readonly<Record<string, Partial<Messages>>>;
   /** A layout for the integration's pages, such as `./src/layouts/base.astro`. It receives `title` and `description`. */
   readonly layout?: string;
+  /** Shows a run that lacks a withheld input as not run, instead of failing the build. Default: `false`. */
+  readonly allowUnavailable?: boolean;
 };

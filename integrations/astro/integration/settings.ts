@@ -85,6 +85,7 @@ function createOptionTable({ messages, words }: Options): OptionTable<Options> {
     messages: byLanguage(messages),
     words: byLanguage(words),
     layout: true,
+    allowUnavailable: true,
   };
 }
 

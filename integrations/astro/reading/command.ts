@@ -24,7 +24,7 @@ export function formatSetupCommands(
 ): readonly string[] {
   const quotePath = (path: string) => quoteArgument(path.replace(/^-/, "./-"));
   const downloads = materials.map(
-    ({ name }) => `curl -fL --create-dirs -o ${quotePath(name)} \\\n  ${getUrl(name)}`,
+    ({ name }) => `curl -fL --create-dirs -o ${quotePath(name)} ${getUrl(name)}`,
   );
   const linkDirectories = links.flatMap(({ name }) => /.+(?=\/)/.exec(name)?.[0] ?? []);
   const needed = [...directories, ...linkDirectories, directory].filter((name) => name !== ".");

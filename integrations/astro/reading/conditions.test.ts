@@ -52,7 +52,7 @@ test("formatSetupCommands quotes names, creates a run's directories and links, a
     links: [{ name: "in/a", target: "work" }],
   };
   expect(formatSetupCommands(scriptRun, () => "URL")).toEqual([
-    "curl -fL --create-dirs -o 'work/$(a).sh' \\\n  URL",
+    "curl -fL --create-dirs -o 'work/$(a).sh' URL",
     "mkdir -p ./-out in work",
     'ln -s "$PWD"/work in/a',
     "cd work",

@@ -12,7 +12,7 @@ export type SourceLine = {
 /** The number of characters kept on each side of a value. JSON without line breaks would otherwise be shown whole. */
 const contextMax = 300;
 
-/** Returns the lines around a JSON value or, in other text, the line whose index is the pointer. */
+/** Returns the line of a text whose index is the pointer, or else the lines around a JSON value. */
 export function findSourceLine(
   name: string,
   text: string,
@@ -20,7 +20,7 @@ export function findSourceLine(
 ): SourceLine | undefined {
   if (!name.endsWith(".json")) {
     const line = getAtPointer(text.split(/\r?\n/), pointer);
-    return typeof line === "string" ? { before: "", value: line, after: "" } : undefined;
+    if (typeof line === "string") return { before: "", value: line, after: "" };
   }
   const value = getAtPointer(parseOutput(text), pointer);
   return value === undefined ? undefined : getJsonLines(text, pointer, Array.isArray(value));

@@ -7,7 +7,7 @@ const countSchema = z.int().check(z.nonnegative());
 const requestSchema = z.strictObject({
   /** The position in the recording, from 1. */
   number: countSchema,
-  /** The method and the path, without the query, and with `:id` for each segment that identifies a row. */
+  /** The method and the path, without the query, and with `:id` for each segment that identifies a row. A GraphQL or JSON-RPC operation follows in parentheses. */
   route: z.string(),
 });
 

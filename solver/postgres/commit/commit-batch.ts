@@ -2,10 +2,10 @@ import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import { IdConflictError } from "../error.ts";
 import type { QueryRows, QuerySession } from "../session.ts";
 import { formatRecordedInput, isSameInput } from "./applied-inputs.ts";
-import { inspectDependencies } from "./dependencies.ts";
 import { lockAndRead } from "./lock-and-read.ts";
 import type { BatchEntry } from "./model.ts";
 import { transact } from "./retry.ts";
+import { refreshSchema } from "./schema.ts";
 import { computeScope } from "./scope.ts";
 import { formatSerialNotice } from "./serial-cause.ts";
 import { runSerially } from "./serial-steps.ts";
@@ -44,7 +44,7 @@ export function commitBatch(
   entries: readonly BatchEntry[],
   { isTrial = false, selectEntries = () => entries, isInDoubt = false, onStep }: CommitOptions = {},
 ): Promise<CommitOutcome> {
-  const { connection, model, table, inspection, isDryRun } = target;
+  const { connection, model, inspection, isDryRun } = target;
   const scope = computeScope(model.program, entries);
   const needs: BatchNeeds = {
     keys: new Set(scope.keys),
@@ -53,11 +53,10 @@ export function commitBatch(
   };
   const work = async (session: QuerySession, commit: () => Promise<void>) => {
     onStep?.(undefined);
-    inspection.dependencies ??= await inspectDependencies(session, target);
-    const { dependencies } = inspection;
+    const dependencies = await refreshSchema(session, target, [...needs.keys]);
     const { locks, readsOtherRows, serialCause = needs.serialCause } = dependencies;
     const isSerial = serialCause !== undefined && !isDryRun;
-    if (isSerial) target.noticeOnce("serial", formatSerialNotice(table, serialCause, false));
+    if (isSerial) target.noticeOnce("serial", formatSerialNotice(target.table, serialCause, false));
     const locked = await waitForRows(session, target, needs.keys, (lockWaitMs) =>
       lockAndRead(session, { ...target, lockWaitMs, locks, readsOtherRows }, entries, needs.keys),
     );
@@ -73,7 +72,10 @@ export function commitBatch(
     await (isCommitted ? commit() : session({ text: "rollback" }));
     return { ...known, steps, isCommitted };
   };
-  return transact(connection, work, isInDoubt);
+  return transact(connection, work, isInDoubt).catch((error: unknown) => {
+    inspection.hasFailed = true;
+    throw error;
+  });
 }
 
 /** Gives notice of the first warning about each limit. Every operation's verdict has its own. */

@@ -2,6 +2,7 @@ import { fromBigInt } from "../../bosatsu/evaluate/int.ts";
 import { isRowBound, isRowExpression, type RuleBound, type Rules } from "../../declared/rules.ts";
 import type { SqlStatement } from "../session.ts";
 import { formatTryLocks } from "../table/admitter-locks.ts";
+import { formatColumnVersions } from "../table/catalog-version.ts";
 import { canConflateKeys, formatUnits } from "../table/column-types.ts";
 import type { IdsTable } from "../table/ids-table.ts";
 import {
@@ -41,10 +42,10 @@ export type GuardedBatch = {
 const serverTimeSql = "date_part('epoch', clock_timestamp()) * 1000";
 
 /** Selects whether the tables allow a guarded write, the server's time, and the catalog's stamp. */
-export function probe({ catalog }: Dependencies): SqlStatement {
+export function probe(table: BalanceTable, { catalog }: Dependencies): SqlStatement {
   const isPlain = `current_setting('transaction_isolation') = 'read committed' and not exists (
     select from pg_class where oid = any($1::oid[]) and (relhasrules or relrowsecurity or relhassubclass))`;
-  const text = `select (${isPlain})::text, (${serverTimeSql})::bigint::text, ${formatStamp(catalog)}`;
+  const text = `select (${isPlain})::text, (${serverTimeSql})::bigint::text, ${formatStamp(table, catalog)}`;
   return { text, values: [catalog.relations] };
 }
 
@@ -53,7 +54,10 @@ export function probe({ catalog }: Dependencies): SqlStatement {
  * committed, a statement takes its snapshot after its table locks, so it sees every trigger that it would fire. Given
  * `oid = any(...)` instead of a subquery for each table, the planner reads all of `pg_class`.
  */
-function formatStamp({ relations, functions }: Dependencies["catalog"]): string {
+function formatStamp(
+  { columns }: BalanceTable,
+  { relations, functions }: Dependencies["catalog"],
+): string {
   const select = (item: string, catalog: string, oids: readonly string[]) =>
     `array(select (select ${item} from ${catalog} where oid = id) from (select unnest('{${oids.join()}}'::oid[])) as wanted (id))`;
   const triggers = "array(select xmin from pg_trigger where tgrelid = id and not tgisinternal)";
@@ -62,6 +66,9 @@ function formatStamp({ relations, functions }: Dependencies["catalog"]): string 
     select(`concat(xmin, case when relhastriggers then ${triggers} end)`, "pg_class", relations),
     ...(functions.length === 0 ? [] : [select("xmin", "pg_proc", functions)]),
   ];
+  // Renaming a column leaves `pg_class` as it is, and could make a rule read a column generated from the balance.
+  if (columns.some(({ generation }) => generation !== null))
+    parts.push(...relations.map(formatColumnVersions));
   return `concat(${parts.join(", ")})`;
 }
 
@@ -142,7 +149,7 @@ with locked as materialized (
   where (select ${formatTryLocks(locks)}${limitWait})
   order by ${key.columns} for no key update of a${waitPolicy}),
 verdict as materialized (
-  select case when ${formatStamp(catalog)} = $1
+  select case when ${formatStamp(table, catalog)} = $1
       then count(*) = $8::int and count(distinct key::text collate "C") = $8::int and bool_and(fits) and ${serverTimeSql} < $9::float8 else ${fail} end as fits,
     count(*) filter (where ${isChanged}) as change_count
   from locked),

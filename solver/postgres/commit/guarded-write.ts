@@ -31,7 +31,7 @@ const skippedBatchesMax = 63;
 
 export type GuardedWriter = {
   readonly target: CommitTarget;
-  readonly tables: Omit<GuardedTables, "dependencies">;
+  readonly tables: Omit<GuardedTables, "table" | "dependencies">;
   /** The keys of the bounded sums, which the statement does not test. */
   readonly summedKeys: ReadonlySet<string>;
   lastProbe: Probe | undefined;
@@ -55,14 +55,14 @@ export type GuardedOutcome = "committed" | "not written" | "in doubt";
 
 /** Returns undefined if the target's batches always need a transaction. */
 export function createGuardedWriter(target: CommitTarget): GuardedWriter | undefined {
-  const { model, table, ids, lockWaitMs, isDryRun } = target;
+  const { model, ids, lockWaitMs, isDryRun } = target;
   const { rules, handlers } = model.program;
   if (rules === undefined || ids === undefined || isDryRun) return undefined;
   // Bosatsu sources beside the rules can add a handler, which makes every operation inconclusive.
   if ([...handlers.keys()].some((name) => !rules.operations.has(name))) return undefined;
   return {
     target,
-    tables: { rules, table, ids, lockWaitMs },
+    tables: { rules, ids, lockWaitMs },
     summedKeys: new Set(rules.bounds.flatMap(({ sumOf = [] }) => sumOf)),
     lastProbe: undefined,
     skips: { remaining: 0, next: 0 },
@@ -125,7 +125,7 @@ async function refreshProbe(writer: GuardedWriter): Promise<Probe | undefined> {
     if (isSame && performance.now() - lastProbe.receivedAt < probeIntervalMs) return lastProbe;
     // The version is read last, so that it covers every change that the stamp includes.
     const [rows, version] = await session(
-      probe(dependencies),
+      probe(target.table, dependencies),
       readCatalogVersion(dependencies.catalog),
     );
     if (version?.[0]?.[0] !== dependencies.catalog.version) {
@@ -137,7 +137,9 @@ async function refreshProbe(writer: GuardedWriter): Promise<Probe | undefined> {
       session,
       dependencies,
       buildStatement:
-        isPlain === "true" ? prepareGuardedStatement({ ...tables, dependencies }) : undefined,
+        isPlain === "true"
+          ? prepareGuardedStatement({ ...tables, table: target.table, dependencies })
+          : undefined,
       stamp: stamp ?? "",
       receivedAt: performance.now(),
       serverTime: Number(time),

@@ -5,7 +5,7 @@ import { splitKeyParts } from "../../declared/composite-key.ts";
 import { mapKeyFields } from "../../declared/legs.ts";
 import { quoteIdentifier } from "../table/catalog.ts";
 import type { BalanceTable } from "../table/table.ts";
-import { normalizeTemporalKey, temporalTypes } from "../table/temporal-keys.ts";
+import { normalizeKeyPart, temporalTypes } from "../table/temporal-keys.ts";
 import type { TableModel } from "./model.ts";
 
 /**
@@ -19,10 +19,8 @@ export function normalizeKeys(
   createError: (pointer: string, message: string) => Error,
 ): OperationRequest {
   if (!keyColumns.some(({ type }) => temporalTypes.has(type))) return request;
-  const normalize = (part: string, position: number): string | undefined => {
-    const column = keyColumns[position];
-    return column && temporalTypes.has(column.type) ? normalizeTemporalKey(part, column) : part;
-  };
+  const normalize = (part: string, position: number) =>
+    normalizeKeyPart(part, keyColumns[position]);
   const operation = program.rules?.operations.get(request.handler);
   const input =
     operation &&
@@ -33,6 +31,12 @@ export function normalizeKeys(
     const invalid = parts.findIndex((part, position) => normalize(part, position) !== part);
     const column = keyColumns[invalid];
     if (column === undefined) continue;
+    const spelling = normalize(parts[invalid] ?? "", invalid);
+    if (spelling !== undefined)
+      throw createError(
+        "/input",
+        `the key ${quoteInput(parts[invalid] ?? "")} must be written as ${quoteInput(spelling)}`,
+      );
     const problem = `${quoteInput(parts[invalid] ?? "")} is not a ${column.cast} for the key column ${quoteIdentifier(column.name)}`;
     throw createError(
       "/input",

@@ -6,19 +6,18 @@ import { QueryFailure, type QuerySession } from "../session.ts";
 import { type IdsOptions, openIdsTable } from "../table/ids-table.ts";
 import { checkNamedKeys } from "../table/named-keys.ts";
 import { readPaddedKeys } from "../table/padded-keys.ts";
-import { inspectTable, type TableOptions } from "../table/table.ts";
+import type { TableOptions } from "../table/table.ts";
 import { listNetChangeObservers, readTableFacts } from "../table/table-facts.ts";
 import { checkUrlSchema } from "../table/url-schema.ts";
-import { chooseVersionColumn } from "../table/version-column.ts";
 import type { AdmitterOptions } from "../types.ts";
 import type { InputFormat } from "./applied-inputs.ts";
 import type { DecisionSettings } from "./decide-rows.ts";
 import { inspectDependencies } from "./dependencies.ts";
 import type { TableModel } from "./model.ts";
+import { hasSameColumns, inspectColumns, inspectWrites } from "./schema.ts";
 import { formatSerialNotice, listReadColumns } from "./serial-cause.ts";
 import { asAdmissionError } from "./solver-errors.ts";
 import type { CommitTarget } from "./target.ts";
-import { prepareUserWrites } from "./user-writes.ts";
 
 type TargetOptions = TableOptions &
   IdsOptions &
@@ -56,21 +55,18 @@ export async function inspectTarget(
   const { searchBound, mode, replay, isDryRun, failsOnIdConflict, lockWaitMs } = options;
   const { rules, specification } = model.program;
   const createsRows = specification.defaultBalance !== undefined;
-  const writeAccess = createsRows ? "create" : "update";
-  const inspected = await inspectTable(session, options, isDryRun ? "read" : writeAccess, rules);
+  const noticeOnce = createNoticeFilter(options.onNotice);
+  const schemaOptions = { ...options, onNotice: (message: string) => noticeOnce(message, message) };
+  const inspected = await inspectColumns(session, model, options);
   const facts = await readTableFacts(session, inspected);
   for (const setting of urlSchemas)
     await checkUrlSchema(session, setting, { ...options, table: inspected, facts, rules });
-  const versionColumn = await chooseVersionColumn(session, inspected, options);
-  const table = { ...inspected, versionColumn };
+  const { table, userWrites } = await inspectWrites(session, model, inspected, schemaOptions);
   for (const warning of await checkNamedKeys(session, table, model.program)) {
     options.onNotice(warning);
   }
-  const writes = isDryRun ? [] : (rules?.writes ?? []);
-  const userWrites = await prepareUserWrites(session, table, writes, options.write);
   const ids = await openIdsTable(session, table, options, listNetChangeObservers(facts));
   const dependencies = await inspectDependencies(session, { model, table, ids, userWrites });
-  const noticeOnce = createNoticeFilter(options.onNotice);
   const readsRows = dependencies.readsOtherRows || listReadColumns(table).length > 0;
   // A dry run may lack the privileges to plan the writes.
   const unplanned =
@@ -92,7 +88,8 @@ export async function inspectTarget(
     lockWaitMs,
     userWrites,
     noticeOnce,
-    inspection: { dependencies },
+    options: schemaOptions,
+    inspection: { dependencies: (await hasSameColumns(session, table)) ? dependencies : undefined },
     inputFormat: createInputFormat(model, options, table.scale, ids?.scale),
     paddedKeys: createsRows ? await readPaddedKeys(session, table) : undefined,
   };

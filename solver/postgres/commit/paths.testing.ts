@@ -85,5 +85,5 @@ export async function openObservedTarget(database: string, options: ObservedOpti
     return observers.get(session) ?? observer;
   };
   const target = { ...opened, connection: { ...opened.connection, getSession } };
-  return { target: { ...target, guardedWriter: createGuardedWriter(target) }, paths };
+  return { target: Object.assign(target, { guardedWriter: createGuardedWriter(target) }), paths };
 }

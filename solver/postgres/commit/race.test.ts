@@ -43,7 +43,8 @@ async function raceBatches(
       await session({ text: `alter table ${tables.ids?.sql} drop applied_at` });
       const dependencies = await inspectDependencies(session, tables);
       tables.inspection.dependencies = dependencies;
-      for (const statement of [probe(dependencies), readCatalogVersion(dependencies.catalog)])
+      const version = readCatalogVersion(dependencies.catalog);
+      for (const statement of [probe(tables.table, dependencies), version])
         catalogReplies.set(statement.text, await session(statement));
     });
   const createCall = (name: string, batch: readonly Operation[]) => (pool: pg.Pool) =>

@@ -1,24 +1,27 @@
 import type { DatabaseConnection } from "../connection.ts";
 import type { IdsTable } from "../table/ids-table.ts";
 import type { PaddedKeys } from "../table/padded-keys.ts";
-import type { BalanceTable } from "../table/table.ts";
+import type { BalanceTable, TableOptions } from "../table/table.ts";
 import type { TableFacts } from "../table/table-facts.ts";
+import type { VersionOptions } from "../table/version-column.ts";
+import type { AdmitterOptions } from "../types.ts";
 import type { InputFormat } from "./applied-inputs.ts";
 import type { DecisionSettings } from "./decide-rows.ts";
 import type { Dependencies } from "./dependencies.ts";
 import type { TableModel } from "./model.ts";
 import type { UserWrites } from "./user-writes.ts";
 
-/** Everything that the batches of one table share. */
+/** Everything that the batches of one table share. A migration replaces `table` and `userWrites`, so keep no copy. */
 export type CommitTarget = DecisionSettings & {
   readonly connection: DatabaseConnection;
   readonly model: TableModel;
-  readonly table: BalanceTable;
+  readonly options: TableOptions & VersionOptions & Pick<AdmitterOptions, "write">;
+  table: BalanceTable;
   /** The table of applied ids. Undefined only in a dry run before the table has been created. */
   readonly ids: IdsTable | undefined;
   readonly facts: TableFacts;
   readonly inputFormat: InputFormat;
-  readonly userWrites: UserWrites | undefined;
+  userWrites: UserWrites | undefined;
   /** Undefined if the program creates no keys. */
   readonly paddedKeys: PaddedKeys | undefined;
   /** Replaces the connection's `lock_timeout`. */
@@ -28,6 +31,10 @@ export type CommitTarget = DecisionSettings & {
   readonly failsOnIdConflict: boolean;
   /** Passes on the first notice about each topic. */
   readonly noticeOnce: (topic: string, message: string) => void;
-  /** A transaction that finds the schema changed clears this, and the next one inspects it again. */
-  readonly inspection: { dependencies: Dependencies | undefined };
+  readonly inspection: {
+    /** A transaction that finds the schema changed clears this, and the next one inspects it again. */
+    dependencies: Dependencies | undefined;
+    /** Whether the last batch failed, possibly because of a migration. */
+    hasFailed?: boolean;
+  };
 };

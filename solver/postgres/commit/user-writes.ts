@@ -24,6 +24,9 @@ const transactionControlPattern = new RegExp(
   "i",
 );
 
+/** Matches the SQLSTATE of a lost connection, a conflict, a timeout or a shutdown, which is no fault of a statement. */
+const transientPattern = /^(?:$|08|40|55P03|57)/;
+
 /** Defines `admitted` for each statement, and has the server check it without running it. */
 export async function prepareUserWrites(
   session: QuerySession,
@@ -41,11 +44,16 @@ export async function prepareUserWrites(
   for (const [index, text] of statements.entries()) {
     const plan = await session({ text: `explain verbose ${text}`, values: ["[]"] }).catch(
       (error: unknown) => {
-        if (!(error instanceof QueryFailure) || error.sqlState === undefined) throw error;
+        if (!(error instanceof QueryFailure) || transientPattern.test(error.sqlState ?? ""))
+          throw error;
         const columns = listAdmittedColumns(table).map(([name]) => name);
+        const fix =
+          error.routine === "RewriteQuery"
+            ? "Replace the table's rewrite rule with a trigger, or write to the table in a function."
+            : `It must be one insert, update, delete or select, and can read admitted (${columns.join(", ")}).`;
         throw new AdmissionError(
           "setup",
-          `The rules' statement at /writes/${index} cannot be run: ${error.message}. It must be one insert, update, delete or select, and can read admitted (${columns.join(", ")}).`,
+          `The rules' statement at /writes/${index} cannot be run: ${error.message}. ${fix}`,
         );
       },
     );

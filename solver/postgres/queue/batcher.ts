@@ -70,7 +70,7 @@ function createCommitQueue(
   const split = createBatchSplitter(target, batchMax);
   const waits = createLockWaits(target);
   const fundingWaits = createFundingWaits(target.model.program, unsettled);
-  const admitterTarget = { ...target, guardedWriter: createGuardedWriter(target) };
+  const admitterTarget = Object.assign(target, { guardedWriter: createGuardedWriter(target) });
   let queue: Submission[] = [];
   let draining: Promise<void> | undefined;
   let wake: (() => void) | undefined;

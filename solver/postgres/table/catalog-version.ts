@@ -2,6 +2,7 @@ import type { SqlStatement } from "../session.ts";
 
 /** The objects whose definitions an inspection relied on. `names` are resolved again, in case a table was replaced. */
 export type InspectedObjects = {
+  /** The table of balances comes first. */
   readonly names: readonly string[];
   readonly relations: readonly string[];
   readonly functions: readonly string[];
@@ -19,8 +20,13 @@ export function readCatalogVersion({
   return { name: "catalog version", text: versionSql, values: [names, relations, functions] };
 }
 
+/** Returns SQL for a value that changes with the definition of any column of a relation. */
+export function formatColumnVersions(oid: string): string {
+  return `array(select xmin from pg_attribute where attrelid = ${oid}::oid and attnum > 0)`;
+}
+
 const versionSql = `
-select concat($1::regclass[]::oid[],
+select concat($1::regclass[]::oid[], ${formatColumnVersions("(select ($1::regclass[])[1])")},
   array(select (select concat_ws(' ', relname, relnamespace, relnatts, relchecks,
       case when relhastriggers then array(select xmin from pg_trigger where tgrelid = id) end,
       case when relhasrules then array(select xmin from pg_rewrite where ev_class = id) end,

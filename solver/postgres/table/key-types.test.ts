@@ -94,3 +94,24 @@ test("an ambiguous date stops the command with its line and the expected form", 
   });
   expect(await db.readBalances()).toEqual({});
 });
+
+test.for([
+  [{ key: "2027-1-6" }, "day"],
+  [{ sumOf: ["2027-1-6"] }, "day"],
+  [{ except: ["2027-1-6"] }, "day"],
+  [{}, "'2027-1-6'"],
+] as const)(
+  "a date in the limit %j or the key %s is refused with its exact spelling",
+  async ([scope, key]) => {
+    const db = await createDatabase(quotaSql);
+    const rules = {
+      operations: { use: { adds: ["day"], takes: [key] } },
+      limits: { quota: { atMost: 1, ...scope } },
+    };
+    const files = {
+      "rules.json": createRulesFile(rules).text,
+      "batch.csv": "id,day\na,2027-01-05\n",
+    };
+    expect((await db.admit(files)).stderr).toContain('as "2027-01-06"');
+  },
+);

@@ -1,11 +1,13 @@
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import type { AdmissionProgram } from "../../admission/program/program.ts";
 import { getDefaultBalance } from "../../admission/program/sparse-problem.ts";
+import { splitKeyParts } from "../../declared/composite-key.ts";
 import { isRowBound, isRowExpression } from "../../declared/rules.ts";
 import { AdmissionError } from "../error.ts";
 import type { QuerySession } from "../session.ts";
 import { readRows } from "./statements.ts";
 import type { BalanceTable } from "./table.ts";
+import { normalizeKeyPart } from "./temporal-keys.ts";
 
 /**
  * Checks the keys that the specification's bounds and properties refer to, and returns a warning for each key that has
@@ -41,6 +43,7 @@ export async function checkNamedKeys(
   for (const { name, key, needsBalance } of namedKeys.filter(
     (each) => !existingKeys.has(each.key),
   )) {
+    checkDateSpelling(table, name, key);
     const problem = `${table.sql} has no key ${quoteInput(key)}, which the limit ${quoteInput(name)} names`;
     const [similarKey] = await findExistingKeys([key, key.trim(), key.trim().toLowerCase()]);
     if (similarKey !== undefined) {
@@ -52,4 +55,16 @@ export async function checkNamedKeys(
     warnings.push(`${problem}.`);
   }
   return warnings;
+}
+
+function checkDateSpelling({ keyColumns }: BalanceTable, limit: string, key: string): void {
+  const parts = keyColumns.length > 1 ? (splitKeyParts(key) ?? []) : [key];
+  for (const [position, part] of parts.entries()) {
+    const spelling = normalizeKeyPart(part, keyColumns[position]) ?? part;
+    if (spelling === part) continue;
+    throw new AdmissionError(
+      "setup",
+      `In the limit ${quoteInput(limit)}, write ${quoteInput(part)} as ${quoteInput(spelling)}.`,
+    );
+  }
 }

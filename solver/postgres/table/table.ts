@@ -17,7 +17,13 @@ import { checkKeyColumns, listKeyColumnNames } from "./key-columns.ts";
 import { createKeySql, type KeySql } from "./key-sql.ts";
 import { prepareRowExpressions, type RowExpressions } from "./row-expressions.ts";
 
-export type TableOptions = Pick<AdmitterOptions, "table" | "keyColumn" | "balanceColumn" | "scale">;
+export type TableOptions = Pick<
+  AdmitterOptions,
+  "table" | "keyColumn" | "balanceColumn" | "scale"
+> & {
+  /** The schema and name that `table` was resolved to earlier. */
+  readonly resolvedName?: readonly string[];
+};
 
 /** The user's table of balances, checked against the catalog. */
 export type BalanceTable = {
@@ -51,8 +57,8 @@ export async function inspectTable(
   rules?: Rules,
 ): Promise<BalanceTable> {
   const relation =
-    (await findRelation(session, [options.table])) ??
-    (await findRelation(session, splitQualifiedName(options.table)));
+    (await findRelation(session, options.resolvedName ?? [options.table])) ??
+    (await findRelation(session, options.resolvedName ?? splitQualifiedName(options.table)));
   if (relation === undefined) {
     throw createSetupError(
       `The table ${quoteInput(options.table)} does not exist; names are case-sensitive, and a table outside the search path is written schema.table.`,

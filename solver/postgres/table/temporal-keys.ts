@@ -29,13 +29,20 @@ const pattern = new RegExp(`^${datePattern}(?:${timePattern}(?:${zonePattern})?)
 /** The decimal places of a second that PostgreSQL stores by default. */
 const precisionDefault = 6;
 
+type ColumnType = { readonly type: string; readonly modifier: number };
+
+/** Normalizes one part of a key, if its column is a date or a time. */
+export function normalizeKeyPart(part: string, column: ColumnType | undefined): string | undefined {
+  return column && temporalTypes.has(column.type) ? normalizeTemporalKey(part, column) : part;
+}
+
 /**
  * Returns the key for a date or time that starts with its year. Returns undefined if the text is ambiguous or invalid,
  * or if the column would drop a part of it.
  */
 export function normalizeTemporalKey(
   text: string,
-  { type, modifier }: { readonly type: string; readonly modifier: number },
+  { type, modifier }: ColumnType,
 ): string | undefined {
   const match = pattern.exec(text.trim());
   if (match === null) return undefined;

@@ -9,6 +9,8 @@ const scopes = {
   idsUnread: "pass",
   /** No code reads the start time of a transaction. */
   startsUnread: "pass",
+  /** The calls write a log table, which is its subject, only by inserting rows. */
+  logOnlyAppended: "pass",
   /** Conflicts by table cover the race in `tableRunsMax` runs. Its subject is the number of known loops. */
   tablesSuffice: "pass",
   /** Every run can be analyzed by rows. */

@@ -42,6 +42,8 @@ export type AccessSet = {
    * not in the other sets.
    */
   readonly appends: ReadonlySet<number>;
+  /** The relations that a finished statement wrote itself. After a wait, `writes` has those of its whole transaction. */
+  readonly ownWrites?: ReadonlySet<number>;
   /** The rows that it accessed in some of these relations. In the others, it may have accessed any row. */
   readonly rows?: RowFootprint | undefined;
 };
@@ -183,11 +185,11 @@ function getStatementAccess(
   const level = (probe ?? baseline)?.level;
   const hasOneSnapshot = level === "repeatable read" || level === "serializable";
   const waits = outcome === "waits";
+  const touched = getTouchedRelations(observation, lockedRelations, schema);
   return {
     // A wait also depends on the locks that the transaction already has, through the deadlock check.
-    ...(waits || isResumed
-      ? { reads, writes, exclusiveLocks }
-      : getTouchedRelations(observation, lockedRelations, schema)),
+    ...(waits || isResumed ? { reads, writes, exclusiveLocks } : touched),
+    ownWrites: touched.writes,
     kind: "statement",
     readsClock: observation.hazards.has("clock"),
     takesSnapshot: !hasOneSnapshot || baseline === undefined,

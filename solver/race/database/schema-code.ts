@@ -6,6 +6,7 @@ import {
   type Hazard,
   type Hazards,
   hasKnownEffects,
+  listCalledNames,
 } from "../sql/hazards.ts";
 import { firstUserOid } from "./object-ids.ts";
 
@@ -20,6 +21,8 @@ export type SchemaCode = {
    * and runs queries: other calls could act between those.
    */
   readonly ownFunctions: ReadonlyMap<string, boolean>;
+  /** The oids of the tables on which a write can run such a function, as a trigger does. */
+  readonly queriesOnWrite: ReadonlySet<number>;
   /** The hazards of a relation's view definition, policies and partition key, by relation oid. */
   readonly onRead: ReadonlyMap<number, Hazards>;
   /** The hazards of a relation's defaults, constraints, indexes, triggers and rules, by relation oid. */
@@ -67,7 +70,24 @@ export async function readSchemaCode(observer: pg.Client): Promise<SchemaCode> {
   for (const hazard of userFunctions.flatMap(getHazards)) combined.add(hazard);
   const ownFunctions = new Map(ownRows.map(({ name }) => [name, false]));
   for (const { name } of ownRows.filter(runsQueries)) ownFunctions.set(name, true);
-  return { functions, ownFunctions, onRead, onWrite, onAnyStatement, combined, mayChangeCatalog };
+  const queriesOnWrite = new Set(
+    rows
+      .filter(
+        ({ place, source }) =>
+          place === "write" && listCalledNames(source ?? "").some((name) => ownFunctions.get(name)),
+      )
+      .map(({ oid }) => oid),
+  );
+  return {
+    functions,
+    ownFunctions,
+    queriesOnWrite,
+    onRead,
+    onWrite,
+    onAnyStatement,
+    combined,
+    mayChangeCatalog,
+  };
 }
 
 function runsQueries({ volatile, body }: FunctionRow): boolean {

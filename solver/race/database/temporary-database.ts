@@ -124,7 +124,7 @@ export function saveTemplate({ host, database }: DatabaseAddress): Promise<Datab
   });
 }
 
-async function withAdminClient<Result>(
+export async function withAdminClient<Result>(
   host: string,
   work: (admin: pg.Client) => Promise<Result>,
 ): Promise<Result> {
@@ -136,7 +136,7 @@ async function withAdminClient<Result>(
   }
 }
 
-async function copyDatabase(admin: pg.Client, from: string, to: string): Promise<void> {
+export async function copyDatabase(admin: pg.Client, from: string, to: string): Promise<void> {
   // The default strategy logs every block and takes twice the time.
   await admin.query(`create database ${to} template ${from} strategy file_copy`);
 }

@@ -5,6 +5,7 @@ import type { LevelOptions } from "../search/options.ts";
 import type { RaceBackend, RuleCheck } from "./backend.ts";
 import { createSerialCheck } from "./confirm.ts";
 import { getAllIgnoredNote } from "./coverage.ts";
+import { listFutureTimeColumns } from "./future-times.ts";
 import { createExceptionCheck } from "./serial.ts";
 import type { SerialOptions } from "./serial-options.ts";
 
@@ -53,12 +54,16 @@ export function createChecker(
 function createDefaultCheck(options: CheckOptions): RuleCheck {
   const { dbState, notes } = options;
   const { schema } = dbState;
-  const unlisted = notes?.listsTimeColumns ? undefined : schema.timeAndUuidColumns;
+  const unlisted = new Set(notes?.listsTimeColumns ? [] : schema.timeAndUuidColumns);
+  const isHidden = (key: string) => unlisted.has(key) && options.varying.columns.has(key);
   const check = createSerialCheck(options);
   let hasStaleReads = false;
   return {
     check: async (executed) => {
       const broken = await check(executed);
+      for (const step of executed.steps)
+        for (const key of listFutureTimeColumns(step, schema.tables, isHidden))
+          unlisted.delete(key);
       const violation = broken[0]?.violation;
       if (violation?.harm !== "reads" || violation.doubt) return broken;
       hasStaleReads = true;

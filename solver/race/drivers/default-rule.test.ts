@@ -175,3 +175,80 @@ test("a call that returns the id of the other call's row fails", async () => {
   };
   expect(await judge(shop, checkOut)).toMatch(/^fails.*another row/s);
 });
+
+const randomIds = {
+  "a UUID": "uuid default gen_random_uuid()",
+  "a random key": "text primary key default left(md5(random()::text), 21)",
+};
+const latestOrder = "(select id from orders order by position desc limit 1)";
+const ownOrder = "(select id from orders where buyer = $1)";
+const wrongRow = /^fails.*another row/s;
+
+test.for<[keyof typeof randomIds, string, string, RegExp]>([
+  ["a UUID", latestOrder, "0", wrongRow],
+  ["a UUID", `jsonb_build_object('job', 'order-' || ${latestOrder})`, "0", wrongRow],
+  ["a random key", `'gid://Order/' || ${latestOrder}`, "0", wrongRow],
+  ["a UUID", "0", latestOrder, wrongRow],
+  ["a UUID", ownOrder, ownOrder, /^(?!fails)/],
+  [
+    "a random key",
+    "(select jsonb_agg(id order by id) from orders where buyer = $1)",
+    "0",
+    /^(?!fails)/,
+  ],
+])(
+  "with %s and no foreign key, a call that stores %s and returns %s is judged by the row that it refers to",
+  async ([type, stored, returned, expected]) => {
+    const schema = `create table orders (id ${randomIds[type]}, position serial, buyer text, item int);
+      create table jobs (buyer text, payload text)`;
+    const items = stored.includes("jsonb_agg") ? 4 : 1;
+    const checkOut: Call = async (pool, name) => {
+      await pool.query("insert into orders (buyer, item) select $1, generate_series(1, $2)", [
+        name,
+        items,
+      ]);
+      const addJob = `insert into jobs values ($1, ${stored}) returning buyer, ${returned}`;
+      return (await pool.query(addJob, [name])).rows[0];
+    };
+    expect(await judge(schema, checkOut)).toMatch(expected);
+  },
+);
+
+test("a reference to a UUID whose insert was skipped fails", async () => {
+  const schema = "create table tags (id uuid, name text unique); create table posts (tag uuid)";
+  const post: Call = async (pool) => {
+    const id = (await pool.query("table tags")).rows[0]?.id ?? randomUUID();
+    await pool.query("insert into tags values ($1, 'red') on conflict do nothing", [id]);
+    await pool.query("insert into posts values ($1)", [id]);
+    return "posted";
+  };
+  expect(await judge(schema, post)).toMatch(wrongRow);
+});
+
+test.for([
+  ["$1", wrongRow],
+  ["coalesce(key, $1)", /^(?!fails)/],
+] as const)(
+  "calls that find a key or set it to %s must return the stored one",
+  async ([value, expected]) => {
+    const getKey: Call = async (pool) => {
+      const [user] = (await pool.query("table users")).rows;
+      if (user.key) return user;
+      return (
+        await pool.query(`update users set key = ${value} returning *`, [`sk_${randomUUID()}`])
+      ).rows[0];
+    };
+    const schema =
+      "create table users (id int primary key, key text); insert into users values (1)";
+    expect(await judge(schema, getKey)).toMatch(expected);
+  },
+);
+
+test("a pass names a masked expiry time that the calls update, but not the time of the update", async () => {
+  const schema = `create table plans (id int primary key, until timestamptz, at timestamptz);
+    insert into plans values (1)`;
+  const extend = "update plans set until = greatest(until, now()) + '1 hour', at = now()";
+  expect(await judge(schema, (pool) => pool.query(extend).then(() => "extended"))).toMatch(
+    /^warns.*not compared with serial orders: plans.until\./s,
+  );
+});

@@ -5,11 +5,13 @@ import { diffRows } from "../common/row-diff.ts";
 import type { Difference, SerialDifference } from "../common/violation.ts";
 import { findIdPatterns, nameEmbeddedIds } from "../result/embedded-ids.ts";
 import { type FactContext, getResponseFacts, getRowFacts, type RowFact } from "../result/facts.ts";
-import { getReturnFact, isInformative } from "../result/returned-values.ts";
+import { getReturnFact, isInformative, readReturnedLeaves } from "../result/returned-values.ts";
 import { listTableDifferences } from "../result/serial-difference.ts";
 import { findPolledResponses } from "../scheduler/polling.ts";
 import { type Fact, isEqualUpToRenaming } from "../search/renaming.ts";
 import { formatCallEnd, isSameFailure } from "./call-failures.ts";
+import { getReferenceFacts } from "./random-ids.ts";
+import { getRedirectTarget } from "./redirect-target.ts";
 import type { SerialOptions } from "./serial-options.ts";
 import type { Baseline, FinishedRun, SerialRun, SerialRunner } from "./serial-runs.ts";
 
@@ -29,10 +31,29 @@ export function isEqual(
   callIndexes: readonly number[],
   comparison: Comparison,
 ): boolean {
-  const getFacts = (run: FinishedRun) => [
-    ...getTableFacts(run, finished, serial, comparison).flat(),
-    ...callIndexes.flatMap((index) => getCallFacts(run, index, serial, comparison)),
-  ];
+  const { schema, initial } = comparison.dbState;
+  const getFacts = (run: FinishedRun) => {
+    const tableFacts = getTableFacts(run, finished, serial, comparison);
+    const tables = schema.tables.map((table, index) => ({
+      table,
+      initialRows: initial[index] ?? [],
+      rows: run.tables[index] ?? [],
+      facts: tableFacts[index] ?? [],
+    }));
+    const returned = (comparison.comparesReturns ? callIndexes : []).map((index) => ({
+      fact: { text: `call ${index}`, ids: [] },
+      // A path is no place, because it can contain a random key, or an index in a list that is sorted by one.
+      values: readReturnedLeaves(run.executed.ended[index]).map(({ text }) => ({
+        place: "",
+        text,
+      })),
+    }));
+    return [
+      ...tableFacts.flat(),
+      ...callIndexes.flatMap((index) => getCallFacts(run, index, serial, comparison)),
+      ...getReferenceFacts(tables, returned),
+    ];
+  };
   return isEqualUpToRenaming(getFacts(finished), getFacts(serial));
 }
 
@@ -88,6 +109,10 @@ function describeCallDifference(
   const expected = formatCallEnd(serial.executed, index, comparison);
   if (isSameFailure(finished.executed.ended[index], serial.executed.ended[index])) return undefined;
   if (actual !== expected) return `ends with ${actual} instead of ${expected}`;
+  const [target, serialTarget] = runs.map(
+    (run) => getRedirectTarget(run, index, comparison) ?? "no page",
+  );
+  if (target !== serialTarget) return `is redirected to ${target} instead of ${serialTarget}`;
   if (comparison.comparesReturns) {
     const [rows, serialRows] = runs.map((run) => getReturned(run, index, serial, comparison).rows);
     const { added, removed } = diffRows(serialRows, rows);
@@ -135,7 +160,8 @@ function getCallFacts(
   const { readReply, comparesReturns, readingCalls } = comparison;
   if (readReply !== undefined) {
     const reply = readReply(run.executed.ended[index]);
-    return [{ text: JSON.stringify([index, reply?.status, reply?.errors]), ids: [] }];
+    const target = getRedirectTarget(run, index, comparison);
+    return [{ text: JSON.stringify([index, reply?.status, reply?.errors, target]), ids: [] }];
   }
   if (!comparesReturns) return getReads(run, index, serial, comparison);
   const returned = getReturned(run, index, serial, comparison);

@@ -23,6 +23,8 @@ export type Reply = {
   readonly status: number;
   /** The codes or messages of the errors in a GraphQL response, if it has any. */
   readonly errors?: string | undefined;
+  /** The `Location` header. */
+  readonly location?: string | undefined;
   readonly tokens?: readonly Token[] | undefined;
 };
 

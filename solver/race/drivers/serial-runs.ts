@@ -38,6 +38,8 @@ export type FinishedRun = {
 
 export type SerialRun = FinishedRun & {
   readonly order: readonly number[];
+  /** When it started and ended, in milliseconds. */
+  readonly period: readonly [number, number];
   /** The same order with shifted sequences, if the calls draw ids. Its tables have only the rows that were written. */
   readonly shifted: (FinishedRun & { readonly sequences: readonly ShiftedSequence[] }) | undefined;
 };
@@ -82,8 +84,10 @@ export function createSerialRunner(options: SerialRunOptions): SerialRunner {
   const runAllOrders = async (callIndexes: readonly number[]) => {
     const runs: SerialRun[] = [];
     for (const order of listPermutations(callIndexes)) {
+      const start = performance.now();
       const run = await finish(await runInOrder(options, order));
-      runs.push({ ...run, order, shifted: await runShifted(options, order, finish) });
+      const period = [start, performance.now()] as const;
+      runs.push({ ...run, order, period, shifted: await runShifted(options, order, finish) });
     }
     // Repeat the first serial order to see which values vary. Return values are masked for each order.
     for (const [index, { executed, order }] of runs.entries()) {

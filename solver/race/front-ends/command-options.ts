@@ -6,6 +6,7 @@ import type { useServer } from "../database/use-server.ts";
 import { readReplayOption } from "../drivers/replay/replay.ts";
 import type { Schedule } from "../scheduler/schedule.ts";
 import type { InputContext, InputFlags, RaceInput } from "./race-input.ts";
+import type { AdapterName } from "./scan/adapters/names.ts";
 
 export type IsolationLevel = RaceLevel["level"];
 
@@ -24,6 +25,8 @@ export type RaceCommandOptions = InputFlags & {
   readonly ignoreTable?: readonly string[] | undefined;
   readonly result?: string | undefined;
   readonly report?: string | undefined;
+  readonly adapter?: AdapterName | undefined;
+  readonly port?: number | undefined;
   readonly save?: string | undefined;
   readonly expect?: string | undefined;
   /** Whether a database error or a partial second pass fails the race even if the rules hold. */

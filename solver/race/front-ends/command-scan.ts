@@ -7,6 +7,7 @@ import { receiveSignals } from "./applications/sandbox.ts";
 import type { RaceCommandContext, RaceCommandOptions } from "./command-options.ts";
 import { withApplicationInput } from "./command-race.ts";
 import { type RaceInput, readExpectedScan } from "./race-input.ts";
+import { adapters, getNoRequestAdvice } from "./scan/adapters/adapters.ts";
 import { compareScans, isIncomplete, lacksRace } from "./scan/compare-scans.ts";
 import { findIncompletePath } from "./scan/incomplete-output.ts";
 import { hideRaceTokens } from "./scan/redact.ts";
@@ -37,6 +38,9 @@ type ScanOutput = {
 export function assertScanFlags(options: RaceCommandOptions): void {
   if (options.scan === undefined && options.save !== undefined)
     throw new RaceProblem("--save writes the findings of a scan. Add --scan, or remove --save.");
+  const scanFlag = (["adapter", "port"] as const).find((name) => options[name] !== undefined);
+  if (options.scan === undefined && scanFlag !== undefined)
+    throw new RaceProblem(`--${scanFlag} applies to a scan. Add --scan, or remove --${scanFlag}.`);
   const flag = singleRaceFlags.find(
     (name) => options[name] !== undefined && options[name] !== false,
   );
@@ -75,6 +79,9 @@ export async function runScan(
         scanApplication(socketDirectory, settings, {
           ...rest,
           command,
+          adapter: options.adapter && adapters[options.adapter],
+          noRequestAdvice: getNoRequestAdvice(rest.directory, options.adapter),
+          port: options.port,
           isMissing: expected && ((requests, races) => lacksRace(expected, { requests }, races)),
           // A progress line that wraps cannot be erased.
           onStage: (stage) => progress(stage.slice(0, width - 1)),
@@ -157,6 +164,10 @@ function judgeScan(
 ): number {
   const { expect, strict: isStrict = false } = options;
   const hasGap = isStrict && isIncomplete(document, expected);
+  if (isStrict && expected === undefined && scan.races.some(({ verdict }) => verdict === "bounded"))
+    context.error(
+      "With --strict, a bounded race fails the scan. Raise --preemptions, or accept a saved result with --expect.\n",
+    );
   if (expected === undefined)
     return hasGap || scan.races.some((race) => failsScan(race, isStrict)) ? 1 : 0;
   const differences = compareScans(expected, document, isStrict);

@@ -1,11 +1,15 @@
 import { createHash } from "node:crypto";
 import { existsSync, realpathSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import { parsePlainJson } from "@receipts/formats/json/plain-json.ts";
 import { readSchemaName } from "@receipts/formats/json/schema-name.ts";
+import { formatIssue } from "@receipts/formats/json/schema-problems.ts";
 import type { Result } from "@receipts/formats/result.ts";
-import type { Race } from "@receipts/formats/solver/race.ts";
+import { type Race, raceSchema } from "@receipts/formats/solver/race.ts";
 import { type Scan, scanSchema } from "@receipts/formats/solver/scan.ts";
 import { decodeUnicode } from "@receipts/formats/tables/decode-text.ts";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
+import type { ZodMiniType } from "zod/mini";
 import { toPortablePath } from "../common/portable-path.ts";
 import { RaceProblem } from "../common/problem.ts";
 import type { RaceResult } from "../result/race-result.ts";
@@ -104,28 +108,44 @@ export function readExpectedRace(
     throw new RaceProblem(
       `${path}: this is the result of a scan, not of a single race. Pass --scan, or save this race's result with --result.`,
     );
-  try {
-    return decodeResult(text);
-  } catch {
-    throw new RaceProblem(`${path}: not a yichus race result.`);
-  }
+  parseExpected(path, text, "race", raceSchema);
+  return decodeResult(text);
 }
 
 /** Reads the stored scan whose path is given with `--expect`. */
 export function readExpectedScan(path: string, context: InputContext): Scan {
   const { text } = readText(path, context);
-  const schema = readSchemaName(text);
-  const scan = schema === "yichus.scan/1" ? scanSchema.safeParse(JSON.parse(text)).data : undefined;
-  if (scan?.interrupted)
+  if (readSchemaName(text) === "yichus.race/1")
+    throw new RaceProblem(
+      `${path}: this is the result of a single race, not of a scan. Save one with --scan and --result.`,
+    );
+  const scan = parseExpected(path, text, "scan", scanSchema);
+  if (scan.interrupted)
     throw new RaceProblem(
       `${path}: this scan was interrupted, so its result is incomplete. Run a scan to its end with --result.`,
     );
-  if (scan !== undefined) return scan;
-  const problem =
-    schema === "yichus.race/1"
-      ? "this is the result of a single race, not of a scan"
-      : "not a yichus scan result";
-  throw new RaceProblem(`${path}: ${problem}. Save one with --scan and --result.`);
+  return scan;
+}
+
+/** Parses a stored result, or refuses it with the position and the cause of its problem. */
+function parseExpected<Document>(
+  path: string,
+  text: string,
+  kind: "race" | "scan",
+  schema: ZodMiniType<Document>,
+): Document {
+  try {
+    const document = parsePlainJson(text);
+    if (Object(document).schema !== `yichus.${kind}/1`)
+      throw new Error(`its "schema" is not "yichus.${kind}/1"`);
+    const parsed = schema.safeParse(document);
+    if (parsed.success) return parsed.data;
+    throw new Error(parsed.error.issues.map(formatIssue)[0]);
+  } catch (error) {
+    throw new RaceProblem(
+      `${path}: not a yichus ${kind} result (${getErrorMessage(error)}). Save a new one with --result.`,
+    );
+  }
 }
 
 function readSql(path: string, text: string, { error }: InputContext): RaceFile {

@@ -101,6 +101,13 @@ const tableWitnesses: readonly Witness[] = [
     calls: ["select is_called from log_id_seq", "begin; insert into log default values; rollback"],
   },
   {
+    condition: "changedLogs",
+    when: "an insert into a log table waits for a delete",
+    schema: "create table log (id serial primary key); insert into log values (1)",
+    logs: ["log"],
+    calls: ["begin; delete from log; commit", "insert into log default values"],
+  },
+  {
     condition: "writes and locks",
     when: "a row lock blocks an update",
     calls: [

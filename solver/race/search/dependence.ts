@@ -10,6 +10,8 @@ export type DependenceStrictness = {
   readonly areIdsRead: boolean;
   /** Whether the code under test reads `now()`, which reveals the order in which transactions began. */
   readonly areStartsRead: boolean;
+  /** The log tables in which a call may delete or update rows. An insert can wait for such a transaction to end. */
+  readonly changedLogs: ReadonlySet<number>;
   /** Decides whether steps that access different rows of a table are independent. */
   readonly rows: RowKnowledge;
   /** If set, such steps still depend on each other until the exploration has taken this many runs. */
@@ -53,7 +55,7 @@ function conflicts(one: AccessSet, other: AccessSet, strictness: DependenceStric
 function conflictsOnTables(
   one: AccessSet,
   other: AccessSet,
-  { rows, tableRuns }: DependenceStrictness,
+  { changedLogs, rows, tableRuns }: DependenceStrictness,
 ): boolean {
   // Without deferred checks, two transaction ends only release locks and publish their writes.
   if (one.kind === "end" && other.kind === "end") return false;
@@ -63,6 +65,7 @@ function conflictsOnTables(
   const isEnd = one.kind === "end";
   if (isEnd ? one.writes.size > 0 && other.keepsSnapshot : intersects(one.writes, other.appends))
     return true;
+  if ([...changedLogs].some((oid) => one.writes.has(oid) && other.appends.has(oid))) return true;
   const shared = [...one.writes].filter(
     (oid) =>
       other.writes.has(oid) ||

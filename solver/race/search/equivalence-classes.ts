@@ -117,6 +117,9 @@ function getStrictness({ dbState, options, failed, rows }: LevelSearch): Depende
   return {
     areIdsRead: !isReduced || failed.has("idsUnread"),
     areStartsRead: !isReduced || failed.has("startsUnread"),
+    changedLogs: new Set(
+      [...dbState.schema.logs].filter((oid) => failed.has(`logOnlyAppended ${oid}`)),
+    ),
     rows,
     tableRuns: triesTables ? Math.min(tableRunsMax, options.runsMax) : undefined,
   };
@@ -142,6 +145,7 @@ async function runAndRecord(
   exploration.runs += 1;
   const executed = await exploration.run(createChooser(interleaving), knownSteps);
   assertStrictEnough(strictness, executed);
+  assertLogsAppended(strictness, executed, exploration.dbState.schema.logs);
   const states = exploration.states ?? createStateSpace(executed.enabled, strictness);
   exploration.states = states;
   assertSameEnabled(names, states.root, executed, "it sends a statement only in some runs");
@@ -214,6 +218,19 @@ function assertStrictEnough(
   if (readsIds && !areIdsRead) throw new AssumptionError("idsUnread");
   if (reads("start time") && !areStartsRead) throw new AssumptionError("startsUnread");
   if (rowFailure !== undefined && tableRuns === undefined) throw rowFailure;
+}
+
+/** Throws if a statement does more than insert into a log table, which the strictness did not allow for. */
+function assertLogsAppended(
+  { changedLogs }: DependenceStrictness,
+  { steps }: CheckedInterleaving,
+  logs: ReadonlySet<number>,
+): void {
+  const subject = steps
+    .flatMap(({ observation }) => observation?.accessSets ?? [])
+    .flatMap(({ ownWrites = [] }) => [...ownWrites])
+    .find((oid) => logs.has(oid) && !changedLogs.has(oid));
+  if (subject !== undefined) throw new AssumptionError("logOnlyAppended", { subject });
 }
 
 /**

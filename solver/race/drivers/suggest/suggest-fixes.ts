@@ -75,7 +75,11 @@ export async function suggestFixes(race: RaceResult, options: SuggestOptions): P
 
 /** Returns whether a call of the failure has several transactions. A statement in autocommit mode is one. */
 function hasSeveralTransactions(analysis: FailureAnalysis): boolean {
-  const exchanges = analysis.exchanges.filter(({ access }) => access.references.length > 0);
+  // A statement on a view or a partitioned table has no references.
+  const exchanges = analysis.exchanges.filter(
+    ({ access: { references, words } }) =>
+      references.length > 0 || ["from", "into", "update"].some((word) => words.has(word)),
+  );
   return exchanges.some((one) =>
     exchanges.some((other) => one.call === other.call && one.beginStep !== other.beginStep),
   );

@@ -168,3 +168,15 @@ test.for([true, ...nightly(false)])(
 test.for(rows)("in a wrapped call ($client), $title", async ({ client, statements, expected }) => {
   expect(await suggest(client, createCall(...statements))).toMatch(expected);
 });
+
+test("calls that use only a view are also tried in one transaction", async () => {
+  const call = createCall(write);
+  const race = expectNoRace({
+    schema: "create table base as select 0 as n; create view t as select n from base",
+    rule,
+    calls: { ana: call, ben: increment },
+    first: true,
+    suggest: true,
+  });
+  await expect(race).rejects.toThrow(fixed);
+});

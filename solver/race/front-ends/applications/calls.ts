@@ -78,14 +78,14 @@ export function readReply(outcome: CallOutcome | undefined): Reply | undefined {
  * transaction has read. Throws if the response is a failure.
  */
 export function toCallResult(
-  { status, errors, tokens }: Omit<HttpResponse, "excerpt">,
+  { status, errors, location, tokens }: Omit<HttpResponse, "excerpt">,
   context: WorkContext,
 ): ColumnValues {
   const needsRetry = errors !== undefined && context.lastError()?.code === "40001";
   if (status === undefined || status >= 500 || needsRetry)
     throw createCallFailure(formatStatus(status), context);
   const result = { status: { text: String(status), type: "integer" } };
-  replies.set(result, { status, errors, tokens });
+  replies.set(result, { status, errors, location, tokens });
   return result;
 }
 

@@ -21,8 +21,11 @@ export function createChildEnv(
       !/^PG[A-Z]/.test(name) &&
       ![sandboxVariable, noSandboxVariable, valuesVariable, urlVariable].includes(name),
   );
+  return { ...Object.fromEntries([...inherited, ...values]), ...getDatabaseEnv(port, database) };
+}
+
+export function getDatabaseEnv(port: ProxyPort, database: string): NodeJS.ProcessEnv {
   return {
-    ...Object.fromEntries([...inherited, ...values]),
     DATABASE_URL: toConnectionUrl(port, database),
     PGHOST: "127.0.0.1",
     PGPORT: String(port.number),

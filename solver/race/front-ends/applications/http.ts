@@ -6,10 +6,11 @@ import type { RequestSettings } from "./parse-call.ts";
 import type { LoopbackAddress } from "./ports.ts";
 import { readResponseContent } from "./response-content.ts";
 
-/** `status` is `undefined` if the connection broke before the response was complete. */
+/** `status` is `undefined` if the connection broke before the response was complete, or if `isTooLarge`. */
 export type HttpResponse = Omit<Reply, "status"> & {
   readonly status: number | undefined;
   readonly excerpt: string;
+  readonly isTooLarge?: boolean;
 };
 
 /** A body of bytes was recorded, and is sent with no headers but its own. */
@@ -17,10 +18,16 @@ export type HttpRequest = Omit<RequestSettings, "name" | "body"> & {
   readonly body: string | Buffer;
 };
 
-/** Of a larger body, only the start is read, so its GraphQL errors and credentials are missed. */
-const bodyBytesMax = 16 * 2 ** 20;
+/** A larger body of JSON fails its request, because it may have GraphQL errors. Of any other, only the start is read. */
+const bodyBytesMax = 64 * 2 ** 20;
 const bodyCharactersMax = 50_000;
 const excerptCharactersMax = 300;
+
+const tooLargeResponse: HttpResponse = {
+  status: undefined,
+  excerpt: `its response has more than ${bodyBytesMax / 2 ** 20} MiB of JSON, which cannot be checked for errors. Request less data`,
+  isTooLarge: true,
+};
 
 /** Sends a request on a new connection and reads the whole response. Redirects are not followed. */
 export function sendRequest(address: LoopbackAddress, call: HttpRequest): Promise<HttpResponse> {
@@ -72,9 +79,17 @@ export function readResponse(
     size += chunk.length;
   });
   response.on("end", () => {
-    const body = decodeBody(Buffer.concat(chunks), headers["content-encoding"]);
+    const decoded = decodeBody(Buffer.concat(chunks), headers["content-encoding"]);
+    const isCut = size > bodyBytesMax || decoded === undefined;
+    if (isCut && /\bjson\b/.test(headers["content-type"] ?? "")) return onEnd(tooLargeResponse);
+    const body = decoded ?? "";
     const excerpt = getExcerpt(body.slice(0, bodyCharactersMax));
-    onEnd({ status, excerpt, ...readResponseContent(body, headers, sentHeaders) });
+    onEnd({
+      status,
+      excerpt,
+      location: headers.location,
+      ...readResponseContent(body, headers, sentHeaders),
+    });
   });
 }
 
@@ -91,15 +106,16 @@ export function describeResponse({ status, excerpt }: HttpResponse): string {
   return excerpt === "" ? formatStatus(status) : `${formatStatus(status)} (${excerpt})`;
 }
 
-/** Returns a body as text, or "" if it cannot be decompressed. */
-function decodeBody(bytes: Buffer, encoding = "identity"): string {
-  if (encoding === "identity") return bytes.toString();
+/** Returns a body as text: "" if it cannot be decompressed, and `undefined` if it would become too large. */
+function decodeBody(bytes: Buffer, encoding = "identity"): string | undefined {
+  // GraphQL Yoga sends its event streams with the encoding "none".
+  if (!/gzip|deflate|br|zstd/i.test(encoding)) return bytes.toString();
   const decompress =
     { br: zlib.brotliDecompressSync, zstd: zlib.zstdDecompressSync }[encoding] ?? zlib.unzipSync;
   try {
     return decompress(bytes, { maxOutputLength: bodyBytesMax }).toString();
-  } catch {
-    return "";
+  } catch (error) {
+    return error instanceof RangeError ? undefined : "";
   }
 }
 

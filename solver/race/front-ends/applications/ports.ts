@@ -35,6 +35,21 @@ export async function reservePort(
   );
 }
 
+/** Reserves the port that the user has chosen. Throws if another server has it, which would receive the requests. */
+export async function reserveChosenPort(port: number): Promise<PortReservation> {
+  if (!(await isUnused(port)))
+    throw new RaceProblem(
+      `--port ${port}: the port is in use. Stop the server that listens on it, or choose another port.`,
+    );
+  const release = port >= portMin && port < portMin + portCount ? await lockPort(port) : undefined;
+  return { port, release: () => release?.() };
+}
+
+/** Returns the URL of a port. Its host name is the default `Host` of a request call, so the same cookies and host lists apply. */
+export function toLocalUrl(port: number): string {
+  return `http://localhost:${port}`;
+}
+
 /** Returns the loopback address on which a port accepts connections. */
 export async function findListener(port: number): Promise<LoopbackAddress | undefined> {
   for (const host of loopbackHosts) {

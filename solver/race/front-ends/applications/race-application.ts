@@ -15,6 +15,7 @@ import type { ApplicationCall } from "./calls.ts";
 import { urlVariable } from "./environment.ts";
 import { fillValues } from "./fill-values.ts";
 import { type OpenCallsOptions, openCalls } from "./open-calls.ts";
+import { toLocalUrl } from "./ports.ts";
 import { createProcessManager, type ProcessManager } from "./processes.ts";
 import { type Prepared, runPrepare } from "./run-prepare.ts";
 import { runSetup } from "./run-setup.ts";
@@ -26,6 +27,8 @@ export type ApplicationOptions = RaceSettings &
   Pick<ProxiedOptions, "stepsMax" | "mode" | "sharedWatch"> & {
     /** The working directory of the commands. */
     readonly directory: string;
+    /** The reserved port of a scan's `$YICHUS_URL`. Every server is told that URL. */
+    readonly port?: number | undefined;
     /** How long to watch the idle application for background queries, in milliseconds. Tests use a shorter time. */
     readonly watchMs?: number | undefined;
     /** Called at the start of each preparation stage, such as running the setup or warming up. */
@@ -129,16 +132,16 @@ async function prepareDatabase(
   proxy: ProxyState,
   processes: ProcessManager,
   { setup, prepare, serve = "" }: ApplicationSettings,
-  { onStage }: ApplicationOptions,
+  { onStage, port }: ApplicationOptions,
 ): Promise<Prepared> {
   onStage?.("running the setup");
-  const values =
-    setup === undefined
-      ? new Map<string, string>()
-      : await runSetup(setup, processes, proxy.address);
+  const values = new Map(
+    setup === undefined ? [] : await runSetup(setup, processes, proxy.address),
+  );
+  if (port !== undefined) values.set(urlVariable, toLocalUrl(port));
   if (prepare === undefined) return { values, notes: [] };
   onStage?.("running the prepare command");
-  return runPrepare(proxy, { prepare, serve, processes, values });
+  return runPrepare(proxy, { prepare, serve, processes, values, port });
 }
 
 /** Starts the servers that are not running, one at a time, since each may migrate the database when it starts. */

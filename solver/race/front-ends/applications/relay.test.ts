@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { createServer, get, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
+import { gzipSync } from "node:zlib";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { sendRequest } from "./http.ts";
 import { openRelay } from "./relay.ts";
@@ -47,3 +48,23 @@ test("a response that precedes the end of a large upload arrives, through the re
   expect((await sendRequest(address, upload)).status).toBe(409);
   expect(markLost).not.toHaveBeenCalled();
 });
+
+test.for([
+  [0, "gzip", { status: 200, errors: "taken" }],
+  [17, "identity", { status: 200, errors: "taken" }],
+  [65, "gzip", { status: undefined, excerpt: expect.stringContaining("more than 64 MiB") }],
+  [65, "identity", { status: undefined, excerpt: expect.stringContaining("more than 64 MiB") }],
+] as const)(
+  "GraphQL errors after %i MiB of data with the encoding %s are no success",
+  async ([mebibytes, encoding, expected]) => {
+    const body = `{"data": "${" ".repeat(mebibytes * 2 ** 20)}", "errors": [{"message": "taken"}]}`;
+    const { relay } = await relayTo((_, response) =>
+      response
+        .writeHead(200, { "content-type": "application/json", "content-encoding": encoding })
+        .end(encoding === "gzip" ? gzipSync(body, { level: 1 }) : body),
+    );
+    const [response] = await once(get(relay.url), "response");
+    await once(response.resume(), "end");
+    expect(relay.takeRequests()).toMatchObject([{ response: expected }]);
+  },
+);

@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import { type HttpResponse, readResponse } from "./http.ts";
 import { openRequest } from "./open-request.ts";
 import type { HeaderList } from "./parse-call.ts";
-import { reservePort } from "./ports.ts";
+import { reservePort, toLocalUrl } from "./ports.ts";
 import type { ServerCopy } from "./server-copy.ts";
 
 /**
@@ -28,6 +28,8 @@ export type RelayedRequest = {
 };
 
 export type RelayOptions = {
+  /** A port that the caller has reserved. By default, the relay reserves one. */
+  readonly port?: number | undefined;
   /** Headers that replace those of each request. */
   readonly headers?: HeaderList | undefined;
   /** Called when a request arrives while the server is not running. */
@@ -74,15 +76,15 @@ export async function openRelay(server: ServerCopy, options: RelayOptions = {}):
     };
     (options.hold ?? passAtOnce)({ incoming, relayed, forward: start, flush, release }, server);
   });
-  const { port, release } = await reservePort();
+  const { port, release } =
+    options.port === undefined ? await reservePort() : { port: options.port, release: undefined };
   await once(listener.listen(port, "127.0.0.1"), "listening");
   return {
-    // The host name is the default `Host` of a request call, so the same cookies and host lists apply.
-    url: `http://localhost:${port}`,
+    url: toLocalUrl(port),
     takeRequests: () => requests.splice(0),
     close: () => {
       listener.close().closeAllConnections();
-      release();
+      release?.();
     },
   };
 }

@@ -19,6 +19,18 @@ test.for<[unknown, string?]>([
 
 test.for<[string, IncomingHttpHeaders, string[]]>([
   [`{"data": {"access": "${token}", "sessionId": "${token}"}}`, {}, ["access", "sessionId"]],
+  ['{"pin": "048213", "took": "12.345ms", "at": "1769853600", "load": "0.12345"}', {}, ["pin"]],
+  [`Your key: ${token}.`, { "content-type": "text/plain" }, ["20 characters in the element body"]],
+  [
+    `<a href="/in?a=1&amp;token=${token}">Go</a><input name="key" value="${token}"><input type=hidden name=code value=${token}>`,
+    {},
+    ["token", "key", "code"],
+  ],
+  [
+    `<script nonce="${token}">${token}</script><input type="hidden" name="_token" value="${token}">`,
+    {},
+    [],
+  ],
   [`access_token=${token}&scope=all`, {}, ["access_token"]],
   [`${token}==\n`, {}, ["body"]],
   ["", { location: `app://back?state=${token}&code=${token}` }, ["code"]],
@@ -44,4 +56,12 @@ test.for<[string, IncomingHttpHeaders, string[]]>([
 ])("the body %j with the headers %j has the tokens %j", ([body, headers, names]) => {
   const { tokens } = readResponseContent(body, headers, { cookie: "theme=dark; session=old" });
   expect(tokens?.map(({ name }) => name)).toEqual(names);
+});
+
+test("the events of a stream have GraphQL errors and tokens", () => {
+  const body = `:\n\nevent: next\ndata: {"data":\ndata: {"access": "${token}"}}\r\n\r\ndata: {"errors": [{"message": "taken"}]}\n\nevent: complete\ndata:\n\n`;
+  expect(readResponseContent(body, { "content-type": "text/event-stream" }, {})).toMatchObject({
+    errors: "taken",
+    tokens: [{ name: "access" }],
+  });
 });

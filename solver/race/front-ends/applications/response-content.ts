@@ -6,7 +6,17 @@ import type { Reply, Token } from "../../drivers/serial-options.ts";
 
 type Field = readonly [name: string, value: string];
 
-const tokenPattern = /^(?![\d:.TZ+-]+$)[\w.~+/=%:|-]{16,}$/;
+const tokenPattern = /^[\w.~+/=%:|-]{6,}$/;
+
+/** A date, a time, a Unix time, a decimal number or a duration. */
+const measurePattern = /^(?:(?!\d{6,9}$)[\d:.TZ+-]+|[\d.]+[mnu]?s)$/;
+
+/** Comments, scripts and styles, or a tag with the text after it. */
+const markupPattern =
+  /<!--[\s\S]*?(?:-->|$)|<(script|style)\b[\s\S]*?(?:<\/\1>|$)|<\/?([\w:-]+)(?![\w:-])([^<>]*)>([^<]*)/gi;
+
+/** The hidden fields in which OAuth and SAML post a credential. Others protect the form itself. */
+const postedNamePattern = /^(?:code|(?:access|id)_token|SAMLResponse)$/;
 
 const webTokenPattern = /^eyJ[\w-]+\.[\w-]*\./;
 
@@ -20,7 +30,9 @@ export function readResponseContent(
   headers: IncomingHttpHeaders,
   sent: Readonly<Record<string, unknown>>,
 ): Pick<Reply, "errors" | "tokens"> {
-  const { document, fields } = parseBody(body);
+  const type = headers["content-type"];
+  const texts = type?.startsWith("text/event-stream") ? listEventData(body) : [body];
+  const parts = texts.map((text) => parseBody(text, type));
   const sentNames = [
     ...Object.keys(sent),
     ...String(sent["cookie"])
@@ -33,15 +45,24 @@ export function readResponseContent(
       .filter((name) => /^location$|token|authorization/.test(name))
       .map((name): Field => [name, String(headers[name])]),
   ].filter(([name]) => !sentNames.includes(name));
-  const errors = new Set([document].flat().flatMap(listGraphqlErrors));
+  const errors = new Set(parts.flatMap(({ document }) => document).flatMap(listGraphqlErrors));
   return {
     errors: errors.size === 0 ? undefined : [...errors].sort().join(", "),
-    tokens: [...fields, ...headerFields].flatMap(listTokens),
+    tokens: [...parts.flatMap(({ fields }) => fields), ...headerFields].flatMap(listTokens),
   };
 }
 
-/** Returns the strings in a body of JSON, of form fields, or of one word. */
-function parseBody(body: string): {
+function listEventData(stream: string): readonly string[] {
+  return stream
+    .split(/\r?\n\r?\n/)
+    .flatMap((event) => event.match(/(?<=^data:).*/gm)?.join("\n") ?? []);
+}
+
+/** Returns the strings in a body of JSON, of form fields, of a page, or of one word. */
+function parseBody(
+  body: string,
+  type = "",
+): {
   readonly document?: unknown;
   readonly fields: readonly Field[];
 } {
@@ -53,12 +74,33 @@ function parseBody(body: string): {
     });
     return { document, fields };
   } catch {
+    if (/^\s*</.test(body) || (/^text\/(?:html|plain)/.test(type) && /\S\s+\S/.test(body)))
+      return { fields: listPageFields(`<body>${body}`) };
     return {
       fields: /^\w+=[^\s=]\S*$/.test(body)
         ? [...new URLSearchParams(body)]
         : [["body", body.trim()]],
     };
   }
+}
+
+/** Returns a page's links, fields and words. A word has no name, so its length and its element stand for one. */
+function listPageFields(page: string): readonly Field[] {
+  return [...page.matchAll(markupPattern)].flatMap(([, , tag, attributes = "", text = ""]) => {
+    const pairs = attributes.matchAll(/\s(href|name|type|value)=["']?([^"'\s]*)/g);
+    const {
+      href,
+      name = "input",
+      type,
+      value,
+    } = Object.fromEntries([...pairs].map((pair) => pair.slice(1)));
+    const fields = (text.match(/[\w-](?:[\w.~+/=%:|?&-]*[\w=-])?/g) ?? []).map(
+      (word): Field => [`${word.length} characters in the element ${tag}`, word],
+    );
+    if (href) fields.push(["location", href.replaceAll("&amp;", "&")]);
+    if (value && (type !== "hidden" || postedNamePattern.test(name))) fields.push([name, value]);
+    return fields;
+  });
 }
 
 function toCookie(text: string): Field {
@@ -85,7 +127,8 @@ function listTokens([name, text]: Field): readonly Token[] {
     return [...parameters].flatMap(([, key = "", value = ""]) => listTokens([key, value]));
   }
   const value = text.replace(/^Bearer /, "");
-  if (!tokenPattern.test(value) || harmlessNamePattern.test(name)) return [];
+  if (!tokenPattern.test(value) || measurePattern.test(value) || harmlessNamePattern.test(name))
+    return [];
   return [
     {
       name,

@@ -3,7 +3,7 @@ import { openPort } from "../proxy/link.ts";
 import { listenDirectly } from "../proxy/listen.ts";
 import type { ProxyState } from "../proxy/proxy-state.ts";
 import { waitUntilSilent } from "../proxy/silence.ts";
-import { createChildEnv, valuesVariable, withApplicationUrl } from "./environment.ts";
+import { createChildEnv, urlVariable, valuesVariable, withApplicationUrl } from "./environment.ts";
 import { describeResponse, formatStatus } from "./http.ts";
 import { formatOutput, type ProcessManager, type RunningCommand } from "./processes.ts";
 import { openRelay, type Relay, type RelayedRequest, type RelayOptions } from "./relay.ts";
@@ -12,11 +12,13 @@ import type { RaceValues } from "./values.ts";
 import { type ValuesFile, withValuesFile } from "./values-file.ts";
 
 /** What a command needs to send requests to a copy of the application of its own. */
-export type CommandContext = {
+export type CommandContext = Pick<RelayOptions, "port"> & {
   readonly serve: string;
   readonly processes: ProcessManager;
   /** The values of the earlier commands. */
   readonly values: RaceValues;
+  /** Variables for the command, but not for the server. */
+  readonly commandEnv?: NodeJS.ProcessEnv | undefined;
 };
 
 type CommandServer = {
@@ -57,16 +59,16 @@ export async function withCommandServer<Result>(
     await openPort(proxy, "prepare"),
     await listenDirectly(host, () => undefined),
   ];
-  const server = createServerCopy(serve, {
-    processes,
-    env: createChildEnv(serverPort, database, values),
-  });
+  const serverEnv = createChildEnv(serverPort, database, values);
+  const server = createServerCopy(serve, { processes, env: serverEnv });
   const relay = await openRelay(server, options);
+  // The server needs its clients' address for origin checks and absolute redirects.
+  serverEnv[urlVariable] = relay.url;
   try {
     await server.boot();
     const env = withApplicationUrl(createChildEnv(commandPort, database, values), relay.url);
     const start: CommandServer["start"] = (command, more) =>
-      processes.start(command, { ...env, ...more });
+      processes.start(command, { ...env, ...options.commandEnv, ...more });
     const result = await work({ server, relay, start });
     // The server may still write after its last response.
     await waitUntilSilent(proxy, server.isComputing, bootMsMax);

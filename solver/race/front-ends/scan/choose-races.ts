@@ -53,6 +53,14 @@ export function describeRequest(request: RecordedRequest): ScannedRequest {
   return { ...request, ...routes, ...touched, hasWritten, behavior, kind, ownTables };
 }
 
+/** Returns the first request that wrote on each route. */
+export function findFirstWrites(requests: readonly ScannedRequest[]): ReadonlySet<ScannedRequest> {
+  const byRoute = new Map<string, ScannedRequest>();
+  for (const request of requests)
+    if (request.hasWritten && !byRoute.has(request.route)) byRoute.set(request.route, request);
+  return new Set(byRoute.values());
+}
+
 /**
  * Returns the `earlier` writes because of which a request may have been rejected, the latest first. A check, such as that
  * of a quota, has a race only with the write that makes it fail.
@@ -144,12 +152,24 @@ function scorePartner(
 }
 
 /**
- * Returns a key that is equal for pairs that need only one race. Two requests of one kind also differ by the fields that
- * they send: a handler that saves the whole row loses an update only if they change different ones.
+ * Returns a function whose key is equal for pairs that need only one race. Two requests of one kind also differ by the
+ * fields that they send: a handler that saves the whole row loses an update only if they change different ones.
  */
-export function toPairKey(one: ScannedRequest, other: ScannedRequest): string {
-  const fields = one.kind === other.kind ? [one, other].map(listFieldNames) : [];
-  return JSON.stringify([[one.kind, other.kind].sort(), fields.sort()]);
+export function createPairKeys(
+  requests: readonly ScannedRequest[],
+): (one: ScannedRequest, other: ScannedRequest) => string {
+  // A kind contains whole statements, so the keys consist of numbers instead.
+  const ids = new Map<string, number>();
+  const toId = (text: string) => ids.get(text) ?? ids.set(text, ids.size).size - 1;
+  const kinds = new Map(requests.map((each) => [each, toId(each.kind)]));
+  const variants = new Map(
+    requests.map((each) => [each, toId(`${each.kind}\n${listFieldNames(each)}`)]),
+  );
+  return (one, other) => {
+    const source = kinds.get(one) === kinds.get(other) ? variants : kinds;
+    const [first = 0, second = 0] = [source.get(one), source.get(other)];
+    return `${Math.min(first, second)} ${Math.max(first, second)}`;
+  };
 }
 
 /** Returns the names in a request's query, and in its body as JSON or a form. */

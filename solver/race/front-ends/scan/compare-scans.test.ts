@@ -92,3 +92,14 @@ test.for(["commandFailed", "wroteBetweenRequests"])(
     expect(isIncomplete(complete, scan)).toBe(false);
   },
 );
+
+test.for([
+  ["POST /graphql (pay)", false],
+  ["POST /graphql (add)", true],
+  ["POST /graphql", false],
+] as const)("if %s was broken, a broken mutation pay fails the scan: %s", ([route, fails]) => {
+  const create = (name: string): Scan =>
+    JSON.parse(JSON.stringify(createScan("broken ROUTE", 1)).replaceAll("ROUTE", name));
+  const differences = compareScans(create(route), create("POST /graphql (pay)"), false);
+  expect(differences.some((difference) => difference.fails)).toBe(fails);
+});

@@ -1,5 +1,6 @@
 import type { Scan, ScanEntry } from "@receipts/formats/solver/scan.ts";
 import { harmLabels } from "../../common/violation.ts";
+import { omitOperation } from "./operation.ts";
 import { formatRoutes } from "./scan-document.ts";
 import { verdictLabels } from "./scan-text.ts";
 
@@ -21,6 +22,7 @@ export function compareScans(
   current: Scan,
   isStrict: boolean,
 ): readonly ScanDifference[] {
+  const toKey = chooseKey(earlier);
   const all = [...current.races, ...earlier.races];
   return [...new Set(all.map(toKey))].flatMap((key) => {
     const select = (races: readonly ScanEntry[]) =>
@@ -49,13 +51,25 @@ type RacedPair = Pick<ScanEntry, "requests">;
 
 /** Returns whether the `earlier` scan has more races of a pair's routes than `races`. */
 export function lacksRace(earlier: Scan, pair: RacedPair, races: readonly RacedPair[]): boolean {
+  const toKey = chooseKey(earlier);
   const count = (list: readonly RacedPair[]) =>
     list.filter((race) => toKey(race) === toKey(pair)).length;
   return count(races) < count(earlier.races);
 }
 
-function toKey({ requests: [first, second] }: RacedPair): string {
-  return formatRoutes(first.route <= second.route ? [first, second] : [second, first]);
+/** Returns the function that identifies a race. The routes of version 0.5.0 have no operations. */
+function chooseKey(earlier: Scan): (pair: RacedPair) => string {
+  const hasOperations = earlier.races.some(({ requests }) =>
+    requests.some(({ route }) => route !== omitOperation(route)),
+  );
+  const adapt = ({ number, route }: RacedPair["requests"][0]) => ({
+    number,
+    route: hasOperations ? route : omitOperation(route),
+  });
+  return ({ requests }) => {
+    const [first, second] = [adapt(requests[0]), adapt(requests[1])];
+    return formatRoutes(first.route <= second.route ? [first, second] : [second, first]);
+  };
 }
 
 /** Sorts the worst race first. */

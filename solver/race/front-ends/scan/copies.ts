@@ -50,7 +50,7 @@ export type Trial = {
 };
 
 const memoryAdvice =
-  "It may depend on a token that has expired, or on a session or key in the memory of one process. Keep those in the database or the environment, and let tokens outlast the scan.";
+  "It may depend on a token that has expired, or on a session or key in the memory of one process. Keep those in the database or the environment, and let tokens outlast the scan. A file that an earlier request left behind is another possible cause, because only the database is reset.";
 
 /** Opens the copies' ports. Their servers start with the first state. */
 export async function openCopies(
@@ -149,11 +149,15 @@ export async function tryAlone(
   request: ScannedRequest,
   state: SavedState,
 ): Promise<Trial> {
+  const formatOutput = () => copy.server.formatOutput("\nThe server's");
+  const earlierOutput = formatOutput();
   const { effect, response } = await sendAlone(copies, copy, request, state);
   const { status, errors } = response;
   const subject = `Sent again alone, request ${request.number}`;
   if (status !== request.status || (errors !== undefined && request.errors === undefined)) {
-    const mismatch = `${subject} got ${describeResponse(response)} instead of ${formatStatus(request.status)}. ${getStatusAdvice(status)}`;
+    const isRelevant = (status ?? 500) >= 500 || formatOutput() !== earlierOutput;
+    const output = isRelevant ? formatOutput() : "";
+    const mismatch = `${subject} got ${describeResponse(response)} instead of ${formatStatus(request.status)}. ${getStatusAdvice(status)}${output}`;
     return { effect, status, errors, mismatch };
   }
   copies.isUsed = true;

@@ -2,6 +2,8 @@
 
 import querystring from "node:querystring";
 import type { HeaderList } from "../applications/parse-call.ts";
+import { omitOperation } from "./operation.ts";
+import { readFields } from "./request-fields.ts";
 
 /** The headers whose values describe the message or the client, and never the user. */
 const publicHeaderPattern = /^(?:host|origin|user-agent|(?:accept|content|transfer|sec)\b.*)$/;
@@ -21,7 +23,9 @@ const nonWordPattern = /^(?=.*[A-Z\d]).{6,}$|^[a-z]{16,}$/;
 
 /** The name of a field that holds a credential. In a body, `key` or `session` alone is more often data. */
 const credentialFieldPattern =
-  /token|secret|passw|passphrase|otp|api.?key|(?:^|[\W_])(?:code|pin|pass)\W*$/i;
+  /token|secret|passw|passphrase|pwd|otp|credential|(?:api|access|private|signing|encryption).?key|(?:recovery|backup).?code|(?:^|[\W_])(?:code|pin|pass|pw)\W*$/i;
+
+const urlPasswordPattern = /:\/\/[^\s/:@]*:([^\s/@]+)@/g;
 
 export type SecretSource = {
   readonly headers: HeaderList;
@@ -32,33 +36,29 @@ export type SecretSource = {
 
 /** Returns the credentials in a request's headers, URL and body. */
 export function findSecrets(request: SecretSource): readonly string[] {
-  const fields = readFields(request).filter(
+  const fields = readFields(request.body);
+  const urlPasswords = fields.flatMap(([, value]) =>
+    [...value.matchAll(urlPasswordPattern)].map(
+      ([, password = ""]) => ["password", password] as const,
+    ),
+  );
+  const credentials = [...fields, ...urlPasswords].filter(
     // The password "password" would hide that word in every message.
     ([name, value]) => credentialFieldPattern.test(name) && !name.includes(value),
   );
   return [
     ...findHeaderSecrets(request.headers),
     ...findUrlSecrets(request),
-    ...fields.map(([, value]) => value),
+    ...credentials.map(([, value]) => value),
   ];
 }
 
 export function hasPassword(request: SecretSource): boolean {
-  return readFields(request).some(([name]) => /passw/i.test(name));
+  return readFields(request.body).some(([name]) => /passw/i.test(name));
 }
 
 export function isCredentialHeader(name: string): boolean {
   return /cookie|auth|token|session|[cx]srf/.test(name);
-}
-
-/** Returns the names and values in a body that is JSON or a form. */
-function readFields({ body = "" }: SecretSource): readonly (readonly [string, string])[] {
-  const text = body.toString();
-  if (/^[\w%.[\]-]+=/.test(text)) return [...new URLSearchParams(text)];
-  const fields = text.matchAll(
-    /"([\w[\]-]+)"(?:\s*:\s*(?:"|(?=\d))|\r\n\r\n)((?<!")\d+\b|[^"\r]{0,1000})/g,
-  );
-  return [...fields].map(([, name = "", value = ""]) => [name, value]);
 }
 
 /** Returns the credentials in the headers, as sent and decoded. */
@@ -92,7 +92,7 @@ function findUrlSecrets({ path, shownRoute }: Pick<SecretSource, "path" | "shown
   replaceUrlTokens(path, (token) => String(tokens.push(token)));
   // The route also shows which plain words are data.
   const segments = path.replace(/\?.*/s, "").split("/");
-  const words = shownRoute
+  const words = omitOperation(shownRoute)
     .split("/")
     .flatMap((segment, index, all) =>
       segment === ":id" && credentialPattern.test(all[index - 1] ?? "")

@@ -17,6 +17,11 @@ test.for(["view", "function", "partition", "exception"])(
   },
 );
 
+test("two requests for different rows are paired if a trigger reads their table", async () => {
+  const { out } = await scan("/remove/1", "/remove/2");
+  expect(out).toMatch(/^BROKEN +#1 POST \/remove\/1 and #2 POST \/remove\/2,/m);
+});
+
 test("a partner gets its later login, and the earlier request keeps the session that this login deleted", async () => {
   const { out } = await scan("/login/kim", "/leave", "/login/lee", "/leave");
   expect(out).toMatch(/^BROKEN +#2 POST \/leave and #4 POST \/leave,/m);

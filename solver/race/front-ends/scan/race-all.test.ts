@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
 import type { ScannedRequest } from "./choose-races.ts";
 import { type RaceAllOptions, raceAll } from "./race-all.ts";
+import type { RequestPair } from "./race-requests.ts";
+import { createRaceCountdown } from "./remaining-races.ts";
 import { isFinding, type ScannedRace, type ScanVerdict } from "./scan-result.ts";
 
 const toChanges = (...rows: string[]) =>
@@ -39,6 +41,7 @@ async function choose(
       references: /[rRs]/.test(letter) ? [{ action: "select", table: 0, conditions: [] }] : [],
     };
   });
+  const countRemaining = await createRaceCountdown(requests as unknown as ScannedRequest[]);
   const { races, ...rest } = await raceAll(
     requests as unknown as ScannedRequest[],
     async (pair, task) =>
@@ -55,12 +58,14 @@ async function choose(
   const format = (race: ScannedRace) =>
     [...new Set(race.requests.map(({ number }) => number))].join("+") +
     (isFinding(race) ? "!" : "");
-  return { ...rest, races: races.map(format).join(" ") };
+  const remaining = races.map((race) => countRemaining(race.requests as RequestPair));
+  return { ...rest, remaining, races: races.map(format).join(" ") };
 }
 
 test.for<[string, Record<number, ScanVerdict>, string]>([
   ["aaaaa", {}, "1 5"],
   ["ababab", {}, "1 2 5 6"],
+  ["aaAwrb", {}, "1 4 6 2 2+3 4+5"],
   ["aaaA", {}, "1 3 3+4"],
   ["aaabAaa", {}, "1 4 3+5 3 7"],
   ["aAaAaAa", {}, "1 1+2 7"],
@@ -125,10 +130,15 @@ test("a pair that is skipped does not use up a partner, but the attempts are lim
 });
 
 test("a partner that writes the same task precedes those that share only a row that every request writes", async () => {
-  expect((await choose("evvve")).races).toMatch(/^1 1\+5 1\+2 1\+3 2 /);
+  expect((await choose("evvve")).races).toMatch(/^1 2 3 4 5 1\+5 1\+2 1\+3 2\+/);
 });
 
 test("a pair of an expected result is raced beyond the limit on partners", async () => {
   const options: RaceAllOptions = { isMissing: ([, partner]) => partner.number === 6 };
   expect((await choose("wrrrrr", {}, Infinity, options)).races).toBe("1 1+2 1+3 1+4 1+6");
+});
+
+test("the count of remaining races skips those that a finding has made unnecessary", async () => {
+  expect((await choose("abab")).remaining).toEqual([4, 3, 2, 1]);
+  expect((await choose("abab", { 1: "broken" })).remaining).toEqual([4, 3, 1]);
 });

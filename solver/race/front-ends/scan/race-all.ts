@@ -1,6 +1,8 @@
 import { getWorstKind } from "../../result/verdict.ts";
 import {
+  createPairKeys,
   createWeigher,
+  findFirstWrites,
   findPartners,
   findRejectionCauses,
   fitsRoute,
@@ -8,7 +10,6 @@ import {
   lookaheadMax,
   partnersMax,
   type ScannedRequest,
-  toPairKey,
   triedPartnersMax,
   type WeighChange,
 } from "./choose-races.ts";
@@ -53,6 +54,7 @@ type KnownVerdict = ScanVerdict | "accepted";
 type Tally = {
   readonly run: RunRace;
   readonly weigh: WeighChange;
+  readonly toPairKey: (...pair: RequestPair) => string;
   readonly report: () => void;
   readonly kinds: Map<string, KindProgress>;
   /** The keys of the pairs that were tried. */
@@ -85,7 +87,8 @@ type KindProgress = {
 const attemptsMax = 3;
 
 /**
- * Races each kind of request that wrote against itself, from its first and its last states, and against its partners.
+ * Races each route once, so that an interrupted scan has the widest coverage.
+ * Then races each kind of request that wrote against itself, from its first and its last states, and against its partners.
  * Races each kind of rejected request against the write that caused the rejection. The notes say what was not raced.
  */
 export async function raceAll(
@@ -98,6 +101,7 @@ export async function raceAll(
   const tally: Tally = {
     run,
     weigh: createWeigher(requests),
+    toPairKey: createPairKeys(requests),
     report: () => onProgress?.(summarize(requests, tally)),
     kinds,
     races: [],
@@ -111,6 +115,9 @@ export async function raceAll(
     excluded: new Map(),
   };
   tally.report();
+  const firstWrites = findFirstWrites(requests);
+  for (const request of firstWrites)
+    await raceAgainstItself(request, false, getProgress(request, tally), tally);
   const lastOfKind = new Map(requests.map((request) => [request.kind, request]));
   for (const [index, request] of requests.entries()) {
     await raceRejected(request, findRejectionCauses(request, requests.slice(0, index)), tally);
@@ -118,20 +125,26 @@ export async function raceAll(
       counts.readOnly += 1;
       continue;
     }
-    const progress = kinds.get(request.kind) ?? {
-      undecidedCount: 0,
-      verdicts: new Set(),
-      partnerCount: 0,
-      triedCount: 0,
-    };
-    kinds.set(request.kind, progress);
-    await raceAgainstItself(request, lastOfKind.get(request.kind) === request, progress, tally);
+    const progress = getProgress(request, tally);
+    if (!firstWrites.has(request))
+      await raceAgainstItself(request, lastOfKind.get(request.kind) === request, progress, tally);
     if (progress.verdicts.size === 0) continue;
     await racePartners(request, requests.slice(index + 1), progress, tally);
   }
   for (const [key, pair] of tally.excluded)
     if (!tally.tried.has(key) && isMissing?.(pair, tally.races)) await racePartner(pair, tally);
   return summarize(requests, tally);
+}
+
+function getProgress({ kind }: ScannedRequest, { kinds }: Tally): KindProgress {
+  const progress = kinds.get(kind) ?? {
+    undecidedCount: 0,
+    verdicts: new Set(),
+    partnerCount: 0,
+    triedCount: 0,
+  };
+  kinds.set(kind, progress);
+  return progress;
 }
 
 function summarize(requests: readonly ScannedRequest[], tally: Tally): RaceSummary {
@@ -228,12 +241,18 @@ async function racePartners(
   progress: KindProgress,
   tally: Tally,
 ): Promise<void> {
-  const { tried, excluded, weigh } = tally;
-  for (const partner of findPartners(request, following, weigh)) {
+  const { tried, excluded, weigh, toPairKey } = tally;
+  const isNear = ({ number }: ScannedRequest) => number - request.number <= lookaheadMax;
+  // Most pairs of a long recording repeat a known one, and comparing their rows would take longer than the races.
+  const candidates = following.filter((other) => {
+    const key = toPairKey(request, other);
+    return !tried.has(key) && (isNear(other) || !excluded.has(key));
+  });
+  for (const partner of findPartners(request, candidates, weigh)) {
     const key = toPairKey(request, partner);
     if (tried.has(key)) continue;
     const hasRoom = progress.partnerCount < partnersMax && progress.triedCount < triedPartnersMax;
-    if (!hasRoom || partner.number - request.number > lookaheadMax) {
+    if (!hasRoom || !isNear(partner)) {
       excluded.set(key, excluded.get(key) ?? [request, partner]);
       continue;
     }
@@ -244,7 +263,7 @@ async function racePartners(
 
 /** Returns false if the pair was skipped. */
 async function racePartner(pair: RequestPair, tally: Tally): Promise<boolean> {
-  tally.tried.add(toPairKey(...pair));
+  tally.tried.add(tally.toPairKey(...pair));
   const isRaced = (await race(tally, pair)) !== undefined;
   if (!isRaced) tally.skipped.push(formatNumbers(pair));
   return isRaced;

@@ -196,6 +196,7 @@ async function recordRequest(
       };
       return keepUnfinished(recorder, unfinished, forward());
     }
+    if (relayed.response.isTooLarge) throw new RaceProblem(relayed.response.excerpt);
     if (status === undefined) throw new RaceProblem("its connection broke");
     addRequest(recorder, {
       ...started,

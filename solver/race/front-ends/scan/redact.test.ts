@@ -78,3 +78,20 @@ test("a header's value is hidden in a race's statements, rows and differences", 
   expect(renderRaceText(race, 100).match(/opensesame/g)).toHaveLength(3);
   expect(JSON.stringify(redactRace(race, requests))).not.toContain("opensesame");
 });
+
+test.for<[unknown, string]>([
+  [{ privateKey: "BEGIN\ntulips\nEND" }, "BEGIN\ntulips\nEND"],
+  [{ password: 'red "tulips"' }, 'red "tulips"'],
+  [{ url: "postgres://lena:tulips@localhost/shop" }, "tulips"],
+  [{ pw: "tulips" }, "tulips"],
+  [{ newPwd: "tulips" }, "tulips"],
+  [{ recoveryCodes: ["roses", "tulips"] }, "tulips"],
+  [{ credentials: { value: "tulips" } }, "tulips"],
+  [{ settings: '{"password": "tulips"}' }, "tulips"],
+  [{ query: 'mutation { logIn(password: "tulips") }' }, "tulips"],
+])("the credential in %j is hidden, alone and in JSON", ([fields, secret]) => {
+  const body = JSON.stringify(fields);
+  const redact = createRedactor([{ headers: [], path: "/", shownRoute: "POST /", body }]);
+  expect(redact(secret)).toBe("(hidden 1)");
+  expect(redact(body)).not.toContain("tulips");
+});

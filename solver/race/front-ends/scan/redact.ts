@@ -15,6 +15,9 @@ type TokenHider = (text: string, kind?: "value") => string;
 /** A shorter value, such as a tenant's number, would also match unrelated data. */
 const secretCharactersMin = 4;
 
+/** A regular expression has a size limit, so only the start of a longer value is matched. */
+const secretCharactersMax = 8000;
+
 const timePattern = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[-+]\d\d(?::?\d\d)?)?/g;
 const portPattern = /(?<=\b(?:localhost|127\.0\.0\.1)):\d+/g;
 const longWordPattern = /[\w.+/$-]{16,}=*/g;
@@ -48,7 +51,10 @@ export function createOutputHider(requests: readonly SecretSource[]): TokenHider
 }
 
 function toSecretPattern(secrets: readonly string[]): RegExp {
-  const escaped = [...new Set(secrets)]
+  const spellings = secrets
+    .flatMap((secret) => [secret, JSON.stringify(secret).slice(1, -1)])
+    .map((secret) => secret.slice(0, secretCharactersMax));
+  const escaped = [...new Set(spellings)]
     .filter(({ length }) => length >= secretCharactersMin)
     .sort((one, other) => other.length - one.length)
     .map((secret) => secret.replace(/\W/g, "\\$&"));

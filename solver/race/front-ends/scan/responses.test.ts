@@ -10,7 +10,7 @@ const runFixture = (name: string) =>
 const desk = { serve: `exec ${runFixture("desk.mjs")}`, noSandbox: true };
 
 async function scan(paths: string) {
-  const addSlots = "insert into slots select generate_series(1, 4), 'free'";
+  const addSlots = "insert into slots select generate_series(1, 9), 'free'";
   const { status, out } = await runCommand(undefined, {
     ...desk,
     scan: `${runFixture("client.mjs")} "${addSlots}" ${paths}`,
@@ -29,12 +29,30 @@ test("two accepted requests are BROKEN if a value is lost or each gets a credent
     "differs #5 GET /cancel twice",
   ]);
   expect(out).toContain("but slots.holder keeps the value of only one");
+  expect(out).toContain("keeps the generated value (such as a token or salted hash) of only one");
   expect(out).toContain("each gets a new credential (access)");
   // The diagnosis names a write whose value is masked.
   expect(out).toMatch(
     /step \d +select holder from slots where id = 2\n.*\n.*step \d +update slots/,
   );
   expect(status).toBe(1);
+});
+
+test("a short credential, one in a page, and a lost time that is no reading of the clock are BROKEN, but a form's token is not", async () => {
+  const { races } = await scan("/pin /page /goodbye /start/10 /start/11");
+  expect(races.sort()).toEqual([
+    "BROKEN #1 GET /pin twice",
+    "BROKEN #2 GET /page twice",
+    "BROKEN #4 GET /start/10 and #5 GET /start/11",
+    "differs #3 GET /goodbye twice",
+    "differs #4 GET /start/10 twice",
+  ]);
+});
+
+test("a request that was recorded with GraphQL errors may have them again, and is raced against their cause", async () => {
+  const { races, out } = await scan("/vote/kim /vote/lee");
+  expect(out).not.toContain("not decided");
+  expect(races).toContain("BROKEN #1 GET /vote/kim and #2 GET /vote/lee");
 });
 
 test("a GraphQL error after a failed statement is BROKEN, unless a serial order gives the same error", async () => {
@@ -58,3 +76,13 @@ test.for([
     expect([status, out + error]).toEqual([code, expect.stringContaining(message)]);
   },
 );
+
+test("a redirect to another page is a refusal, and one to another id is not", async () => {
+  const { races, out } = await scan("/link /confirm /shorten");
+  expect(races).toEqual([
+    "BROKEN #1 GET /link twice",
+    "differs #2 GET /confirm twice",
+    expect.stringMatching(/^(bounded|good) #3/),
+  ]);
+  expect(out).toContain("is redirected to /home instead of /home?error");
+});

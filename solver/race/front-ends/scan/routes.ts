@@ -2,12 +2,14 @@
 
 import querystring from "node:querystring";
 import type { StatementAccess } from "../../sql/statement-access.ts";
+import type { HttpRequest } from "../applications/http.ts";
 import type { RequestEffect } from "./effects.ts";
 import { replaceUrlTokens } from "./find-secrets.ts";
+import { formatOperation } from "./operation.ts";
 import type { TouchedRows } from "./touched-rows.ts";
 
 export type Routes = {
-  /** The method and the path, with `:id` for each segment that may be data. It identifies a race in saved results. */
+  /** The method, the path with `:id` for each segment that may be data, and any operation. It identifies a race in saved results. */
   readonly route: string;
   /** The route as it is printed. It keeps the words that only resemble data. */
   readonly shownRoute: string;
@@ -20,7 +22,7 @@ const idPattern = /^\d+$|^(?=.*\d).{16,}$/;
 const wordPattern = /^(?:(?=.*[aeiouyAEIOU])(?:OA|[A-Za-z])[a-z]{1,14}\d?|2(?:fa|FA)|v\d)$/;
 
 export function findRoutes(
-  { label, before }: RequestEffect & { readonly label: string },
+  { label, before, path, body }: RequestEffect & HttpRequest & { readonly label: string },
   accesses: readonly StatementAccess[],
   { changes }: TouchedRows,
 ): Routes {
@@ -33,7 +35,7 @@ export function findRoutes(
   // A word that the request only writes, such as the name of an action, identifies no row.
   const isOnlyWritten = (value: string) =>
     [...changes.values()].some(
-      ({ old, current }) => current?.includes(value) && !old?.includes(value),
+      ({ old, current }) => hasValue(current, value) && !hasValue(old, value),
     ) &&
     getUses(value).every(({ references }) =>
       references.every(
@@ -45,13 +47,18 @@ export function findRoutes(
     before.schema.definition.tables.some(
       ({ name, columns }) => name === value || columns.includes(value),
     );
+  const isHidden = (value: string) =>
+    isData(value) && !(isWord(value) && (isOnlyWritten(value) || isName(value)));
+  const operation = formatOperation({ path, body });
   return {
-    route: toRoute(label, isData),
-    shownRoute: toShownRoute(
-      label,
-      (value) => isData(value) && !(isWord(value) && (isOnlyWritten(value) || isName(value))),
-    ),
+    route: `${toRoute(label, isData)}${operation}`,
+    shownRoute: `${toShownRoute(label, isHidden)}${operation}`,
   };
+}
+
+/** Returns whether a row has a value, as a column or as a string in JSON. */
+function hasValue(row: readonly unknown[] | undefined, value: string): boolean {
+  return row?.some((cell) => cell === value || String(cell).includes(`"${value}"`)) ?? false;
 }
 
 /** Replaces each segment of a path that looks like an id or a token, or for which `isData` holds. */

@@ -7,10 +7,12 @@ import { urlVariable } from "../applications/environment.ts";
 import { fillValues } from "../applications/fill-values.ts";
 import { formatStatus } from "../applications/http.ts";
 import type { CommandSettings } from "../applications/parse-call.ts";
+import { reserveChosenPort, reservePort } from "../applications/ports.ts";
 import { type ApplicationOptions, withApplication } from "../applications/race-application.ts";
 import type { Prepared } from "../applications/run-prepare.ts";
 import { getUnreachableHint } from "../applications/sandbox.ts";
 import type { ApplicationSettings } from "../applications/settings.ts";
+import type { Adapter, AdapterReport } from "./adapter.ts";
 import { racePair } from "./bring-session.ts";
 import { describeRequest, type ScannedRequest } from "./choose-races.ts";
 import { type Copies, openCopies } from "./copies.ts";
@@ -20,6 +22,7 @@ import { confirmRejection, raceIfAccepted } from "./race-rejected.ts";
 import type { Racer, RequestPair } from "./race-requests.ts";
 import { type Recording, recordRequests } from "./record.ts";
 import { createOutputHider } from "./redact.ts";
+import { createRaceCountdown } from "./remaining-races.ts";
 import {
   createStateReader,
   getSqlName,
@@ -36,27 +39,34 @@ import {
 export type ScanOptions = Omit<ApplicationOptions, "onRun"> &
   Pick<RaceAllOptions, "isMissing"> & {
     readonly command: CommandSettings;
+    readonly adapter?: Adapter | undefined;
+    /** What to do if the scan command sends no request. */
+    readonly noRequestAdvice: string;
     /** Called when the scan command has failed, with the end of its output. */
     readonly onCommandFailure: (failure: string) => void;
     /** Called before the first race and after each, with what is known so far. */
     readonly onProgress: (scan: ScanResult) => void;
   };
 
+type AdaptedRecording = Recording & { readonly adapterReport: AdapterReport | undefined };
+
 const pairTasks = { racePair, raceIfAccepted, confirmRejection };
 
 /** Starts an application, records the requests of the scan command, races those that wrote, and stops it. */
-export function scanApplication(
+export async function scanApplication(
   socketDirectory: string,
   settings: ApplicationSettings,
   options: ScanOptions,
 ): Promise<ScanResult> {
   const { serve = "" } = settings;
   const { watchMs = defaultWatchMs.application, onStage } = options;
-  return withApplication(socketDirectory, settings, options, async (prepared) => {
+  const { port, release } = await (options.port ? reserveChosenPort(options.port) : reservePort());
+  return withApplication(socketDirectory, settings, { ...options, port }, async (prepared) => {
     const filled = fillValues({ ...settings, calls: [options.command] }, prepared.values);
     const reader = createStateReader(prepared.proxy.address);
     try {
       onStage?.("starting the application");
+      const adapter = await options.adapter?.open(prepared.proxy.address, port);
       const observed = await recordRequests(
         prepared.proxy,
         { ...options.command, ...filled.calls[0] },
@@ -64,22 +74,29 @@ export function scanApplication(
           ...prepared,
           serve,
           reader,
+          port,
+          commandEnv: adapter?.env,
           watchMs: 2 * watchMs,
           onRequest: (count) => onStage?.(`recording request ${count}`),
         },
       );
+      const adapterReport = await adapter?.finish();
       const copies = await openCopies(prepared, { serve, reader, watchMs });
-      const recording = await finishRecording(observed, copies);
-      const notes = [...prepared.notes, ...filled.notes];
+      const finished = await finishRecording(observed, copies);
+      const revision = adapter?.revise?.(finished);
+      const recording = { ...finished, ...revision, adapterReport };
+      const notes = [prepared, filled, adapterReport, revision].flatMap(
+        (each) => each?.notes ?? [],
+      );
       return await raceRecording(recording, { ...prepared, notes, copies, settings }, options);
     } finally {
       await reader.disconnect();
     }
-  });
+  }).finally(release);
 }
 
 async function raceRecording(
-  recording: Recording,
+  recording: AdaptedRecording,
   {
     copies,
     settings,
@@ -88,7 +105,8 @@ async function raceRecording(
   options: ScanOptions,
 ): Promise<ScanResult> {
   const requests = recording.requests.map(describeRequest);
-  if (!requests.some(({ hasWritten }) => hasWritten)) throw createNoWriteError(recording, requests);
+  if (!requests.some(({ hasWritten }) => hasWritten))
+    throw createNoWriteError(recording, requests, options);
   await assertValidSettings(copies.reader, requests, settings);
   if (recording.failure !== undefined)
     options.onCommandFailure(createOutputHider(requests)(recording.failure));
@@ -99,11 +117,15 @@ async function raceRecording(
     leftOut: [...recording.leftOut, ...leftOut].sort((one, other) => one.number - other.number),
     counts: { recorded: requests.length + recording.leftOut.length, ...counts },
     commandFailure: recording.failure,
-    wroteBetweenRequests: recording.strayWrites.length > 0,
+    wroteBetweenRequests:
+      recording.strayWrites.length > 0 || recording.adapterReport?.hasBypass === true,
     notes: [...prepared.notes, ...getStrayWriteNote(recording), ...notes],
     origin: { initial: recording.initial, values: prepared.values, getSettings },
   });
-  const summary = await raceAll(requests, (pair, task) => runRace(racer, pair, task, options), {
+  const countRemaining = await createRaceCountdown(requests);
+  const run = (pair: RequestPair, task: PairTask) =>
+    runRace(racer, pair, task, countRemaining(pair));
+  const summary = await raceAll(requests, run, {
     isMissing: options.isMissing,
     onProgress: (known) => options.onProgress(toResult(known)),
   });
@@ -115,9 +137,10 @@ function runRace(
   racer: Racer,
   pair: RequestPair,
   task: PairTask,
-  { onStage }: ScanOptions,
+  remaining: number,
 ): Promise<ScannedRace | undefined> {
-  const stage = `racing ${formatNumbers(pair)} ${formatShownRoutes(pair)}`;
+  const { onStage } = racer.options;
+  const stage = `about ${remaining} left; racing ${formatNumbers(pair)} ${formatShownRoutes(pair)}`;
   const onRun = (_: string, runs: number) => onStage?.(`${stage}: ${runs} interleavings run`);
   onStage?.(stage);
   const options = { ...racer.options, onStage: undefined, onRun };
@@ -130,15 +153,16 @@ function getStrayWriteNote({ strayWrites: [strayWrite] }: Recording): readonly s
 }
 
 function createNoWriteError(
-  { leftOut, failure, serverOutput }: Recording,
+  { leftOut, failure, serverOutput, adapterReport }: AdaptedRecording,
   requests: readonly ScannedRequest[],
+  { noRequestAdvice }: ScanOptions,
 ): RaceProblem {
   const rejected = requests.find(({ status }) => status >= 400);
   const hide = createOutputHider(requests);
   const isSilent = requests.every(({ statements }) => statements.length === 0);
   const causes = [
     requests.length + leftOut.length === 0 &&
-      `The scan command sent no request to $${urlVariable}. Make it use that URL instead of a server of its own.${getUnreachableHint()}`,
+      `The scan command sent no request to $${urlVariable}. ${noRequestAdvice}${getUnreachableHint()}`,
     leftOut[0] &&
       `Request ${leftOut[0].number} (${leftOut[0].shownRoute}) was left out: ${leftOut[0].reason}.`,
     rejected &&
@@ -147,8 +171,9 @@ function createNoWriteError(
       "The application sent no statement. Make it read DATABASE_URL or the PG* variables.",
     "Scan a command whose requests change data.",
   ];
+  const cause = [causes.find(Boolean), ...(adapterReport?.notes ?? [])].join(" ");
   return new RaceProblem(
-    `No request that can be raced wrote to the database, so nothing was tested. ${causes.find(Boolean)}${failure === undefined ? "" : ` The scan command failed with ${hide(failure)}`}${hide(serverOutput)}`,
+    `No request that can be raced wrote to the database, so nothing was tested. ${cause}${failure === undefined ? "" : ` The scan command failed with ${hide(failure)}`}${hide(serverOutput)}`,
   );
 }
 

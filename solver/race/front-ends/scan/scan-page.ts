@@ -1,8 +1,10 @@
 import type { Scan } from "@receipts/formats/solver/scan.ts";
 import { escapeHtmlContent } from "@receipts/formats/text/escape-html.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
+import { harmLabels } from "../../common/violation.ts";
 import { renderEntry, renderPage, renderRaceSections } from "../../result/page/race-page.ts";
 import type { ReportOptions } from "../../result/text/text.ts";
+import { getWorstKind } from "../../result/verdict.ts";
 import { listFindings } from "./bugs.ts";
 import { isIncomplete } from "./compare-scans.ts";
 import { redactRace } from "./redact.ts";
@@ -14,7 +16,7 @@ import {
   type ScannedRace,
   type ScanResult,
 } from "./scan-result.ts";
-import { renderCounts, verdictLabels } from "./scan-text.ts";
+import { groupNotes, renderCounts, verdictLabels } from "./scan-text.ts";
 
 /** Renders a scan as one self-contained HTML page: a list of the races, and a player for each finding. */
 export function renderScanPage(
@@ -32,14 +34,16 @@ export function renderScanPage(
   const leftOut = document.leftOut.map(
     ({ number, reason }, index) => `#${number} ${scan.leftOut[index]?.shownRoute}: ${reason}`,
   );
-  const notes = new Set([...document.notes, ...document.races.flatMap((race) => race.notes)]);
+  const notes = [...document.notes, ...groupNotes(document.races)];
   const sections = findings.map(({ requests, result }, index) => {
     if (result === undefined) return "";
     const [id, title] = [`finding-${index + 1}`, formatShownRoutes(requests)];
     // The digest covers the values of --header.
     const source = { path: title, sha256: "0".repeat(64) };
     const race = { ...redactRace(result, listRequests(scan)), source };
-    return `<h1 id="${id}">Finding ${index + 1}: ${escapeHtmlContent(title)}</h1>
+    const kind = getWorstKind(result);
+    const harm = kind === undefined ? "" : `: ${harmLabels[kind]}`;
+    return `<h1 id="${id}">Finding ${index + 1}: ${escapeHtmlContent(title)}${harm}</h1>
 ${renderRaceSections(race, isStrict, options, `${id}-`)}`;
   });
   return renderPage({
@@ -47,7 +51,7 @@ ${renderRaceSections(race, isStrict, options, `${id}-`)}`;
     title: `${document.interrupted ? "an interrupted" : "a"} scan of ${formatCount(document.counts.recorded, "request")}`,
     source: "--scan",
     body: `<dl class="summary">
-${lines.join("")}${renderEntry("Left out", leftOut.map(escapeHtmlContent))}${renderEntry("Counts", renderCounts(scan).trim().split("\n"))}${renderEntry("Notes", [...notes].map(escapeHtmlContent))}</dl>
+${lines.join("")}${renderEntry("Left out", leftOut.map(escapeHtmlContent))}${renderEntry("Counts", renderCounts(scan).trim().split("\n"))}${renderEntry("Notes", notes.map(escapeHtmlContent))}</dl>
 ${sections.join("")}`,
   });
 }

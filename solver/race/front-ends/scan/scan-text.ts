@@ -1,3 +1,4 @@
+import type { ScanEntry } from "@receipts/formats/solver/scan.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { getFailureKind, harmLabels } from "../../common/violation.ts";
 import { renderDiagnosis } from "../../result/text/diagnosis-text.ts";
@@ -56,7 +57,7 @@ export function renderScanText(scan: ScanResult, options: ScanTextOptions): stri
   return [
     ...bugs.map((bug) => renderBug(bug, options)),
     traceHint,
-    renderNotes([...groupNotes(scan.races), ...scan.notes]),
+    renderNotes([...groupNotes(scan.races.map(collectNotes)), ...scan.notes]),
     renderLeftOut(scan),
     options.saved,
     renderCounts(scan),
@@ -101,15 +102,19 @@ function formatHarm({ outcome }: Bug): string {
   return kind === undefined ? "database error" : harmLabels[kind];
 }
 
+type NotedRace = Pick<ScanEntry, "requests" | "verdict" | "notes">;
+
+function collectNotes({ requests, verdict, notes, result }: ScannedRace): NotedRace {
+  const hide = createOutputHider(requests);
+  const resultNotes = result === undefined ? [] : getRaceNotes(result);
+  return { requests, verdict, notes: [...notes, ...resultNotes.map((text) => hide(text))] };
+}
+
 /** Returns each note once, with the requests whose races have it. */
-function groupNotes(races: readonly ScannedRace[]): readonly string[] {
-  const racesByNote = new Map<string, ScannedRace[]>();
-  for (const race of races) {
-    const hide = createOutputHider(race.requests);
-    const resultNotes = race.result === undefined ? [] : getRaceNotes(race.result);
-    for (const note of [...race.notes, ...resultNotes.map((text) => hide(text))])
-      racesByNote.set(note, [...(racesByNote.get(note) ?? []), race]);
-  }
+export function groupNotes(races: readonly NotedRace[]): readonly string[] {
+  const racesByNote = new Map<string, NotedRace[]>();
+  for (const race of races)
+    for (const note of race.notes) racesByNote.set(note, [...(racesByNote.get(note) ?? []), race]);
   const passing = races.filter(({ verdict }) => verdict === "good" || verdict === "bounded");
   return [...racesByNote].map(([note, noted]) =>
     passing.length > 0 && passing.every((race) => noted.includes(race))

@@ -74,9 +74,9 @@ test("a scan races each distinct request that wrote from the state before it, al
   expect(races).toEqual([
     "bounded #1 POST /upload twice",
     "good #2 GET /deposit/kim twice",
-    "BROKEN #2 GET /deposit/kim and #3 GET /interest/kim",
     "bounded #3 GET /interest/kim twice",
     "bounded #6 GET /borrow twice",
+    "BROKEN #2 GET /deposit/kim and #3 GET /interest/kim",
     "BROKEN #8 GET /borrow twice",
   ]);
   expect(out).toContain("Result: accounts.balance = 101. Every serial order gives 111.");

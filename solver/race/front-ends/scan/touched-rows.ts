@@ -100,12 +100,17 @@ function findIndirectTables(
   const selected = references.map(
     ({ action, table }) => action !== "insert" && tables[table]?.name,
   );
+  const triggering = tables.flatMap(({ oid, name }) => (code.queriesOnWrite.has(oid) ? name : []));
   const names = statements.flatMap(({ text, locks }) => {
     // An error releases the locks before they can be read.
     if (isIndirect(text)) return locks?.map(({ table }) => table) ?? tables.map(({ name }) => name);
+    // A trigger may read other rows of a table than the statements select.
+    const hasTrigger = locks?.some(
+      ({ table, mode }) => mode === "RowExclusiveLock" && triggering.includes(table),
+    );
     // The other modes belong to foreign key checks, and to writes, which show in the rows.
     return (locks ?? []).flatMap(({ table, mode }) =>
-      mode === "AccessShareLock" && !selected.includes(table) ? table : [],
+      mode === "AccessShareLock" && (hasTrigger || !selected.includes(table)) ? table : [],
     );
   });
   return tables.flatMap(({ name }, index) => (names.includes(name) ? index : []));

@@ -1,0 +1,71 @@
+import { rmSync, symlinkSync } from "node:fs";
+import { expect, test } from "vitest";
+import { runReceipts } from "../command-line.testing.ts";
+import { newRepository, readAllBelow } from "../git/repository.testing.ts";
+import { inRoot, root } from "../project.ts";
+import { write } from "../runs/discovery/project.testing.ts";
+
+async function receipts(line: string, status = 0): Promise<string> {
+  const result = await runReceipts(root, line.split(" "));
+  expect(result.status, result.output).toBe(status);
+  return result.output;
+}
+
+/** Accepts and publishes, and returns the log and every public file. */
+async function readPublic(): Promise<string> {
+  const log = (await receipts("accept")) + (await receipts("publish ../site"));
+  return log + readAllBelow(inRoot("accepted")) + readAllBelow(inRoot("../site"));
+}
+
+test.for(["data", "data/**/*.csv", "link"])(
+  "--withhold %s covers later inputs and outputs of any run",
+  async (pattern) => {
+    newRepository({ "data/a.csv": "PRIVATE-1\n", "open.csv": "OPEN\n" });
+    symlinkSync("data", inRoot("link"));
+    await receipts(`add count --withhold ${pattern} -- wc -l data/a.csv open.csv`);
+    write("data/new/.b.CSV", "PRIVATE-2\n");
+    await receipts("add later -- cp data/new/.b.CSV data/copy.csv");
+    const text = await readPublic();
+    expect(text).toContain("OPEN");
+    expect(text).not.toContain("PRIVATE");
+  },
+);
+
+test("--withhold refuses a glob that matches nothing", async () => {
+  newRepository({ "data/a.csv": "1\n" });
+  expect(await receipts("add count --withhold *.csv -- wc data/a.csv", 2)).toContain(
+    "matches no input",
+  );
+});
+
+test("a withheld file that is renamed and edited after its run was removed stays withheld", async () => {
+  newRepository({ "staff.csv": "PRIVATE-1\n", "count.sh": "wc -l people.tsv # OPEN" });
+  await receipts("add count --withhold staff.csv -- wc -l staff.csv");
+  await receipts("remove count");
+  rmSync(inRoot("staff.csv"));
+  write("people.tsv", "PRIVATE-2\n");
+  expect(await receipts("add count -- sh count.sh")).toMatch(
+    /may be the withheld staff.csv.*--publish people.tsv/,
+  );
+  const text = await readPublic();
+  expect(text).toContain("OPEN");
+  expect(text).not.toContain("PRIVATE");
+});
+
+test.for(["in", "out"])(
+  "changed lines are printed until the directory %s is withheld",
+  async (directory) => {
+    newRepository({
+      "in/a.csv": "n\nOPEN-1\n",
+      "copy.sh": "mkdir -p out; sed s/n/m/ in/a.csv > out/b.csv",
+    });
+    await receipts("add copy -- sh copy.sh");
+    await receipts("accept");
+    write("in/a.csv", "n\nOPEN-2\n");
+    expect(await receipts("rerun", 1)).toContain("- 2: OPEN-1\n    + 2: OPEN-2\n");
+    write("in/a.csv", "n\nPRIVATE-1\n");
+    expect(await receipts(`accept --withhold ${directory}`)).not.toContain("PRIVATE");
+    write("in/a.csv", "n\nPRIVATE-2\n");
+    expect(await receipts("rerun", 1)).not.toContain("PRIVATE");
+  },
+);

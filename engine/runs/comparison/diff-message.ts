@@ -1,0 +1,48 @@
+import { decodeText } from "@receipts/formats/tables/decode-text.ts";
+import { diffLines } from "./line-changes.ts";
+
+/** Further removed or added lines are only counted. */
+const linesPerSideMax = 10;
+
+/** A longer changed line is shown from shortly before its first difference, and cut with an ellipsis. */
+const lineLengthMax = 160;
+
+/** The start of a message that quotes changed lines. */
+export const changedLinesHeading = "changed:\n    lines (- accepted, + now)";
+
+/** Returns a message with the changed lines of two texts. Returns undefined for binary data, or if no line differs. */
+export function describeChangedLines(before: Buffer, after: Buffer): string | undefined {
+  const [left, right] = [before, after].map(readText);
+  if (left === undefined || right === undefined) return undefined;
+  const all = diffLines(left, right).filter(({ side }) => side !== "both");
+  if (all.length === 0) return undefined;
+  const [removed = [], added = []] = ["before", "after"].map((wanted) =>
+    all.filter(({ side }) => side === wanted).slice(0, linesPerSideMax),
+  );
+  const shown = new Set([...removed, ...added]);
+  const lines = all
+    .filter((change) => shown.has(change))
+    .map((change) => {
+      const [sign, own, others] =
+        change.side === "before" ? ["-", removed, added] : ["+", added, removed];
+      return `${sign} ${change.line}: ${abbreviateLine(change.text, others[own.indexOf(change)]?.text)}`;
+    });
+  const more = all.length > shown.size ? [`and ${all.length - shown.size} more`] : [];
+  return [changedLinesHeading, ...lines, ...more].join("\n    ");
+}
+
+function readText(bytes: Buffer): string | undefined {
+  const decoded = decodeText(bytes);
+  if (!decoded.ok || decoded.value.text.includes("\0")) return undefined;
+  return decoded.value.text.replaceAll("\r\n", "\n");
+}
+
+/** Shortens a line, and replaces the control characters that a terminal would obey. */
+function abbreviateLine(text: string, counterpart = ""): string {
+  let common = 0;
+  while (common < text.length && text[common] === counterpart[common]) common += 1;
+  const start = Math.max(0, Math.min(common - lineLengthMax / 2, text.length - lineLengthMax));
+  const end = start + lineLengthMax;
+  const part = text.slice(start, end).replaceAll(/[^\P{Cc}\t]/gu, "\ufffd");
+  return `${start > 0 ? "…" : ""}${part}${end < text.length ? "…" : ""}`;
+}

@@ -1,0 +1,30 @@
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { isWithin } from "../../paths/globs.ts";
+import { acceptedDirectory } from "../../project.ts";
+
+// A command that searches the project must not find the copies in `accepted/`, or accepting would change its result.
+
+/** Returns whether a run's command line or inputs have a path in `accepted/`. */
+export function namesAcceptedCopies(run: Run): boolean {
+  const { command, directory, materials, globs = [], directories = [] } = run;
+  const paths = [directory, ...materials.map(({ name }) => name), ...globs, ...directories];
+  return (
+    paths.some((name) => isWithin(name, acceptedDirectory)) ||
+    command.some((word) => new RegExp(`(?<![\\w-])${acceptedDirectory}/`).test(word))
+  );
+}
+
+/**
+ * Returns whether a path exists only for accepted copies. The user may keep other files in `accepted/`. `list` returns
+ * the paths in a directory, or undefined for a file.
+ */
+export function isAcceptedCopy(
+  name: string,
+  runs: readonly Run[],
+  list: (name: string) => readonly string[] | undefined,
+): boolean {
+  if (!isWithin(name, acceptedDirectory)) return false;
+  const own = [".gitignore", ".gitattributes", ...runs.map(({ id }) => id)];
+  if (own.some((each) => isWithin(name, `${acceptedDirectory}/${each}`))) return true;
+  return list(name)?.every((entry) => isAcceptedCopy(entry, runs, list)) ?? false;
+}

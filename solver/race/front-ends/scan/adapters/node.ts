@@ -1,0 +1,43 @@
+import { readFile, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import type { Adapter, AdapterReport } from "../adapter.ts";
+import { toShownRoute } from "../routes.ts";
+import { getAdapterFile } from "./adapter-file.ts";
+
+export const nodeAdapter: Adapter = {
+  projectFile: "package.json",
+  supportedTests: "tests that use supertest or start the application on a free port",
+  advice:
+    "--adapter node needs tests that send HTTP requests, which inject() does not. If the command sets NODE_OPTIONS, include $NODE_OPTIONS in the value.",
+  open: async ({ host, database }) => {
+    const log = join(host, `${database}.adapter`);
+    await writeFile(log, "", { mode: 0o600 });
+    const preload = `--require ${JSON.stringify(getAdapterFile("node.cjs"))}`;
+    return {
+      env: {
+        NODE_OPTIONS: `${preload} ${process.env["NODE_OPTIONS"] ?? ""}`,
+        YICHUS_ADAPTER_LOG: log,
+      },
+      finish: async () => {
+        const text = await readFile(log, "utf8");
+        await rm(log);
+        return parseLog(text);
+      },
+    };
+  },
+};
+
+/** Parses the lines `mock FILE` and `bypass METHOD PATH` that `node.cjs` writes. */
+function parseLog(text: string): AdapterReport {
+  const read = (kind: string) =>
+    text.split("\n").flatMap((line) => (line.startsWith(kind) ? line.slice(kind.length) : []));
+  const format = (values: readonly string[]) => [...new Set(values)].sort().join(", ");
+  const [mocks, bypasses] = [read("mock "), read("bypass ").map((label) => toShownRoute(label))];
+  const notes = [
+    mocks.length > 0 &&
+      `Requests to the mock servers created in these files were not scanned: ${format(mocks)}.`,
+    bypasses.length > 0 &&
+      `Not reproduced, because a server that looked like a mock used the database: ${format(bypasses)}. Create that server outside the test files.`,
+  ].filter((note) => note !== false);
+  return { notes, hasBypass: bypasses.length > 0 };
+}

@@ -1,0 +1,36 @@
+import { fileURLToPath } from "node:url";
+import { expect, test } from "vitest";
+import { createCommandRunner } from "../../drivers/replay/command.testing.ts";
+
+const runCommand = await createCommandRunner();
+
+const application = {
+  serve: `exec '${process.execPath}' '${fileURLToPath(new URL("fixture/counters.mjs", import.meta.url))}'`,
+  noSandbox: true,
+};
+
+const post = (path: string, body: string) =>
+  `'${process.execPath}' -e 'fetch(process.env.YICHUS_URL + "${path}", { method: "POST", body: "${body}" })'`;
+
+test("each GraphQL mutation is a route, and an action that is stored in JSON keeps its name", async () => {
+  const scan = [
+    post("/graphql", "mutation { like }"),
+    post("/graphql", "mutation { vote }"),
+    post("/deposit", ""),
+  ].join(" && ");
+  const { out } = await runCommand(undefined, { ...application, scan });
+  expect(out.match(/(?<=^BROKEN +)POST.*/gm)?.sort()).toEqual([
+    "POST /deposit twice: wrong data (#3)",
+    "POST /graphql (like) twice: wrong data (#1)",
+    "POST /graphql (vote) twice: wrong data (#2)",
+  ]);
+});
+
+test("a strict scan says why a bounded race fails it", async () => {
+  const { status, error } = await runCommand(undefined, {
+    ...application,
+    scan: post("/", "reset"),
+    strict: true,
+  });
+  expect([status, error]).toEqual([1, expect.stringContaining("Raise --preemptions")]);
+});

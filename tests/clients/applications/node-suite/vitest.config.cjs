@@ -1,0 +1,1 @@
+module.exports = { test: { globals: true, testTimeout: 120_000 } };
