@@ -51,6 +51,9 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
       "solver/postgres/connection.ts",
       "solver/postgres/queue/batcher.ts",
       "solver/postgres/queue/lock-waits.ts",
+      // Whether a masked value, which no result contains, follows the clock.
+      "solver/race/drivers/future-times.ts",
+      "solver/race/drivers/serial-runs.ts",
       // Deadlines for an application's processes and connections.
       "solver/race/front-ends/applications/processes.ts",
       "solver/race/front-ends/applications/server-copy.ts",
