@@ -47,6 +47,8 @@ export type NotGood = ResultMismatchError;
 export declare function refresh(options: {
   /** Execute every run, even if its result is cached. */
   readonly all?: boolean;
+  /** Reports a run that lacks a withheld input as `unavailable` and uses its accepted result, instead of throwing. */
+  readonly allowUnavailable?: boolean;
   /** Receives each line of the report. */
   readonly log?: (line: string) => void;
   /** @deprecated Use `log`. */
