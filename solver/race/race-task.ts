@@ -58,7 +58,7 @@ export async function runRaceCommand(
     const status = await reportResult(
       race,
       expectedRace,
-      { ...options, reportOptions, recording, hide },
+      { ...options, reportOptions, recording },
       context,
     );
     const rerunOptions = createRerunOptions(input, options, context);
@@ -75,7 +75,7 @@ export async function runRaceCommand(
 /** Only a saved finding has tokens to hide. The user has written any other request. */
 function createInputHider(input: RaceInput): (text: string) => string {
   const { title, calls = [], recording } = "settings" in input ? input.settings : {};
-  return createTokenHider(title, recording === undefined ? [] : calls);
+  return recording === undefined ? String : createTokenHider(title, calls, recording);
 }
 
 function formatProblem({ line, message }: RaceProblem, path: string | undefined): string {

@@ -8,7 +8,7 @@ import { hasStrictFailure, isBoundedPass, isPassingRace } from "../result/verdic
 import type { CallSettings } from "./applications/parse-call.ts";
 import type { SavedRecording } from "./applications/recording.ts";
 import type { RaceCommandContext, RaceCommandOptions } from "./command-options.ts";
-import { hideValues, redactSavedRace } from "./scan/redact.ts";
+import { createTokenHider, hideValues, redactSavedRace } from "./scan/redact.ts";
 import { judgeRace } from "./scan/scan-result.ts";
 
 /** Writes and prints the result, and returns the exit status. */
@@ -18,14 +18,15 @@ export async function reportResult(
   options: RaceCommandOptions & {
     readonly reportOptions: ReportOptions & { readonly calls: readonly CallSettings[] };
     readonly recording: SavedRecording | undefined;
-    readonly hide: (text: string) => string;
   },
   context: RaceCommandContext,
 ): Promise<number> {
   const { result, report, expect, strict = false, reportOptions, recording } = options;
   // The requests of a saved finding carry the credentials that its scan has hidden.
-  const shared = recording ? redactSavedRace(race, reportOptions.calls) : race;
-  const printed = recording ? hideValues(race, options.hide) : race;
+  const shared = recording ? redactSavedRace(race, reportOptions.calls, recording) : race;
+  const printed = recording
+    ? hideValues(race, createTokenHider(race.title, reportOptions.calls, recording, race))
+    : race;
   const pageOptions = recording ? { ...reportOptions, calls: [] } : reportOptions;
   // A result contains every table of the setup, so encoding it can take longer than the race.
   const json = result !== undefined || options.format === "json" ? encodeResult(shared) : "";

@@ -4,8 +4,10 @@ import type { RaceResponse, RaceValue } from "@receipts/formats/solver/race.ts";
 import type { RaceResult, ResultOutcome, ResultPass } from "../../result/race-result.ts";
 import { replaceLiterals } from "../../sql/literals.ts";
 import type { CallSettings } from "../applications/parse-call.ts";
+import type { SavedRecording } from "../applications/recording.ts";
 import { findSecrets, isRandom, replaceUrlTokens, type SecretSource } from "./find-secrets.ts";
 import type { RacedRequest, ScannedRace } from "./scan-result.ts";
+import { findStateSecrets, findStoredSecrets } from "./stored-secrets.ts";
 
 type Redactor = (text: string) => string;
 
@@ -26,16 +28,22 @@ const longWordPattern = /[\w.+/$-]{16,}=*/g;
 const urlPattern = /(^|[\s'"(=]|:\/\/[^/\s]+)(\/[a-z][a-z\d._-]*[/?][^\s'"<>()]*(?<![.,:]))/g;
 
 /**
- * Returns a function that replaces times, ports, the credentials of `requests`, the tokens in other URLs and random
+ * Returns a function that replaces times, ports, the credentials of `requests`, the `stored` secrets, the tokens in other URLs and random
  * words in a text. Equal values get the same number, so that rows can still be told apart.
  */
-export function createRedactor(requests: readonly SecretSource[]): Redactor {
-  const hide = createOutputHider(requests);
+export function createRedactor(
+  requests: readonly SecretSource[],
+  stored: readonly string[] = [],
+): Redactor {
+  const hide = createOutputHider(requests, stored);
   return (text) => hide(text.replace(timePattern, "(time)").replace(portPattern, ""), "value");
 }
 
-export function createOutputHider(requests: readonly SecretSource[]): TokenHider {
-  const secretPattern = toSecretPattern(requests.flatMap(findSecrets));
+export function createOutputHider(
+  requests: readonly SecretSource[],
+  stored: readonly string[] = [],
+): TokenHider {
+  const secretPattern = toSecretPattern([...requests.flatMap(findSecrets), ...stored]);
   const routeWords = new Set(requests.flatMap(({ shownRoute }) => shownRoute.split("/")));
   const hide = createHider();
   const hideToken = (token: string) => (routeWords.has(token) ? token : hide(token));
@@ -52,7 +60,11 @@ export function createOutputHider(requests: readonly SecretSource[]): TokenHider
 
 function toSecretPattern(secrets: readonly string[]): RegExp {
   const spellings = secrets
-    .flatMap((secret) => [secret, JSON.stringify(secret).slice(1, -1)])
+    .flatMap((secret) => [
+      secret,
+      JSON.stringify(secret).slice(1, -1),
+      secret.replaceAll("'", "''"),
+    ])
     .map((secret) => secret.slice(0, secretCharactersMax));
   const escaped = [...new Set(spellings)]
     .filter(({ length }) => length >= secretCharactersMin)
@@ -69,10 +81,26 @@ function createHider(): Redactor {
   };
 }
 
+/** Returns the secrets in the rows from which a race started, and in those that it wrote. */
+export function listStoredSecrets({ state, result }: ScannedRace): readonly string[] {
+  return [...findStateSecrets(state), ...(result ? listRaceSecrets(result) : [])];
+}
+
+function listRaceSecrets({ tables, committed, contents }: RaceResult): readonly string[] {
+  return findStoredSecrets(
+    tables.map(({ columns }, table) => ({
+      columns,
+      rows: [...new Set(committed.map((state) => state[table] ?? -1))].flatMap(
+        (index) => contents[index] ?? [],
+      ),
+    })),
+  );
+}
+
 /** Prepares a race for printing. The text keeps the values that a diagnosis needs, such as times. */
 export function hideRaceTokens(race: ScannedRace): ScannedRace {
   const { requests, reason, result } = race;
-  const hide = createOutputHider(requests);
+  const hide = createOutputHider(requests, listStoredSecrets(race));
   const relabel = (request: RacedRequest) => {
     const pattern = toSecretPattern(
       findSecrets(request).filter((secret) => !request.shownRoute.includes(secret)),
@@ -92,28 +120,47 @@ export function hideRaceTokens(race: ScannedRace): ScannedRace {
 }
 
 /** Redacts a race for a report, which must be the same in every scan. */
-export function redactRace(race: RaceResult, requests: readonly SecretSource[]): RaceResult {
+export function redactRace(
+  race: RaceResult,
+  requests: readonly SecretSource[],
+  initialSecrets: readonly string[] = [],
+): RaceResult {
+  const stored = [...initialSecrets, ...listRaceSecrets(race)];
   // The stored order of rows may follow a random id. Sorting must not assign numbers, so it has its own redactor.
-  const redactKey = createRedactor(requests);
+  const redactKey = createRedactor(requests, stored);
   const sortRows = (rows: RaceValue[][]) =>
     rows
       .map((row) => ({ row, key: redactKey(row.join("\0")).replace(/\(hidden \d+\)/g, "") }))
       .sort((one, other) => compareKeys(one.key, other.key))
       .map(({ row }) => row);
-  return redactValues(race, createRedactor(requests), sortRows);
+  return redactValues(race, createRedactor(requests, stored), sortRows);
 }
 
 /** Redacts the race of a saved finding for a result or a report, as the scan would. */
-export function redactSavedRace(race: RaceResult, calls: readonly CallSettings[]): RaceResult {
-  return redactRace(race, listSavedRequests(race.title, calls));
+export function redactSavedRace(
+  race: RaceResult,
+  calls: readonly CallSettings[],
+  { tables }: SavedRecording,
+): RaceResult {
+  return redactRace(
+    race,
+    listSavedRequests(race.title, calls),
+    findStoredSecrets(Object.values(tables)),
+  );
 }
 
 /** Returns a function that hides the tokens of a saved finding in printed text, as `hideRaceTokens` would. */
 export function createTokenHider(
   title: string | undefined,
   calls: readonly CallSettings[],
+  { tables }: SavedRecording,
+  race?: RaceResult,
 ): TokenHider {
-  return calls.length === 0 ? String : createOutputHider(listSavedRequests(title, calls));
+  const stored = [
+    ...findStoredSecrets(Object.values(tables)),
+    ...(race ? listRaceSecrets(race) : []),
+  ];
+  return createOutputHider(listSavedRequests(title, calls), stored);
 }
 
 /** Prepares a race for printing. Hiding must come first, because the text shortens and wraps values. */

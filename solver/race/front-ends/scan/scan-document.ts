@@ -2,13 +2,13 @@ import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import type { Scan, ScanEntry } from "@receipts/formats/solver/scan.ts";
 import { getRaceNotes } from "../../result/text/notes.ts";
 import { countErrors, getWorstKind } from "../../result/verdict.ts";
-import { createRedactor } from "./redact.ts";
+import { createRedactor, listStoredSecrets } from "./redact.ts";
 import { toRoute } from "./routes.ts";
 import type { RacedRequest, ScannedRace, ScanResult } from "./scan-result.ts";
 
 /** Returns the document `yichus.scan/1`. */
 export function toScanDocument(scan: ScanResult): Scan {
-  const redact = createRedactor(listRequests(scan));
+  const redact = createRedactor(listRequests(scan), scan.races.flatMap(listStoredSecrets));
   // Further lines quote the application's output.
   const toText = (text: string) => redact(text.replace(/\n.*/s, ""));
   return {

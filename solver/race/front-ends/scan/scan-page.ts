@@ -7,7 +7,7 @@ import type { ReportOptions } from "../../result/text/text.ts";
 import { getWorstKind } from "../../result/verdict.ts";
 import { listFindings } from "./bugs.ts";
 import { isIncomplete } from "./compare-scans.ts";
-import { redactRace } from "./redact.ts";
+import { listStoredSecrets, redactRace } from "./redact.ts";
 import { listRequests } from "./scan-document.ts";
 import {
   failsScan,
@@ -26,6 +26,7 @@ export function renderScanPage(
   options: ReportOptions,
 ): string {
   const findings = listFindings(scan, isStrict);
+  const stored = findings.flatMap(listStoredSecrets);
   const lines = scan.races.map((race, index) => {
     const position = findings.indexOf(race);
     const id = position < 0 ? undefined : `finding-${position + 1}`;
@@ -40,7 +41,7 @@ export function renderScanPage(
     const [id, title] = [`finding-${index + 1}`, formatShownRoutes(requests)];
     // The digest covers the values of --header.
     const source = { path: title, sha256: "0".repeat(64) };
-    const race = { ...redactRace(result, listRequests(scan)), source };
+    const race = { ...redactRace(result, listRequests(scan), stored), source };
     const kind = getWorstKind(result);
     const harm = kind === undefined ? "" : `: ${harmLabels[kind]}`;
     return `<h1 id="${id}">Finding ${index + 1}: ${escapeHtmlContent(title)}${harm}</h1>
