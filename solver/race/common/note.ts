@@ -7,6 +7,8 @@ export type NoteCode =
   | "all_ignored"
   /** Queries of tables that no call writes took no step. */
   | "constant_queries"
+  /** A call overwrote a time that cannot be compared, so an update may be lost. */
+  | "overwritten_time"
   /** A rule may have passed without checking anything. */
   | "untested";
 

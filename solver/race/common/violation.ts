@@ -35,6 +35,8 @@ export const harmLabels: Readonly<Record<FailureKind, string>> = {
 export type Violation = {
   readonly harm: Harm;
   readonly closest?: SerialDifference | undefined;
+  /** Whether two accepted requests got a token that a serial order gave too. */
+  readonly hasConstantToken?: boolean;
   /** Set if the interleaving ended differently when it was run again. */
   readonly doubt?: UndecidedReason;
 };

@@ -1,11 +1,13 @@
+import type { Note } from "../common/note.ts";
 import type { Violation } from "../common/violation.ts";
+import { getColumnKeys } from "../database/object-ids.ts";
 import { errorRule, type ResultRule, serialRule } from "../result/race-result.ts";
 import { getMaskedColumnsNote } from "../result/text/masked-columns.ts";
 import type { LevelOptions } from "../search/options.ts";
 import type { RaceBackend, RuleCheck } from "./backend.ts";
 import { createSerialCheck } from "./confirm.ts";
 import { getAllIgnoredNote } from "./coverage.ts";
-import { listFutureTimeColumns } from "./future-times.ts";
+import { listFutureTimeUpdates, listOverwrittenTimes } from "./future-times.ts";
 import { createExceptionCheck } from "./serial.ts";
 import type { SerialOptions } from "./serial-options.ts";
 
@@ -56,14 +58,22 @@ function createDefaultCheck(options: CheckOptions): RuleCheck {
   const { schema } = dbState;
   const unlisted = new Set(notes?.listsTimeColumns ? [] : schema.timeAndUuidColumns);
   const isHidden = (key: string) => unlisted.has(key) && options.varying.columns.has(key);
-  const check = createSerialCheck(options);
+  const erratic = new Set<string>();
+  const check = createSerialCheck(options, erratic);
+  const overwritten = new Set<string>();
+  const ignoredKeys = new Set(
+    schema.tables.filter(({ oid }) => options.ignoredOids.has(oid)).flatMap(getColumnKeys),
+  );
   let hasStaleReads = false;
   return {
     check: async (executed) => {
       const broken = await check(executed);
       for (const step of executed.steps)
-        for (const key of listFutureTimeColumns(step, schema.tables, isHidden))
+        for (const { key } of listFutureTimeUpdates(step, schema.tables, isHidden))
           unlisted.delete(key);
+      const isUncompared = (key: string) => erratic.has(key) && !ignoredKeys.has(key);
+      for (const name of listOverwrittenTimes(executed.steps, schema.tables, isUncompared))
+        overwritten.add(name);
       const violation = broken[0]?.violation;
       if (violation?.harm !== "reads" || violation.doubt) return broken;
       hasStaleReads = true;
@@ -72,9 +82,19 @@ function createDefaultCheck(options: CheckOptions): RuleCheck {
     getFailureNotes: () => (hasStaleReads && options.isStrict ? [staleReadsNote] : []),
     getPassNotes: (level) => ({
       untested: getAllIgnoredNote(level, schema.tables, options.ignoredOids),
-      inconclusive: hasStaleReads ? [staleReadsNote] : [],
+      inconclusive: [
+        ...[...overwritten].sort().map(toOverwrittenNote),
+        ...(hasStaleReads ? [staleReadsNote] : []),
+      ],
       unchecked: getMaskedColumnsNote(schema, options.varying, unlisted),
     }),
+  };
+}
+
+function toOverwrittenNote(column: string): Note {
+  return {
+    code: "overwritten_time",
+    message: `An update of ${column} may be lost: a call can replace a time that it has not read, and serial runs give times too far apart to compare. Read it with for update, or remove the randomness from the time. In strict mode, this fails the race.`,
   };
 }
 
@@ -89,9 +109,14 @@ function withDefaultRule(ruleCheck: RuleCheck, options: CheckOptions): RuleCheck
     },
     getPassNotes: (level) => {
       const notes = ruleCheck.getPassNotes(level);
-      const { untested = [], unchecked = [] } = serial.getPassNotes(level);
+      const { untested = [], inconclusive = [], unchecked = [] } = serial.getPassNotes(level);
       // A rule that the calls cannot affect does not make their race untested.
-      return { ...notes, untested, unchecked: [...(notes.unchecked ?? []), ...unchecked] };
+      return {
+        ...notes,
+        untested,
+        inconclusive: [...(notes.inconclusive ?? []), ...inconclusive],
+        unchecked: [...(notes.unchecked ?? []), ...unchecked],
+      };
     },
   };
 }

@@ -1,9 +1,11 @@
 // The serial orders may have been run long before an interleaving, and a clock may have moved since. A finding is
 // therefore run again, between new runs of the serial orders.
 
+import { setTimeout as sleep } from "node:timers/promises";
 import { createNondeterminismReason } from "../common/undecided.ts";
 import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
 import type { RuleCheck } from "./backend.ts";
+import { roundingMs } from "./masked-times.ts";
 import { judgeRun, type SerialFinding } from "./serial.ts";
 import type { SerialOptions } from "./serial-options.ts";
 import {
@@ -16,14 +18,17 @@ import {
 /** The state of one isolation level's checks. `baseline` has the latest serial orders. */
 type SerialCheck = SerialRunner & { readonly options: SerialOptions; baseline: Baseline };
 
-/** Creates the check of the default rules. It confirms the first finding of each sort. */
-export function createSerialCheck(options: SerialOptions): RuleCheck["check"] {
+/** Creates the check of the default rules. It confirms the first finding of each sort, and fills `erratic`. */
+export function createSerialCheck(
+  options: SerialOptions,
+  erratic: Set<string>,
+): RuleCheck["check"] {
   let check: SerialCheck | undefined;
   const knownKeys = new Set<string>();
   return async (executed) => {
     // A warm-up, which is serial too, has shown its varying values by the first check.
     if (check === undefined) {
-      const runner = createSerialRunner(options);
+      const runner = createSerialRunner(options, erratic);
       check = { ...runner, options, baseline: runner.createBaseline() };
     }
     const finished = await check.finish(executed);
@@ -38,11 +43,11 @@ export function createSerialCheck(options: SerialOptions): RuleCheck["check"] {
 }
 
 function judge(
-  { options, masked, maskedReturns }: SerialCheck,
+  { options, masked, maskedReturns, erratic }: SerialCheck,
   run: FinishedRun,
   baseline: Baseline,
 ) {
-  return judgeRun(run, { ...options, masked, maskedReturns, baseline });
+  return judgeRun(run, { ...options, masked, maskedReturns, erratic, baseline });
 }
 
 /**
@@ -59,13 +64,15 @@ async function confirm(
   // Judging a run fills a baseline with the serial orders that the run needs.
   await judge(check, first, before);
   const second = await check.finish(await repeat());
+  // A token that is signed with the time looks like a constant until the next second.
+  if (found.violation.hasConstantToken) await sleep(roundingMs);
   await judge(check, second, after);
   check.baseline = after;
   learnBetween(check, before, after);
   const recurring = await judge(check, second, after);
   if (isSameSort(found, recurring)) return recurring;
   learnBetween(check, earlier, after);
-  if (isSerial(first.executed)) check.learn(first.executed, second.executed);
+  if (isSerial(first.executed)) check.learn(first, second);
   const remaining = await judge(check, first, earlier);
   const repeated = await judge(check, second, after);
   return isSameSort(remaining, repeated) ? repeated : withDoubt(remaining ?? found, check.options);
@@ -86,8 +93,7 @@ function isSameSort(one: SerialFinding | undefined, other: SerialFinding | undef
 
 function learnBetween({ learn }: SerialRunner, one: Baseline, other: Baseline): void {
   for (const [key, runs] of one.cache) {
-    for (const [index, { executed }] of runs.entries())
-      learn(executed, other.cache.get(key)?.[index]?.executed ?? executed);
+    for (const [index, run] of runs.entries()) learn(run, other.cache.get(key)?.[index] ?? run);
   }
 }
 

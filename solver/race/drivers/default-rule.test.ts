@@ -252,3 +252,107 @@ test("a pass names a masked expiry time that the calls update, but not the time 
     /^warns.*not compared with serial orders: plans.until\./s,
   );
 });
+
+const day = 86_400_000;
+
+test.for<[string, string, (until: number) => unknown, (stored: never) => number]>([
+  ["a timestamp", "timestamptz", (until) => new Date(until), Number],
+  ["a Unix time", "bigint", (until) => until, Number],
+  ["JSON", "jsonb", (until) => ({ until }), (stored?: { until: number }) => stored?.until ?? 0],
+])(
+  "a lost extension of an expiry in %s fails, and a locked one passes",
+  async ([, type, write, read]) => {
+    const schema = `create table plans (id int primary key, until ${type}); insert into plans values (1)`;
+    const extend =
+      (lock: string): Call =>
+      async (pool) => {
+        const client = await pool.connect();
+        await client.query("begin");
+        const { until } = (await client.query(`select until from plans ${lock}`)).rows[0];
+        const extended = Math.max(read(until as never), Date.now()) + 30 * day;
+        await client.query("update plans set until = $1", [write(extended)]);
+        await client.query("commit");
+        client.release();
+        return "extended";
+      };
+    expect(await judge(schema, extend(""))).toMatch(
+      /^fails.*plans.until is about 30 days too early/s,
+    );
+    expect(await judge(schema, extend("for update"), { strict: true })).not.toMatch(/^fails/);
+  },
+);
+
+test("an extension by a random amount is named, and fails only a strict race", async () => {
+  const schema =
+    "create table plans (id int primary key, until timestamptz); insert into plans values (1)";
+  const extend: Call = async (pool) => {
+    const { until } = (await pool.query("select until from plans")).rows[0];
+    const extended = Math.max(Number(until), Date.now()) + (30 + 30 * Math.random()) * day;
+    await pool.query("update plans set until = $1", [new Date(extended)]);
+    return "extended";
+  };
+  expect(await judge(schema, extend)).toMatch(/^warns.*An update of plans.until may be lost/s);
+  // Without a query result that differs, only the overwritten time can fail the race.
+  const started = schema.replace("values (1)", "values (1, '2020-01-01')");
+  expect(await judge(started, extend, { strict: true })).toMatch(/^fails.*may be lost/s);
+});
+
+const owners = `create table owners (name text primary key, file text); insert into owners values ('ana'), ('ben');
+  create table uploads (position serial, file text)`;
+
+test.for([
+  ["the oldest upload", "position = (select min(position) from uploads where $1 <> '')", wrongRow],
+  ["its own upload", "file = $1", /^(?!fails)/],
+] as const)(
+  "a call that moves the random key of %s to its row is judged by who made the key",
+  async ([, condition, expected]) => {
+    const attach: Call = async (pool, name) => {
+      const file = `file_${randomUUID().replaceAll("-", "")}`;
+      await pool.query("insert into uploads (file) values ($1)", [file]);
+      const [upload] = (
+        await pool.query(`delete from uploads where ${condition} returning file`, [file])
+      ).rows;
+      await pool.query("update owners set file = $1 where name = $2", [upload?.file ?? file, name]);
+      return "attached";
+    };
+    expect(await judge(owners, attach)).toMatch(expected);
+  },
+);
+
+test.for([
+  ["the latest one", "(select file from uploads order by position desc limit 1)", wrongRow],
+  ["its own", "(select file from uploads where owner = $1)", /^(?!fails)/],
+] as const)(
+  "a call that uploads a file, and stores the random key of %s in an existing row, is judged by that reference",
+  async ([, file, expected]) => {
+    const attach: Call = async (pool, name) => {
+      await pool.query("insert into uploads (file, owner) values (md5(random()::text), $1)", [
+        name,
+      ]);
+      await pool.query(`update owners set file = ${file} where name = $1`, [name]);
+      return "attached";
+    };
+    expect(await judge(`${owners}; alter table uploads add owner text`, attach)).toMatch(expected);
+  },
+);
+
+test.for([
+  ["the next one", "id offset (table counter)", wrongRow],
+  ["a random one", "random()", /^(?!fails)/],
+] as const)(
+  "a masked value that refers to a row of the setup, %s, is compared unless serial runs disagree",
+  async ([, choice, expected]) => {
+    const schema = `${owners}; create table disks (id uuid primary key); create table counter as select 0 n;
+    insert into disks select md5(n::text)::uuid from generate_series(1, 20) n`;
+    const place: Call = async (pool, name) => {
+      const [{ id }] = (await pool.query(`select id from disks order by ${choice} limit 1`)).rows;
+      await pool.query("update owners set file = $1 where name = $2", [
+        `${id}/${randomUUID()}`,
+        name,
+      ]);
+      await pool.query("update counter set n = n + 1");
+      return "placed";
+    };
+    expect(await judge(schema, place, { preemptions: 1 })).toMatch(expected);
+  },
+);

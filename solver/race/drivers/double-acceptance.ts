@@ -1,33 +1,35 @@
 // Two requests may both be accepted although every serial order refuses one, and leave the tables of a serial order.
 // That is harmless for a repeated delete. It is not if one caller's value is lost, or if each gets a credential.
 
-import type { Difference } from "../common/violation.ts";
+import type { Difference, Violation } from "../common/violation.ts";
 import { getColumnKeys } from "../database/object-ids.ts";
 import type { SchemaTable } from "../database/schema.ts";
 import { getChangedColumns, isEqual, listRowChanges } from "../result/diagnosis/row-changes.ts";
 import { hasWrittenInStep } from "../scheduler/executed-step.ts";
 import { maskComparedValue } from "../scheduler/varying.ts";
+import { listTimes, roundingMs, timePattern } from "./masked-times.ts";
 import { getRedirectTarget } from "./redirect-target.ts";
 import type { Comparison } from "./serial-comparison.ts";
 import type { Reply, Token } from "./serial-options.ts";
 import type { FinishedRun, SerialRun } from "./serial-runs.ts";
 
-/** A date with a time, or a Unix time from 2020 to 2036, with any fraction. */
-const timePattern =
-  /(\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d)(?:\.\d+)?|\b((?:1[6-9]|20)\d{8})(?:\d{3}|\d{6}|\.\d+)?\b/g;
-
-/** Two readings of the clock can differ by this much more than the time between them, because seconds are rounded. */
-const roundingMs = 1000;
-
 /** A shorter token may be an ordinary word. */
 const longTokenLengthMin = 16;
 
-/** Describes the harm, if both of two requests were accepted and each serial order refuses the second. */
+/** With the harm `response`, only the user can tell whether the second acceptance matters. */
+type Acceptance = Pick<Violation, "harm" | "hasConstantToken"> & {
+  readonly difference: Difference;
+};
+
+/**
+ * Describes the harm, if both of two requests were accepted and each serial order refuses the second: by its status, or
+ * by leaving out the credential.
+ */
 export function findDoubleAcceptance(
   finished: FinishedRun,
   serialRuns: readonly SerialRun[],
   comparison: Comparison,
-): Difference | undefined {
+): Acceptance | undefined {
   const [one, other, third] = serialRuns;
   if (one === undefined || other === undefined || third !== undefined) return undefined;
   const read = (run: FinishedRun, call = -1) => comparison.readReply?.(run.executed.ended[call]);
@@ -45,20 +47,39 @@ export function findDoubleAcceptance(
     ([raced, first, second], index) =>
       isAcceptedLike(raced, first) && (!isAcceptedLike(second, first) || isRedirectedAway[index]),
   );
-  if (!isExclusive) return undefined;
-  const describe = (harm: string) => ({
-    subject: "the accepted requests",
-    text: `both requests are accepted, ${harm}`,
+  const describe = (harm: Violation["harm"], text: string) => ({
+    harm,
+    difference: { subject: "the accepted requests", text: `both requests are accepted, ${text}` },
   });
-  const [credential, otherCredential] = replies.map((each, call) =>
-    findNewCredential(each, replies[1 - call] ?? [], comparison),
+  const [tokens = [], otherTokens = []] = replies.map((each, call) =>
+    isAcceptedLike(each[0], each[1])
+      ? listGrantedTokens(each, replies[1 - call] ?? [], comparison)
+      : [],
+  );
+  const isAlwaysGranted = (name: string) =>
+    replies.every((each) =>
+      each.slice(0, 2).every((reply) => reply?.tokens?.some((token) => token.name === name)),
+    );
+  const [credential, otherCredential] = [tokens, otherTokens].map((granted) =>
+    granted.find(({ name, value, isDeclared, isNew, isShared }) => {
+      if (!isExclusive && !(value.length >= longTokenLengthMin && isAlwaysGranted(name)))
+        return false;
+      // Two callers that are told the same id have agreed on a row.
+      if (isShared && (!isExclusive || /id$/i.test(name))) return isDeclared;
+      return isDeclared || isNew;
+    }),
   );
   if (credential && otherCredential)
-    return describe(`and each gets a new credential (${credential.name})`);
+    return describe("accepted", `and each gets a new credential (${credential.name})`);
+  if (!isExclusive) return undefined;
   const [loss] = comparison.dbState.schema.tables.flatMap((table) =>
     listLostValues(table, [one, other], hasEachWritten(finished), comparison),
   );
-  return loss === undefined ? undefined : describe(`but ${loss}`);
+  if (loss !== undefined) return describe("accepted", `but ${loss}`);
+  return {
+    ...describe("response", "which does harm if their responses grant something"),
+    hasConstantToken: tokens.some(({ value }) => value.length >= longTokenLengthMin),
+  };
 }
 
 /** The class of the status counts too, because a form is accepted with a redirect, and refused with the status 200. */
@@ -67,26 +88,31 @@ function isAcceptedLike(reply: Reply | undefined, first: Reply | undefined): boo
   return Math.floor(reply.status / 100) === Math.floor((first?.status ?? 0) / 100);
 }
 
-/** Finds a token that is made for each accepted request. A request id is not one, because a refusal has it too. */
-function findNewCredential(
+/**
+ * Lists the tokens that only an accepted request gets. A request id is not one, because a refusal has it too. A token
+ * `isNew` unless a serial order gave it too, and `isShared` if the other request got it too.
+ */
+function listGrantedTokens(
   [raced, first, refused]: readonly (Reply | undefined)[],
   [otherRaced, , otherRefused]: readonly (Reply | undefined)[],
   { dbState }: Comparison,
-): Token | undefined {
-  const [inFirst, inOtherRaced, inOtherRefused] = [first, otherRaced, otherRefused].map(
-    (reply) => new Set(reply?.tokens?.map(({ value }) => value)),
-  );
-  // A short value that both callers get is a word, such as an error code.
-  const isWord = (value: string, others?: ReadonlySet<string>) =>
-    value.length < longTokenLengthMin && others?.has(value);
+): readonly (Token & Record<"isNew" | "isShared", boolean>)[] {
+  const has = (reply: Reply | undefined, value: string) =>
+    reply?.tokens?.some((token) => token.value === value) === true;
+  // A value that both refusals have may be a word, such as an error code.
+  const isErrorCode = ({ value, isDeclared }: Token) =>
+    has(otherRefused, value) &&
+    (value.length < longTokenLengthMin || (!isDeclared && !has(first, value) && !/\d/.test(value)));
   const refusalNames = new Set(
-    refused?.tokens?.filter(({ value }) => !isWord(value, inOtherRefused)).map(({ name }) => name),
+    refused?.tokens?.filter((token) => !isErrorCode(token)).map(({ name }) => name),
   );
-  return raced?.tokens?.find(({ name, value, isDeclared }) => {
-    if (refusalNames.has(name) || isWord(value, inOtherRaced)) return false;
-    // A signed token may be the same for a whole second.
-    if (!isDeclared && inFirst?.has(value)) return false;
-    return !dbState.initial.some((rows) => rows.some((row) => row.includes(value)));
+  return (raced?.tokens ?? []).flatMap((token) => {
+    const { name, value } = token;
+    const isShared = has(otherRaced, value);
+    // A short value that both callers get is a word too.
+    if (refusalNames.has(name) || (isShared && value.length < longTokenLengthMin)) return [];
+    if (dbState.initial.some((rows) => rows.some((row) => row.includes(value)))) return [];
+    return { ...token, isShared, isNew: !has(first, value) };
   });
 }
 
@@ -169,10 +195,6 @@ function listRefusalColumns(
 /** Times that are at most `clockMs` apart count as the same reading of the clock. */
 function isSameValue(one: string, other: string, clockMs: number): boolean {
   if (one.replace(timePattern, "") !== other.replace(timePattern, "")) return false;
-  const [times = [], otherTimes = []] = [one, other].map((text) =>
-    [...text.matchAll(timePattern)].map(([, date, seconds]) =>
-      date === undefined ? Number(seconds) * 1000 : Date.parse(`${date.replace(" ", "T")}Z`),
-    ),
-  );
+  const [times, otherTimes] = [listTimes(one), listTimes(other)];
   return !times.some((time, index) => Math.abs(time - (otherTimes[index] ?? 0)) > clockMs);
 }

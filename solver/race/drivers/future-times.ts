@@ -1,4 +1,4 @@
-import { getColumnKeys } from "../database/object-ids.ts";
+import { getColumnKeys, toColumnKey } from "../database/object-ids.ts";
 import type { SchemaTable } from "../database/schema.ts";
 import { getChangedColumns, listRowChanges } from "../result/diagnosis/row-changes.ts";
 import type { ExecutedStep } from "../scheduler/executed-step.ts";
@@ -9,27 +9,61 @@ const zoneMsMax = 26 * 3_600_000;
 /** Allows for a time that was rounded up. */
 const roundingMs = 1000;
 
+/** `key` identifies the column, and `name` includes its table. */
+type TimeUpdate = { readonly key: string; readonly name: string; readonly oldValue: unknown };
+
 /**
- * Lists the keys of the columns that a step updates to a time in the future. Unlike `updated_at`, such a column may be
- * computed from its old value, so masking it can hide a lost update.
+ * Lists the updates in a step that set a time in the future. Unlike `updated_at`, such a column may be computed from its
+ * old value, so masking it can hide a lost update.
  */
-export function listFutureTimeColumns(
+export function listFutureTimeUpdates(
   { observation }: ExecutedStep,
   tables: readonly SchemaTable[],
   isCandidate: (key: string) => boolean,
-): readonly string[] {
+): readonly TimeUpdate[] {
   const { before = [], after = [] } = observation?.committed ?? {};
   return tables.flatMap((table, index) => {
     if (before[index] === after[index]) return [];
     const keys = getColumnKeys(table);
     if (!keys.some(isCandidate)) return [];
     const primaryKey = table.primaryKey.map((number) => table.numbers.indexOf(number));
-    const changes = listRowChanges(before[index] ?? [], after[index] ?? [], primaryKey);
-    const columns = changes.flatMap((change) =>
-      getChangedColumns(change).filter((column) => isFuture(String(change.after?.[column]))),
+    return listRowChanges(before[index] ?? [], after[index] ?? [], primaryKey).flatMap((change) =>
+      getChangedColumns(change).flatMap((column) => {
+        const key = keys[column] ?? "";
+        if (!isCandidate(key) || !isFuture(String(change.after?.[column]))) return [];
+        const name = `${table.name}.${table.columns[column]}`;
+        return { key, name, oldValue: change.before?.[column] };
+      }),
     );
-    return keys.filter((_, column) => columns.includes(column));
   });
+}
+
+/** Names the columns in which a call has read a time, and then replaced another one with a time in the future. */
+export function listOverwrittenTimes(
+  steps: readonly ExecutedStep[],
+  tables: readonly SchemaTable[],
+  isCandidate: (key: string) => boolean,
+): readonly string[] {
+  return steps.flatMap((step, index) =>
+    listFutureTimeUpdates(step, tables, isCandidate).flatMap(({ key, name, oldValue }) => {
+      const read = listReadValues(steps.slice(0, index), step.participantIndex, key);
+      return read.length > 0 && !read.includes(oldValue) ? name : [];
+    }),
+  );
+}
+
+function listReadValues(
+  steps: readonly ExecutedStep[],
+  call: number,
+  key: string,
+): readonly unknown[] {
+  return steps
+    .flatMap(({ responses }) => responses)
+    .flatMap(([index, response]) => {
+      if (index !== call || "refused" in response || !response.done.startsWith("SELECT")) return [];
+      const keys = response.columns?.map(({ table, number }) => toColumnKey(table, number)) ?? [];
+      return response.rows.flatMap((row) => row.filter((_, column) => keys[column] === key));
+    });
 }
 
 function isFuture(value: string): boolean {

@@ -8,15 +8,17 @@ import { type FactContext, getResponseFacts, getRowFacts, type RowFact } from ".
 import { getReturnFact, isInformative, readReturnedLeaves } from "../result/returned-values.ts";
 import { listTableDifferences } from "../result/serial-difference.ts";
 import { findPolledResponses } from "../scheduler/polling.ts";
+import { isMasked } from "../scheduler/varying.ts";
 import { type Fact, isEqualUpToRenaming } from "../search/renaming.ts";
 import { formatCallEnd, isSameFailure } from "./call-failures.ts";
+import { jitterMs, listShiftedColumns } from "./masked-times.ts";
 import { getReferenceFacts } from "./random-ids.ts";
 import { getRedirectTarget } from "./redirect-target.ts";
 import type { SerialOptions } from "./serial-options.ts";
 import type { Baseline, FinishedRun, SerialRun, SerialRunner } from "./serial-runs.ts";
 
 export type Comparison = SerialOptions &
-  Pick<SerialRunner, "masked" | "maskedReturns"> & {
+  Pick<SerialRunner, "masked" | "maskedReturns" | "erratic"> & {
     readonly baseline: Baseline;
     /** The calls whose query results are compared whatever they return. */
     readonly readingCalls?: readonly number[];
@@ -51,10 +53,13 @@ export function isEqual(
     return [
       ...tableFacts.flat(),
       ...callIndexes.flatMap((index) => getCallFacts(run, index, serial, comparison)),
-      ...getReferenceFacts(tables, returned),
+      ...getReferenceFacts(tables, returned, run.executed.steps, comparison),
     ];
   };
-  return isEqualUpToRenaming(getFacts(finished), getFacts(serial));
+  return (
+    isEqualUpToRenaming(getFacts(finished), getFacts(serial)) &&
+    listTimeDifferences(finished, serial, comparison).length === 0
+  );
 }
 
 /** Lists the differences from one serial run. `rowCount` is the number of tables with too many or too few rows. */
@@ -80,7 +85,25 @@ export function describeDifference(
       : [{ subject: `the response to ${name}`, text: `${name} ${text}` }];
   });
   const order = serial.order.map((index) => calls[index]?.name ?? "");
-  return { order, differences: [...rows, ...values, ...responses], rowCount: rows.length };
+  const times = listTimeDifferences(finished, serial, comparison);
+  return {
+    order,
+    differences: [...rows, ...values, ...times, ...responses],
+    rowCount: rows.length,
+  };
+}
+
+function listTimeDifferences(
+  finished: FinishedRun,
+  serial: SerialRun,
+  { dbState, masked, erratic, ignoredOids }: Comparison,
+): readonly Difference[] {
+  return listShiftedColumns(
+    [finished, serial],
+    dbState.schema.tables,
+    (key, { oid }) => isMasked(masked.columns, key) && !erratic.has(key) && !ignoredOids.has(oid),
+    jitterMs,
+  ).map(({ key: _, ...difference }) => difference);
 }
 
 /** Returns whether a function returns the same in every serial order, so that its value may hide a stale read. */

@@ -16,7 +16,9 @@ import {
   type InterleavingOptions,
   runInterleaving,
 } from "../scheduler/run-interleaving.ts";
-import { compareRuns, type VaryingValues } from "../scheduler/varying.ts";
+import { compareRuns, isMasked, type VaryingValues } from "../scheduler/varying.ts";
+import { listShiftedColumns, roundingMs } from "./masked-times.ts";
+import { listRandomChoices } from "./random-ids.ts";
 
 export type SerialRunOptions = Pick<InterleavingOptions, "level" | "connectionsMax" | "before"> & {
   readonly dbState: RaceDatabaseState;
@@ -34,12 +36,12 @@ export type FinishedRun = {
   readonly executed: ExecutedInterleaving;
   readonly tables: TableSnapshot;
   readonly nameId: IdNamer;
+  /** A time before its start and one after its end, in milliseconds. */
+  readonly period: readonly [number, number];
 };
 
 export type SerialRun = FinishedRun & {
   readonly order: readonly number[];
-  /** When it started and ended, in milliseconds. */
-  readonly period: readonly [number, number];
   /** The same order with shifted sequences, if the calls draw ids. Its tables have only the rows that were written. */
   readonly shifted: (FinishedRun & { readonly sequences: readonly ShiftedSequence[] }) | undefined;
 };
@@ -58,42 +60,58 @@ export type SerialRunner = {
    */
   readonly masked: VaryingValues;
   readonly maskedReturns: VaryingReturns;
+  /** The masked columns whose times, or references to initial rows, differ between two runs of one serial order. */
+  readonly erratic: ReadonlySet<string>;
   /** Masks the values that differ between two runs of one serial order. */
-  readonly learn: (one: ExecutedInterleaving, other: ExecutedInterleaving) => void;
+  readonly learn: (one: FinishedRun, other: FinishedRun) => void;
   /** Reads the final state of the interleaving that has just ended. */
   readonly finish: (executed: ExecutedInterleaving) => Promise<FinishedRun>;
   readonly createBaseline: () => Baseline;
 };
 
 /** Creates the runner of serial orders. It masks the values that are known to vary at this time. */
-export function createSerialRunner(options: SerialRunOptions): SerialRunner {
+export function createSerialRunner(
+  options: SerialRunOptions,
+  erratic = new Set<string>(),
+): SerialRunner {
   const { observer, schema, initial, readTables } = options.dbState;
   const { columns, positions } = options.varying;
   const masked = { columns: new Set(columns), positions: new Set(positions) };
   const readIdNamer = createIdNamerReader(observer, schema, initial, masked.columns);
   const maskedReturns: VaryingReturns = new Set();
+  let lastEnd = 0;
   const finish: SerialRunner["finish"] = async (executed) => {
     if (options.comparesReturns) for (const outcome of executed.ended) readReturnedLeaves(outcome);
-    return { executed, tables: await readTables(), nameId: await readIdNamer() };
+    const period = [lastEnd, performance.now()] as const;
+    lastEnd = period[1];
+    return { executed, period, tables: await readTables(), nameId: await readIdNamer() };
   };
   const learn: SerialRunner["learn"] = (one, other) => {
     for (const varying of [masked, options.varying])
-      compareRuns(one.steps, other.steps, varying, schema.tables);
-    if (options.comparesReturns) learnVaryingReturns(one, other, maskedReturns);
+      compareRuns(one.executed.steps, other.executed.steps, varying, schema.tables);
+    if (options.comparesReturns) learnVaryingReturns(one.executed, other.executed, maskedReturns);
+    const isCompared = (key: string) => isMasked(masked.columns, key);
+    for (const { key } of listShiftedColumns([one, other], schema.tables, isCompared, roundingMs))
+      erratic.add(key);
+    for (const key of listRandomChoices(
+      [one.tables, other.tables],
+      options.dbState,
+      masked.columns,
+    ))
+      erratic.add(key);
   };
   const runAllOrders = async (callIndexes: readonly number[]) => {
     const runs: SerialRun[] = [];
     for (const order of listPermutations(callIndexes)) {
-      const start = performance.now();
       const run = await finish(await runInOrder(options, order));
-      const period = [start, performance.now()] as const;
-      runs.push({ ...run, order, period, shifted: await runShifted(options, order, finish) });
+      runs.push({ ...run, order, shifted: await runShifted(options, order, finish) });
     }
     // Repeat the first serial order to see which values vary. Return values are masked for each order.
-    for (const [index, { executed, order }] of runs.entries()) {
+    for (const [index, run] of runs.entries()) {
+      const { executed, order } = run;
       const hasValue = executed.ended.some((outcome) => outcome?.ok && outcome.value !== undefined);
       if (index === 0 || (options.comparesReturns && hasValue))
-        learn(executed, await runInOrder(options, order));
+        learn(run, await finish(await runInOrder(options, order)));
     }
     return runs;
   };
@@ -106,7 +124,7 @@ export function createSerialRunner(options: SerialRunOptions): SerialRunner {
     };
     return { run, cache };
   };
-  return { masked, maskedReturns, learn, finish, createBaseline };
+  return { masked, maskedReturns, erratic, learn, finish, createBaseline };
 }
 
 /** Runs a serial order with unusual ids, which shows where the calls store or return them. */

@@ -1,4 +1,4 @@
-import type { SerialDifference, Violation } from "../common/violation.ts";
+import type { Violation } from "../common/violation.ts";
 import { getSqlState } from "../database/sql-state.ts";
 import { errorRule, type ResultRule, serialRule } from "../result/race-result.ts";
 import type { CallOutcome } from "../scheduler/participant.ts";
@@ -55,6 +55,13 @@ export async function judgeRun(
   const match = hasNewError ? undefined : await findMatch(comparison);
   if (match === undefined)
     return classifyFailure(finished, { included, succeeded, hasNewError }, comparison);
+  // A refusal may have the status of a success, and only lack the credential.
+  const acceptance = findDoubleAcceptance(finished, serialRuns, comparison);
+  if (acceptance?.harm === "accepted") {
+    const { order } = describeDifference(finished, match, comparison);
+    const closest = { order, differences: [acceptance.difference] };
+    return { ...serialRule, violation: { harm: "accepted", closest } };
+  }
   const readingCalls = succeeded.filter(
     (index) => comparison.comparesReturns && hasConstantReturn(index, serialRuns, comparison),
   );
@@ -121,16 +128,17 @@ async function classifyFailure(
       (one, other) =>
         one.rowCount - other.rowCount || one.differences.length - other.differences.length,
     );
-  const toFinding = (harm: Violation["harm"], difference: SerialDifference = closest) => ({
+  const toFinding = (harm: Violation["harm"]) => ({
     ...(hasNewError ? errorRule : serialRule),
-    violation: { harm, closest: difference },
+    violation: { harm, closest },
   });
   if (rightRuns.length === 0) return toFinding(rowCount > 0 ? "rows" : "values");
   if (hasNewError) return toFinding("error");
   const acceptance = findDoubleAcceptance(finished, serialRuns, comparison);
-  return acceptance === undefined
-    ? toFinding("response")
-    : toFinding("accepted", { ...closest, differences: [acceptance, ...closest.differences] });
+  if (acceptance === undefined) return toFinding("response");
+  const { difference, ...harm } = acceptance;
+  const differences = [difference, ...closest.differences];
+  return { ...serialRule, violation: { ...harm, closest: { ...closest, differences } } };
 }
 
 function isSuccessOrExpected(outcome: CallOutcome | undefined, options: SerialOptions): boolean {

@@ -52,8 +52,9 @@ export function hasStrictFailure({ levels }: RaceResult): boolean {
   return levels.flatMap(getPasses).some(failsStrictly);
 }
 
-/** Returns whether a pass has a database error, a partial second pass or a bound, which fail it only in strict mode. */
+/** Returns whether a pass has a database error, a partial second pass, a bound or an overwritten time, which fail it only in strict mode. */
 export function failsStrictly(pass: ResultPass): boolean {
+  if (pass.codedNotes?.some(({ code }) => code === "overwritten_time")) return true;
   return pass.outcomes.some(hasError) || hasPartialOverlap(pass) || isBoundedPass(pass);
 }
 

@@ -36,6 +36,11 @@ export const toPositionKey = (
   index: number,
 ): string => `${kind} ${index} ${toStatementShape(text)}`;
 
+/** Returns whether a column's values vary, wholly or in part. */
+export function isMasked(keys: ReadonlySet<string>, key: string): boolean {
+  return keys.has(key) || keys.has(`${key}\0`);
+}
+
 /** Returns a value with the varying parts replaced. `keys` is one of the sets of `VaryingValues`. */
 export function maskValue(value: string | null, keys: ReadonlySet<string>, key: string): RaceValue {
   if (value === null) return null;

@@ -15,7 +15,7 @@ export async function createCommandRunner() {
   return runCommand.bind(undefined, server);
 }
 
-/** Runs `yichus race` in this process, on a race file's text or on the flags of an application. */
+/** Runs `yichus race` in this process, on a race file's text, a settings file's JSON or the flags of an application. */
 async function runCommand(
   server: RaceServer,
   sql: string | undefined,
@@ -23,8 +23,9 @@ async function runCommand(
 ): Promise<CommandRun> {
   const printed = { out: "", error: "" };
   const defaults = { call: [], header: [], rule: [], restart: false, noSandbox: false };
+  const path = sql?.startsWith("{") ? "race.json" : "race.sql";
   const status = await runRaceCommand(
-    sql === undefined ? undefined : "race.sql",
+    sql === undefined ? undefined : path,
     { ...defaults, levels: undefined, runs: runsMaxDefault, format: "text", ...options },
     {
       read: () => ({ ok: true, value: Buffer.from(sql ?? "") }),

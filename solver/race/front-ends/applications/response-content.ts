@@ -8,6 +8,8 @@ type Field = readonly [name: string, value: string];
 
 const tokenPattern = /^[\w.~+/=%:|-]{6,}$/;
 
+const embeddedTokenPattern = /[\w-]{16,}/g;
+
 /** A date, a time, a Unix time, a decimal number or a duration. */
 const measurePattern = /^(?:(?!\d{6,9}$)[\d:.TZ+-]+|[\d.]+[mnu]?s)$/;
 
@@ -22,7 +24,7 @@ const webTokenPattern = /^eyJ[\w-]+\.[\w-]*\./;
 
 /** The names of values that may be new in every response, and grant no access. */
 const harmlessNamePattern =
-  /(?<!^s|[._-]s|sess(?:ion)?[_-]?)id$|trace|etag|cursor|[cx]srf|flash|messages/i;
+  /(?:req(?:uest)?|correlation|span)[_-]?id$|trace|etag|cursor|[cx]srf|flash|messages/i;
 
 /** `sent` has the headers of the request. A cookie or header that it already had is renewed, and no new credential. */
 export function readResponseContent(
@@ -70,6 +72,10 @@ function parseBody(
   try {
     const document: unknown = JSON.parse(body, (name, value: unknown) => {
       if (typeof value === "string") fields.push([name || "body", value]);
+      // A key may be the name of a member, or a part of a sentence.
+      const text = typeof value === "string" && /\s/.test(value) ? value : "";
+      for (const word of `${name} ${text}`.match(embeddedTokenPattern) ?? [])
+        fields.push([`${word.length} characters in a text`, word]);
       return value;
     });
     return { document, fields };

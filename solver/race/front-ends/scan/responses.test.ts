@@ -1,5 +1,8 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { createCommandRunner } from "../../drivers/replay/command.testing.ts";
 
 const runCommand = await createCommandRunner();
@@ -85,4 +88,39 @@ test("a redirect to another page is a refusal, and one to another id is not", as
     expect.stringMatching(/^(bounded|good) #3/),
   ]);
   expect(out).toContain("is redirected to /home instead of /home?error");
+});
+
+test("a credential is recognized under any name, in a sentence, signed with the time, or when a refusal only lacks it", async () => {
+  const { races, out } = await scan("/key /sentence /signed /constant /quiet");
+  expect(races.sort()).toEqual([
+    "BROKEN #1 GET /key twice",
+    "BROKEN #2 GET /sentence twice",
+    "BROKEN #3 GET /signed twice",
+    "BROKEN #5 GET /quiet twice",
+    "differs #4 GET /constant twice",
+  ]);
+  expect(out).toContain("both requests are accepted, which does harm if their responses grant");
+});
+
+test("a password that only a row contains is hidden by a scan, its saved finding and a replay", async () => {
+  const directory = mkdtempSync(join(tmpdir(), "stored-password-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const addMember = `create table members (id int primary key, password text, visits int);
+    insert into members values (1, 'tulips', 0)`;
+  const save = join(directory, "saved");
+  const scanned = await runCommand(undefined, {
+    ...desk,
+    scan: `${runFixture("client.mjs")} "${addMember}" /visit`,
+    fullTrace: true,
+    save,
+  });
+  const saved = JSON.parse(readFileSync(join(save, readdirSync(save)[0] ?? ""), "utf8"));
+  const finding = JSON.stringify({ ...saved, directory: "." });
+  const raced = await runCommand(finding, { noSandbox: true });
+  const replay = /--replay (\S+)/.exec(raced.out)?.[1];
+  const replayed = await runCommand(finding, { noSandbox: true, replay });
+  for (const output of [scanned, raced, replayed]) {
+    expect(output.out).toContain("password (hidden");
+    expect(JSON.stringify(output)).not.toContain("tulips");
+  }
 });
