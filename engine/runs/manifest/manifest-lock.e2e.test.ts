@@ -15,7 +15,7 @@ const listEntries = (part: string) =>
 test("simultaneous add commands all record their run, and a killed one leaves no lock", async () => {
   newRepository({});
   const killed = start(program, "add", "slow", "--", "sleep", "600");
-  await expect.poll(() => listEntries("lock-"), { timeout: 120_000 }).toHaveLength(1);
+  await expect.poll(() => listEntries("lock-")).toHaveLength(1);
   const ids = ["a", "b", "c"];
   const exits = ids.map((id) => once(start(program, "add", id, "--", "echo", id), "exit"));
   killed.kill("SIGKILL");
