@@ -49,7 +49,7 @@ export function loadFigure(
   getLookups(file.bytes).set(key, lookup);
   if (!lookup.ok) return failBuild(usage, lookup.error);
   const { pointer, value } = lookup.value;
-  const kindFormat = getKindFormat(lookup.value, request.kind, settings.figureKind);
+  const kindFormat = getKindFormat(lookup.value, request.kind, settings.figureKind, language);
   if (!kindFormat.ok) return failBuild(usage, kindFormat.error);
   const format = request.format ?? kindFormat.value;
   return {

@@ -4,11 +4,18 @@ import { expect, test } from "vitest";
 import { findFigure } from "./figure.ts";
 import { type FigureKind, getKindFormat } from "./figure-kind.ts";
 
-function formatFigure(file: Parameters<typeof findFigure>[0], at: string, kind: FigureKind) {
+function formatFigure(
+  file: Parameters<typeof findFigure>[0],
+  at: string,
+  kind: FigureKind,
+  language = "en",
+) {
   const figure = findFigure(file, { at }, kind === "count" ? "count" : "value");
   if (!figure.ok) return figure;
-  const format = getKindFormat(figure.value, kind, "value");
-  return format.ok ? success(formatFigureValue(figure.value.value, "en", format.value)) : format;
+  const format = getKindFormat(figure.value, kind, "value", language);
+  return format.ok
+    ? success(formatFigureValue(figure.value.value, language, format.value))
+    : format;
 }
 
 const files: Readonly<Record<string, string>> = {
@@ -48,4 +55,15 @@ test.each<[string, string, FigureKind, string | RegExp]>([
       ? { ok: true, value: expected }
       : { ok: false, error: expect.stringMatching(expected) },
   );
+});
+
+test.for([
+  ["de", "/paid", "115.999,99999"],
+  ["de", "/price", "2,50"],
+  ["de", "/big", "9.007.199.254.740.993"],
+  ["de", "/zip", "01234"],
+  ["ja", "/paid", "115,999.99999"],
+] as const)("a page in %s shows the number at %s as %s", ([language, pointer, expected]) => {
+  const file = { name: "a.json", bytes: Buffer.from(files["a.json"] ?? "") };
+  expect(formatFigure(file, pointer, "number", language)).toEqual(success(expected));
 });

@@ -1,5 +1,5 @@
 import { failure, type Result, success } from "@receipts/formats/result.ts";
-import { isNumeric } from "receipts/results/figure-format.ts";
+import { type FigureFormat, isNumeric } from "receipts/results/figure-format.ts";
 import type { ResolvedFigure } from "./figure.ts";
 
 /**
@@ -16,13 +16,23 @@ export function getKindFormat(
   { pointer, value }: ResolvedFigure,
   kind: FigureKind | undefined,
   defaultKind: FigureKind,
-): Result<"grouped" | undefined, string> {
-  if (kind === "count") return success(defaultKind === "number" ? "grouped" : undefined);
+  language: string,
+): Result<FigureFormat | undefined, string> {
+  const grouped = getGroupedFormat(String(value), language);
+  if (kind === "count") return success(defaultKind === "number" ? grouped : undefined);
   if ((kind ?? defaultKind) !== "number") return success(undefined);
-  if (isNumeric(value)) return success(isLabel(pointer) ? undefined : "grouped");
+  if (isNumeric(value)) return success(isLabel(pointer) ? undefined : grouped);
   return failure(
     `${pointer} is ${JSON.stringify(value)}, not a number. To show it, pass kind="word"`,
   );
+}
+
+/** Returns a format that keeps every digit, and has the separators of the language: a German reader takes `4,201` for a fraction. */
+function getGroupedFormat(text: string, language: string): FigureFormat | undefined {
+  if ((1234567.5).toLocaleString(language) === "1,234,567.5") return "grouped";
+  const match = /^-?(?:0|[1-9]\d*)(?:\.(\d{1,20}))?$/.exec(text);
+  const digits = match?.[1]?.length ?? 0;
+  return match ? { minimumFractionDigits: digits, maximumFractionDigits: digits } : undefined;
 }
 
 function isLabel(pointer: string): boolean {
