@@ -303,7 +303,7 @@ describe("a signed copy on a host that limits requests", () => {
     let requests = 0;
     const server = createServer(({ url = "" }, response) => {
       if (url === `/${name}`) requests += 1;
-      const file = path.join(site, url);
+      const file = path.join(site, url.replace(/\/$/, "/index.html"));
       if (url === `/${name}` && requests > allowed) response.writeHead(429).end();
       else if (existsSync(file)) response.end(readFileSync(file));
       else response.writeHead(404).end();

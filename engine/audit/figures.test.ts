@@ -88,6 +88,7 @@ test.for([
   ["a code block with a line number", marker("a.json", `1 ${escapeHtml(outputs["a.json"])}`), "not compared"],
   ["a changed code block", marker("a.json", escapeHtml(outputs["a.json"]).replace("7552", "7553")), "has 7552; the page lacks it"],
   ["an unclosed marker", "<!-- receipts a/b a.json /total -->1", "not compared"],
+  ["a marker without its opening comment", "1<!-- /receipts -->", "not compared"],
   ["a table in a marker", markedTable, "same"],
   ["a changed table in a marker", markedTable.replace("0.25", "0.26"), "/0/share is 0.25"],
 ] as const)("the comparison of %s with its output", ([, html, expected]) => {

@@ -1,4 +1,5 @@
 import { sha256Of } from "./bytes.ts";
+import { checkPageAddresses } from "./check-addresses.ts";
 import { checkFigures } from "./check-figures.ts";
 import { checkFile, findExtraFiles } from "./check-files.ts";
 import { addChecksumClaims } from "./checksums.ts";
@@ -70,6 +71,7 @@ export async function audit(
     options.onFile?.(name, names.length);
   });
   report.pages = pages.size;
+  await checkPageAddresses(copy, [...pages.keys()], claims, report);
   const checkedMarkers = execution?.["checkedMarkers"] === true;
   await checkFigures(copy, pages, { claims, checkedMarkers }, report);
   await findExtraFiles(copy, claims, report, pagesListed);

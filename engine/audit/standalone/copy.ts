@@ -11,6 +11,8 @@ export type PublishedCopy = {
   address: string;
   /** Returns `undefined` for a file that does not exist. Throws when that cannot be determined. */
   read: (name: string) => Promise<Bytes | undefined>;
+  /** Reads the address of a page, such as `a/`. Returns `undefined` if the host refuses it or redirects to another page. */
+  readPage?: (address: string) => Promise<Bytes | undefined>;
   /** Lists every file by its path, with forward slashes. A URL has no listing. */
   list?: () => Promise<readonly string[]>;
   /** Opens the directory in which this one is at `path`, if its address ends with that path. */
@@ -70,6 +72,12 @@ export function addressPlace(
   query = "",
 ): PublishedCopy {
   const base = address.endsWith("/") ? address : `${address}/`;
+  const request = (name: string) => {
+    const path = name.split("/").map(encodeURIComponent).join("/");
+    const timeout = AbortSignal.timeout(secondsMax * 1000);
+    const signal = abortSignal === undefined ? timeout : AbortSignal.any([abortSignal, timeout]);
+    return fetch(new URL(path + query, base), { cache: "no-store", signal });
+  };
   return {
     address: base,
     openAbove(path) {
@@ -78,16 +86,23 @@ export function addressPlace(
         ? addressPlace(top, abortSignal, query)
         : undefined;
     },
-    async read(name) {
-      const path = name.split("/").map(encodeURIComponent).join("/");
-      const timeout = AbortSignal.timeout(secondsMax * 1000);
-      const signal = abortSignal === undefined ? timeout : AbortSignal.any([abortSignal, timeout]);
-      const response = await fetch(new URL(path + query, base), { cache: "no-store", signal });
-      if (response.status === 404 || response.status === 410) return undefined;
-      if (!response.ok) throw new Error(`the server returned HTTP ${response.status}`);
-      return new Uint8Array(await response.arrayBuffer());
+    read: async (name) => readBody(await request(name)),
+    async readPage(name) {
+      const response = await request(name);
+      const asked = new URL(`./${name}`, base).pathname;
+      // A host may drop the final slash. If it adds one, it serves a directory of the same name.
+      const isElsewhere =
+        response.redirected &&
+        ![asked, asked.replace(/\/$/, "")].includes(new URL(response.url).pathname);
+      return isElsewhere || response.status === 403 ? undefined : readBody(response);
     },
   };
+}
+
+async function readBody(response: Response): Promise<Bytes | undefined> {
+  if (response.status === 404 || response.status === 410) return undefined;
+  if (!response.ok) throw new Error(`the server returned HTTP ${response.status}`);
+  return new Uint8Array(await response.arrayBuffer());
 }
 
 /** Opens the directory or URL that the user typed. */

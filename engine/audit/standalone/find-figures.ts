@@ -14,7 +14,7 @@ export type PageFigure =
 
 const quotedMarkLengthMax = 200;
 const tableParts = /^\/?(?:thead|tbody|tr|th|td|colgroup|col)$/;
-const mayHaveFigures = new RegExp(`${markAttribute}|<!--\\s*receipts\\s`, "i");
+const mayHaveFigures = new RegExp(`${markAttribute}|<!--\\s*/?receipts\\s`, "i");
 
 export function isHtml(name: string): boolean {
   return /\.html?$/i.test(name);
@@ -23,9 +23,16 @@ export function isHtml(name: string): boolean {
 /** Returns the marked figures and tables of a page, with the text that it shows for them. */
 export function findFigures(html: string): PageFigure[] {
   const tokens = mayHaveFigures.test(html) ? tokenizeHtml(html) : [];
-  return tokens.flatMap((token, at) => {
-    if (token.kind !== "tag")
-      return isMarkerComment(token) ? readMarker(token.text, tokens, at) : [];
+  let isInMarker = false;
+  return tokens.flatMap((token, at): PageFigure | PageFigure[] => {
+    if (token.kind !== "tag") {
+      if (!isMarkerComment(token)) return [];
+      const { kind } = parseMarkerComment(token.text, 0);
+      // A minifier can drop the opening comments and keep the closing ones.
+      const isOrphan = kind === "close" && !isInMarker;
+      isInMarker = kind === "open" || kind === "malformed";
+      return isOrphan ? { kind: "broken marker" } : readMarker(token.text, tokens, at);
+    }
     const attribute = getAttribute(token, markAttribute);
     return attribute === undefined ? [] : readMark(attribute, token.name, tokens, at);
   });

@@ -56,11 +56,13 @@ async function findSite(
 }
 
 function joinSite(top: PublishedCopy, path: string): PublishedCopy {
-  const { address, list } = top;
+  const { address, list, readPage } = top;
+  const fromTop = (name: string) => (name.startsWith("/") ? name.slice(1) : `${path}/${name}`);
   return {
     address,
     site: { top, path },
-    read: (name) => top.read(name.startsWith("/") ? name.slice(1) : `${path}/${name}`),
+    read: (name) => top.read(fromTop(name)),
+    ...(readPage && { readPage: (name) => readPage(fromTop(name)) }),
     ...(list && { list: async () => (await list()).map((name) => toAuditedName(name, path)) }),
   };
 }
