@@ -178,6 +178,22 @@ test("publish refuses a site with an earlier output or figure, and only warns fo
   });
 });
 
+test("publish refuses an earlier output under a hashed name, but only while a page refers to it", async () => {
+  newRepository({ value: "1" });
+  await added("site/plot", "seq $(cat value) 99 > plot.svg");
+  await acceptWith();
+  write("../site/img/plot.Bx3f.svg", fs.readFileSync(inRoot("plot.svg"), "utf8"));
+  write("../site/index.html", '<img src="img/plot.Bx3f.svg">');
+  write("value", "2");
+  await acceptWith();
+  expect(await publishSite()).toEqual({
+    result: 1,
+    output: expect.stringContaining("plot.Bx3f.svg: this is an earlier version of plot.svg"),
+  });
+  write("../site/index.html", '<img src="img/plot.C9aa.svg">');
+  expect(await publishSite()).toMatchObject({ result: 0 });
+});
+
 test("a PNG gets the accepted bytes when only its text changes, unless it is the user's own", async () => {
   const draw = (author: string) =>
     encodePng(createHeader(1, 1), ["tEXt", `Author\0${author}`], createImageData([0, 0]));

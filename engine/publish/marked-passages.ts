@@ -6,11 +6,17 @@ import { findRestMarkers } from "../markdown/rest-markers.ts";
 
 // Reduces the text around markers to words and numbers, which every renderer keeps.
 
+/** The output that a word comes from, and its line in the source page. */
+export type Origin = Pick<CommentPair, "id" | "file" | "pointer" | "line">;
+
 /** `marker` is set for the words of a figure, and for the numbers of a table or code block. */
-type Word = { readonly text: string; readonly marker?: CommentPair };
+type Word = { readonly text: string; readonly marker?: Origin };
 
 /** A line with figures, or a marked block. `marker` is its first marker. */
-export type Passage = { readonly marker: CommentPair; readonly words: readonly Word[] };
+export type Passage = { readonly marker: Origin; readonly words: readonly Word[] };
+
+/** Further lines of a generated page are not compared. */
+const outputPassagesMax = 200;
 
 /** Japanese and Chinese have no spaces, so each of their characters counts as a word. */
 const wordPattern = /(?:(?<![\p{L}\d-])-)?\d+(?:[.,]\d+)*|\p{Lo}|[\p{Ll}\p{Lu}]+/gu;
@@ -48,4 +54,23 @@ export function listPassages(page: string, format: PageFormat): readonly Passage
     for (const word of [...content, ...toWords(after)]) passages.at(-1)?.words.push(word);
   }
   return passages.filter(({ words }) => words.length > 0);
+}
+
+/** Returns the lines with numbers of a page that a run writes. */
+export function listOutputPassages(
+  page: string,
+  output: Pick<Origin, "id" | "file">,
+): readonly Passage[] {
+  // Front matter and comments are not shown.
+  const shown = page.replaceAll(/^---\r?\n.*?\n---|<!--.*?-->/gs, (it) => it.replaceAll(/.+/g, ""));
+  const passages = shown.split("\n").map((line, at) => {
+    const marker = { ...output, pointer: undefined, line: at + 1 };
+    return {
+      marker,
+      words: splitSource(line).map((text) => (isNumber(text) ? { text, marker } : { text })),
+    };
+  });
+  return passages
+    .filter(({ words }) => words.some(({ text }) => isNumber(text)))
+    .slice(0, outputPassagesMax);
 }

@@ -1,16 +1,8 @@
 import { readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { getAttribute, getText, type HtmlToken, tokenizeHtml } from "../audit/standalone/html.ts";
-import { getPageFormat } from "../markdown/marker-syntax.ts";
-import type { CommentPair } from "../markdown/pair-comments.ts";
 import { inRoot } from "../project.ts";
-import {
-  isNumber,
-  listPassages,
-  type Passage,
-  splitSource,
-  splitWords,
-} from "./marked-passages.ts";
+import { isNumber, type Origin, type Passage, splitSource, splitWords } from "./marked-passages.ts";
 
 // Some generators drop the comments of markers. The sources are known to be current, so this looks for their text in
 // the built pages.
@@ -30,6 +22,14 @@ type Page = {
   readonly time: number;
 };
 
+/** A source page. An output need not be part of the site, so only a page that is built from it is compared. */
+type SourceText = {
+  readonly name: string;
+  readonly text: string;
+  readonly passages: readonly Passage[];
+  readonly isOutput?: boolean;
+};
+
 /** `own` are the pages that appear to be built from the source. */
 type Source = { readonly name: string; readonly time: number; readonly own: readonly Page[] };
 
@@ -43,18 +43,13 @@ const sharedWordsMin = 0.6;
 export function findOldPassages(
   top: string,
   files: readonly string[],
-  sources: ReadonlyMap<string, string>,
+  sources: readonly SourceText[],
 ): readonly OldPassage[] {
-  const marked = [...sources]
-    .map(([name, text]) => ({
-      name,
-      text,
-      passages: listPassages(text, getPageFormat(name) ?? "markdown"),
-    }))
-    .filter(({ passages }) => passages.length > 0);
+  const marked = sources.filter(({ passages }) => passages.length > 0);
   const pages = marked.length === 0 ? [] : files.flatMap((file) => readPage(top, file) ?? []);
-  return marked.flatMap(({ name, text, passages }) => {
+  return marked.flatMap(({ name, text, passages, isOutput }) => {
     const own = findOwnPages(name, text, pages);
+    if (isOutput && own.length === 0) return [];
     const source = { name, own, time: statSync(inRoot(name)).mtimeMs };
     const found = passages.flatMap(
       (passage) => checkPassage(passage, source, own.length > 0 ? own : pages) ?? [],
@@ -119,15 +114,17 @@ function checkPassage(
   // A block that lost its last rows is still part of the old one.
   if (isShown && hasContext && marker.pointer !== undefined) return undefined;
   const changed = isShown || !hasContext ? undefined : findChangedWord(passage, source, pages);
-  if (changed !== undefined || pages.some(({ time }) => time >= source.time)) return changed;
+  if (changed !== undefined) return changed;
+  const isOlder = pages.every(({ time }) => time < source.time);
   const page = source.own.find((each) => hasMostWords(each, splitWords(current)));
   const absent = words.find(
     (word) => word.marker !== undefined && !page?.text.includes(` ${word.text} `),
   );
   if (page !== undefined && absent?.marker !== undefined) {
-    const message = `${describeWord(absent.text, absent.marker, source)}; the page is older and lacks it`;
-    return { id: absent.marker.id, file: page.file, message, isCertain: true };
+    const message = `${describeWord(absent.text, absent.marker, source)}; the page ${isOlder ? "is older and " : ""}lacks it`;
+    return { id: absent.marker.id, file: page.file, message, isCertain: isOlder };
   }
+  if (!isOlder) return undefined;
   const message = "this file changed after the site was built, so a page may show an old figure";
   return { id: marker.id, file: inRoot(source.name), message, isCertain: false };
 }
@@ -159,10 +156,6 @@ function findChangedWord(
   return undefined;
 }
 
-function describeWord(
-  text: string,
-  { id, file, pointer, line }: CommentPair,
-  { name }: Source,
-): string {
+function describeWord(text: string, { id, file, pointer, line }: Origin, { name }: Source): string {
   return `${id} ${file}${pointer === undefined ? "" : ` ${pointer}`} has ${text} (${name}:${line})`;
 }

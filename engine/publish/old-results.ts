@@ -17,27 +17,36 @@ import { getOutputPath } from "../paths/outputs.ts";
 import { inRoot, root } from "../project.ts";
 import { readCopy } from "../runs/comparison/output-copies.ts";
 import { normalizeOutput } from "../runs/variation.ts";
+import { findNewerOutputs, findPagesOfOldManifest, type OldResult } from "./old-pages.ts";
 import type { SiteFile } from "./site-files.ts";
 
-/** `file` is an absolute path. A suspicion is not an error. */
-type OldResult = { readonly file: string; readonly message: string; readonly isError: boolean };
+/** A shorter file, such as `[]`, can equal an old output by chance. */
+const distinctiveBytesMin = 100;
 
 /** Finds old outputs and figures among the files of the site at `top`. A site that passes may still be stale. */
 export async function findOldResults(
   top: string,
+  copyPath: string,
   built: readonly SiteFile[],
   results: Results,
 ): Promise<readonly OldResult[]> {
   const pages = built.filter(({ name }) => isHtml(name)).map(({ file }) => file);
   const figures = pages.flatMap((file) => findOldFigures(file, results));
-  return [
+  const found = [
     ...findOldOutputs(
       built.map(({ file }) => file),
+      pages,
       top,
       results.after.runs,
     ),
     ...figures,
     ...(figures.some(({ isError }) => isError) ? [] : await findOldText(top, pages, results)),
+  ];
+  if (found.some(({ isError }) => isError)) return found;
+  return [
+    ...found,
+    ...findPagesOfOldManifest(path.join(top, copyPath), pages, results.after),
+    ...(found.length > 0 ? [] : findNewerOutputs(top, pages, results.after.runs).slice(0, 1)),
   ];
 }
 
@@ -55,9 +64,13 @@ export function findWrongArchivedFigures(
   });
 }
 
-/** Finds the files with the name of an output, and with bytes that receipts once left in its place. */
+/**
+ * Finds the files with bytes that receipts once left in the place of an output. A generator that puts a digest in file
+ * names may leave old files behind, so a file with another name counts only if a page refers to it.
+ */
 function findOldOutputs(
   files: readonly string[],
+  pages: readonly string[],
   directory: string,
   runs: readonly Run[],
 ): readonly OldResult[] {
@@ -66,20 +79,27 @@ function findOldOutputs(
     run.products.map((output) => ({ run, output, place: getOutputPath(run, output) })),
   );
   return files.flatMap((file) => {
-    const namesakes = outputs.filter(({ place }) => file.endsWith(`/${path.basename(place)}`));
-    if (namesakes.length === 0) return [];
+    const name = path.basename(file);
+    const isRenamed = !outputs.some(({ place }) => path.basename(place) === name);
+    const nameEnd = isRenamed ? path.extname(name) : `/${name}`;
+    const candidates = outputs.filter(
+      ({ place }) => nameEnd !== "" && `/${place}`.endsWith(nameEnd),
+    );
+    if (candidates.length === 0) return [];
     const bytes = readFileSync(file);
     const digest = sha256(bytes);
-    const old = namesakes.find(({ place }) => placed.get(place)?.has(digest));
-    const isCurrent = namesakes.some(
+    const old = candidates.find(({ place }) => placed.get(place)?.has(digest));
+    if (old === undefined) return [];
+    const isCurrent = candidates.some(
       ({ run, output, place }) =>
         output.digest?.sha256 === sha256(normalizeOutput(run, bytes)) ||
         readCopy(place)?.equals(bytes),
     );
-    if (old === undefined || isCurrent || hasTrackedSource(file, bytes, directory)) return [];
+    if (isCurrent || hasTrackedSource(nameEnd, bytes, directory)) return [];
+    if (isRenamed && !pages.some((page) => readFileSync(page).includes(name))) return [];
     return [
       {
-        isError: isStrict(old.run.id, runs),
+        isError: isStrict(old.run.id, runs) && (!isRenamed || bytes.length >= distinctiveBytesMin),
         file,
         message: `this is an earlier version of ${old.place}`,
       },
@@ -88,9 +108,9 @@ function findOldOutputs(
 }
 
 /** Returns whether the project keeps these bytes on purpose, as in the manual of an earlier version. */
-function hasTrackedSource(file: string, bytes: Buffer, directory: string): boolean {
+function hasTrackedSource(nameEnd: string, bytes: Buffer, directory: string): boolean {
   return (createGitRunner(root)(["ls-files", "-z"]) ?? [])
-    .filter((name) => path.basename(name) === path.basename(file))
+    .filter((name) => `/${name}`.endsWith(nameEnd))
     .some((name) => !isWithin(inRoot(name), directory) && readCopy(name)?.equals(bytes));
 }
 
@@ -126,10 +146,27 @@ async function findOldText(
     .filter((name) => getPageFormat(name) !== undefined && findFrozenDirectory(name) === undefined)
     .map((name) => [name, readFileSync(inRoot(name), "utf8")] as const)
     .filter(([, text]) => hasMarkerComment(text));
-  if (sources.length === 0) return [];
+  const generated = (pages.length === 0 ? [] : after.runs).flatMap((run) =>
+    run.products
+      .filter(({ name }) => getPageFormat(name) !== undefined)
+      .map((output) => ({ id: run.id, file: output.name, place: getOutputPath(run, output) })),
+  );
+  if (sources.length + generated.length === 0) return [];
   // The Markdown parser is slow to load, and many projects have no markers.
+  const { listOutputPassages, listPassages } = await import("./marked-passages.ts");
   const { findOldPassages } = await import("./old-passages.ts");
-  return findOldPassages(top, pages, new Map(sources)).map(({ id, file, message, isCertain }) => ({
+  const texts = [
+    ...sources.map(([name, text]) => ({
+      name,
+      text,
+      passages: listPassages(text, getPageFormat(name) ?? "markdown"),
+    })),
+    ...generated.map(({ place, ...output }) => {
+      const text = readCopy(place)?.toString() ?? "";
+      return { name: place, text, passages: listOutputPassages(text, output), isOutput: true };
+    }),
+  ];
+  return findOldPassages(top, pages, texts).map(({ id, file, message, isCertain }) => ({
     file,
     message,
     isError: isCertain && isStrict(id, after.runs),

@@ -3,6 +3,7 @@ import { once } from "node:events";
 import fs from "node:fs";
 import { createServer } from "node:http";
 import { brotliCompressSync, gzipSync } from "node:zlib";
+import { zipSync } from "fflate";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { audit, auditText, placeOf } from "../audit/standalone/index.ts";
 import { sha256 } from "../bytes.ts";
@@ -65,12 +66,15 @@ function forge(executionFile: string, file = "dist/index.html"): void {
 }
 
 /** Serves the project as hosts of single-page applications do: a missing file gets a page. */
-async function serve(): Promise<string> {
-  const server = createServer(({ url = "" }, response) =>
-    fs.readFile(inRoot(`.${decodeURIComponent(url)}`), (error, bytes) =>
-      response.end(error ? "<p>Home" : bytes),
-    ),
-  );
+async function serve(overrides: Readonly<Record<string, string>> = {}): Promise<string> {
+  const server = createServer(({ url = "" }, response) => {
+    const override = overrides[url];
+    if (override?.startsWith("/")) return response.writeHead(302, { location: override }).end();
+    const file = inRoot(`.${decodeURIComponent(url).replace(/\/$/, "/index.html")}`);
+    return fs.readFile(file, (error, bytes) =>
+      response.end(override ?? (error ? "<p>Home" : bytes)),
+    );
+  });
   onTestFinished(() => void server.close());
   await once(server.listen(0, "127.0.0.1"), "listening");
   return `http://127.0.0.1:${Object(server.address()).port}/`;
@@ -114,6 +118,17 @@ describe("a site with its copy in a subdirectory", () => {
       expect(await auditAt("dist/x/proof")).toMatchObject({ status: 0, pages: 2 });
     },
   );
+
+  test.for([
+    ["an old home page", "/dist/", "<p>41", "/index.html"],
+    ["an old page in the copy", "/dist/x/proof/", "<p>41", "index.html"],
+    ["an old page without its extension", "/dist/guide", "<p>41", "/guide.html"],
+    ["a redirect to another page", "/dist/", "/dist/guide.html", undefined],
+  ] as const)("is audited at its readers' addresses: %s", async ([, address, response, name]) => {
+    await publishNested({ "guide.html": `<h1>Guide</h1>${page}` });
+    const { problems } = await auditAt(`${await serve({ [address]: response })}dist`);
+    expect(problems).toMatchObject(name === undefined ? [] : [{ kind: "changed", name }]);
+  });
 
   test("is rerun and saved through the site's address", async () => {
     await publishNested();
@@ -196,6 +211,7 @@ test.for([
 test.for([
   ["a.csv.gz", () => gzipSync(secret)],
   ["a.csv.br", () => brotliCompressSync(secret)],
+  ["a.zip", () => zipSync({ "data/a.csv": Buffer.from(secret) })],
   ["a.html", () => `<a href="data:text/csv;base64,${btoa(secret)}">`],
   ["deploy-manifest.json", () => read("deploy-manifest.json")],
 ] as const)("a site whose %s discloses a withheld file is refused", async ([name, getContent]) => {
@@ -257,6 +273,7 @@ test.for([
   ["an old figure at another address", "is refused", sentence, "slug.html", "We now have 41 rows.", "older"],
   ["an old figure in Japanese", "is refused", `行数は${marker}件です。\n`, "guide.html", "行数は41件です。", "newer"],
   ["an old figure after one word", "is refused", `Rows: ${marker}\n`, "guide.html", "Rows: 41", "older"],
+  ["an old figure after one word in a fresh copy", "gets a warning", `Rows: ${marker}\n`, "guide.html", "Rows: 41", "newer"],
   ["the current table", "passes", table, "guide.html", "<th>city<th>people<td>Oslo<td>7<td>Rome<td>28", "newer"],
   ["an old cell", "is refused", table, "guide.html", "city people Oslo 7 Rome 27", "newer"],
   ["a missing row", "is refused", table, "guide.html", "city people Oslo 7", "older"],
@@ -268,10 +285,24 @@ test.for([
   await prepare();
   write("docs/guide.md", source);
   write(`dist/${name}`, html);
+  fs.utimesSync("t.csv", 1, 1);
   fs.utimesSync(age === "older" ? `dist/${name}` : "docs/guide.md", 1, 1);
   const outcome = await publishDist({}).then(
     (warnings) => (warnings.length > 0 ? "gets a warning" : "passes"),
     ({ message }) => (message.includes("(docs/guide.md:1)") ? "is refused" : message),
   );
   expect(outcome).toBe(expected);
+});
+
+test("a page of components is refused once the manifest that it was built for has changed", async () => {
+  await prepare();
+  const html = '<pre class="receipts-text">42</pre>';
+  await publishDist({ "receipts/runs/a/b/index.html": html }, { path: "receipts" });
+  await runReceipts(".", ["accept", "--withhold", "t.csv"]);
+  expect(await runReceipts(".", ["publish", "dist"])).toMatchObject({
+    status: 1,
+    output: expect.stringContaining("index.html: this page was built before"),
+  });
+  write("dist/receipts/runs/a/b/index.html", html);
+  expect(await runReceipts(".", ["publish", "dist"])).toMatchObject({ status: 0 });
 });

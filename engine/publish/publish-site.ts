@@ -36,7 +36,7 @@ export async function publishSite(
   checkBuiltAfterRefresh(top, built, rerun);
   const errors = new Set<string>();
   const found = [
-    ...(await findOldResults(top, built, rerun)),
+    ...(await findOldResults(top, copyPath, built, rerun)),
     ...findWrongArchivedFigures(all, otherCopies, rerun),
   ];
   for (const { file, message, isError } of found) {
@@ -47,7 +47,7 @@ export async function publishSite(
     const advice = "Build the site again, and delete any of these files that remain unchanged.";
     throw new ResultMismatchError([...errors, advice].join("\n"));
   }
-  const published = await publish(top, rerun, build);
+  const published = await publish(top, rerun, build, warn);
   for (const name of listNeededDotfiles(top, copyPath)) {
     warn(
       `${path.relative(".", path.join(top, name))}: warning: the upload to GitHub Pages leaves out dotfiles, and the audit would then fail. Rename it, or upload hidden files too.`,

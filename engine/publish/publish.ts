@@ -15,7 +15,6 @@ import { sha256 } from "../bytes.ts";
 import { finishPublishing, publishRecord, replacePublished } from "../ownership/publish-target.ts";
 import { checkSiteLink, writeSiteLink } from "../ownership/site-link.ts";
 import { listWithheldNames } from "../paths/outputs.ts";
-import { findWithheldDigests } from "../privacy/withheld-files.ts";
 import { toPublicManifest } from "../privacy/withheld-inputs.ts";
 import { root } from "../project.ts";
 import { type Execution, getOutputFiles, type RunOutputs } from "../runs/execution/execution.ts";
@@ -83,6 +82,7 @@ export async function publish(
     own = noProjectFiles,
     copyPath = "",
   }: BuildInfo,
+  warn: (line: string) => void = () => undefined,
 ): Promise<Published> {
   const executed = { ...rerun, after: toPublicManifest(rerun.after, root) };
   const top = path.resolve(root, out);
@@ -103,7 +103,7 @@ export async function publish(
       Buffer.from(encodeBuilders({ ...builders, manifest: execution.manifest })),
     ] as const,
   ]);
-  checkWithheldCopies(top, directory, findWithheldDigests(rerun.after.runs, root), manifest);
+  for (const warning of checkWithheldCopies(top, directory, rerun, reproducible)) warn(warning);
   if (copyPath !== "") checkSiteLink(top);
   replacePublished(directory, files, own.formerFiles?.keys() ?? []);
   if (copyPath !== "") writeSiteLink(top, copyPath);

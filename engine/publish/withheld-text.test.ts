@@ -1,0 +1,60 @@
+import { spawnSync } from "node:child_process";
+import { transformSync } from "esbuild";
+import { expect, test } from "vitest";
+import { runReceipts } from "../command-line.testing.ts";
+import { acceptAll, added, newProject, write } from "../runs/discovery/project.testing.ts";
+import { createTextFinder } from "./withheld-text.ts";
+
+const people = Array.from({ length: 40 }, (_, at) => ({
+  name: `Person${"abcdefgh"[at % 8]}${"vwxyz"[at % 5]}`,
+  pay: 52_000 + 1000 * at,
+  share: 0.25,
+  active: at % 3 === 0,
+}));
+const csv = ["name,pay,share,active", ...people.map((row) => Object.values(row).join())].join(
+  "\r\n",
+);
+const json = JSON.stringify(people, null, 2);
+const toScript = (value: unknown) =>
+  transformSync(`show(${JSON.stringify(value)})`, { minify: true }).code;
+const toTable = (rows: typeof people) =>
+  rows.map((row) => `<tr><td>${Object.values(row).join("</td><td>")}</td></tr>`).join("");
+const numbers = Array.from({ length: 200 }, (_, at) => at).join(" ");
+
+// biome-ignore format: one case per line
+test.for([
+  ["a minified import of JSON", "certain", "a.json", json, toScript(people), ""],
+  ["a CSV file as a string", "certain", "a.csv", csv, toScript(csv), ""],
+  ["a CSV file as objects", "certain", "a.csv", csv, toScript(people), ""],
+  ["a table", "certain", "a.csv", csv, toTable(people), ""],
+  ["a table of a UTF-16 file", "certain", "a.csv", Buffer.from(`\ufeff${csv}`, "utf16le"), toTable(people), ""],
+  ["the first rows", "suspected", "a.csv", csv, toTable(people.slice(0, 5)), ""],
+  ["all of a short file", "suspected", "a.csv", "pay\n52000\n61000\n58000\n", "52000, 61000, 58000", ""],
+  ["one row", "absent", "a.csv", csv, toTable(people.slice(0, 1)), ""],
+  ["a table of a public output with the same rows", "absent", "a.csv", csv, toTable(people), json],
+  ["only the public names", "absent", "a.csv", csv, people.map(({ name }) => name).join(" "), ""],
+  ["line numbers that equal the ids", "absent", "a.csv", `id,ill\n${numbers.replaceAll(" ", ",no\n")}`, numbers, ""],
+] as const)("in %s, withheld text is %s", ([, expected, name, content, page, published]) => {
+  const match = createTextFinder(new Map([[name, Buffer.from(content)]]), [Buffer.from(published)])(page);
+  expect(match).toEqual(expected === "absent" ? undefined : { name, isCertain: expected === "certain" });
+});
+
+test("publish refuses a withheld file in a script or a tar archive, and warns about a few of its rows", async () => {
+  newProject({ "staff.csv": csv });
+  await added("a", "wc -l < staff.csv", { withhold: ["staff.csv"] });
+  await acceptAll();
+  write("one/chart.js", toScript(people));
+  write("two/index.html", "");
+  spawnSync("tar", ["-czf", "two/data.tgz", "staff.csv"]);
+  write("three/index.html", toTable(people.slice(0, 5)));
+  for (const [directory, status, message] of [
+    ["one", 2, "chart.js: it contains the text of the withheld staff.csv"],
+    ["two", 2, "data.tgz: it contains the text of the withheld staff.csv"],
+    ["three", 0, "index.html: warning: it may quote the withheld staff.csv"],
+  ] as const) {
+    expect(await runReceipts(".", ["publish", directory])).toMatchObject({
+      status,
+      output: expect.stringContaining(message),
+    });
+  }
+});
