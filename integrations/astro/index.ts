@@ -5,6 +5,7 @@ import { openProject, publishInto, type Rerun, refresh } from "receipts";
 import { watchAndRerun } from "./integration/development.ts";
 import { finishPages } from "./integration/finish-pages.ts";
 import { chooseLayout } from "./integration/layout.ts";
+import { formatOnDemandWarning } from "./integration/on-demand-pages.ts";
 import type { Options } from "./integration/options.ts";
 import { servePublishedFiles } from "./integration/published-files.ts";
 import { resolveSettings, type Settings } from "./integration/settings.ts";
@@ -22,6 +23,7 @@ export default function receipts(options: Options = {}): AstroIntegration {
   let settings: Settings | undefined;
   let rerunResult: Rerun | undefined;
   let mayBeCopiedEarly = false;
+  let onDemandWarning: string | undefined;
   const publish = async (dir: URL, warn: (line: string) => void): Promise<string | undefined> => {
     if (rerunResult === undefined || settings === undefined) return undefined;
     const directory = fileURLToPath(dir);
@@ -70,7 +72,11 @@ export default function receipts(options: Options = {}): AstroIntegration {
           },
         });
       },
+      "astro:routes:resolved": ({ routes }) => {
+        onDemandWarning = formatOnDemandWarning(routes);
+      },
       "astro:build:start": async ({ logger }) => {
+        if (onDemandWarning !== undefined) logger.warn(onDemandWarning);
         const { allowUnavailable = false } = options;
         rerunResult = await refresh({ allowUnavailable, log: (line) => logger.info(line) });
       },
