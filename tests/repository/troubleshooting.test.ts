@@ -15,6 +15,8 @@ test.skipIf(findCloneProblem("."))(
       .map((file) => readFileSync(file, "utf8"))
       .join("\n");
     expect(messages).not.toEqual([]);
-    expect(messages.filter((message) => !sources.includes(message))).toEqual([]);
+    // An ellipsis stands for a part of the message that varies.
+    const parts = messages.flatMap((message) => message.split("…").map((part) => part.trim()));
+    expect(parts.filter((part) => !sources.includes(part))).toEqual([]);
   },
 );
