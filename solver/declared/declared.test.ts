@@ -239,3 +239,20 @@ test.each([
     ]);
   },
 );
+
+test.for([
+  [{ atLeast: 50, check: "after" }, false],
+  [{ atMost: 9, check: "after" }, false],
+  [{ atLeast: 10, check: "after" }, true],
+  [{ atLeast: 50 }, true],
+] as const)("with newKeys 10, whether the limit %j is accepted: %s", async ([limit, ok]) => {
+  const text = JSON.stringify({
+    operations: { a: { adds: ["k"] } },
+    limits: { limit },
+    newKeys: 10,
+  });
+  const error = expect.stringContaining(
+    'at /newKeys: a new key would start beyond the limit "limit"',
+  );
+  expect(await convertRules({ path: "r.json", text })).toMatchObject(ok ? { ok } : { error });
+});

@@ -5,6 +5,7 @@ import type { OperationDeclaration, RulesDeclaration } from "./declaration.ts";
 import {
   type FieldReference,
   type InputField,
+  isRowBound,
   isRowExpression,
   type Movement,
   type RuleBound,
@@ -41,7 +42,7 @@ export function resolveRules(declaration: RulesDeclaration): Result<Rules, strin
     lock: declaration.lock ?? "database",
     newKeys: declaration.newKeys === undefined ? undefined : BigInt(declaration.newKeys),
   };
-  const problem = findMalformedKey(rules);
+  const problem = findMalformedKey(rules) ?? findBrokenStart(rules);
   return problem === undefined ? success(rules) : failure(problem);
 }
 
@@ -70,6 +71,19 @@ function findMalformedKey({ bounds, keyLength }: Rules): string | undefined {
       .find((each) => splitKeyParts(each)?.length !== keyLength);
     if (malformed === undefined) continue;
     return ` at /limits/${name}: ${quoteInput(malformed)} is not a key; join its ${keyLength} parts with /, and write / within a part as %2F and % as %25`;
+  }
+  return undefined;
+}
+
+/** Returns an error message if every new key would start beyond a constant limit that is checked after. */
+function findBrokenStart({ bounds, newKeys }: Rules): string | undefined {
+  if (newKeys === undefined) return undefined;
+  for (const bound of bounds) {
+    const { name, kind, limit, sumOf, check } = bound;
+    if (check !== "after" || sumOf !== undefined || isRowExpression(limit) || isRowBound(bound))
+      continue;
+    if (kind === "at_least" ? newKeys >= limit : newKeys <= limit) continue;
+    return ` at /newKeys: a new key would start beyond the limit ${quoteInput(name)}; change newKeys, or write the bound as {"sql": "NUMBER"} to require that a key's first operation reaches it`;
   }
   return undefined;
 }

@@ -4,7 +4,7 @@ export type SqlStatement = {
   readonly text: string;
   readonly values?: readonly Parameter[];
   /** Prepares the statement under this name where the connection allows it. */
-  readonly name?: string;
+  readonly name?: string | undefined;
   /** Whether the user wrote the statement. */
   readonly isUserCode?: boolean;
 };

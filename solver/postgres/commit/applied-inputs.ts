@@ -4,12 +4,16 @@ import { formatScaledNumber } from "@receipts/formats/tables/scaled-number.ts";
 import { type AmountFields, mapAmounts } from "../../admission/layout/amounts.ts";
 import { createInputError, InputError } from "../../program/input-error.ts";
 import { formatUnits, parseUnits } from "../table/column-types.ts";
+import type { BalanceTable } from "../table/table.ts";
 import { type BatchEntry, getStoredInput, type TableModel } from "./model.ts";
+import { normalizeKeys } from "./normalize-keys.ts";
 
 // The ids table stores each amount in minor units of the scale that the table was first used with. A run with another
 // scale stores decimal numbers, which have a point. So every record can be read at any scale.
 
 const minorUnitsPattern = /^-?\d+$/;
+
+type KeyColumns = BalanceTable["keyColumns"];
 
 export type InputFormat = {
   readonly model: TableModel;
@@ -64,11 +68,16 @@ function stringifyInput(input: ExactJson): string {
 }
 
 /** Returns whether a recorded input, read with today's rules and scale, is the input of this operation. */
-export function isSameInput(format: InputFormat, entry: BatchEntry, recorded: string): boolean {
+export function isSameInput(
+  format: InputFormat,
+  keyColumns: KeyColumns,
+  entry: BatchEntry,
+  recorded: string,
+): boolean {
   const { model } = format;
   if (recorded === encodeAppliedInput(format, entry)) return true;
   const json = readExactJson(recorded);
-  const earlier = json.ok ? rereadInput(format, entry, json.value) : undefined;
+  const earlier = json.ok ? rereadInput(format, keyColumns, entry, json.value) : undefined;
   if (!json.ok || earlier === undefined) return false;
   const [left, right] = [JSON.parse(earlier), JSON.parse(getStoredInput(model, entry))];
   if (model.isDeclared && json.value instanceof Map) {
@@ -79,9 +88,10 @@ export function isSameInput(format: InputFormat, entry: BatchEntry, recorded: st
   return isDeepStrictEqual(left, right);
 }
 
-/** Converts the amounts to today's scale and fills in new optional fields. Returns undefined if that is impossible. */
+/** Converts amounts and dates to today's scale and types, and fills in new optional fields. Returns undefined if it cannot. */
 function rereadInput(
   { model, scale, recordedScale, amountFields }: InputFormat,
+  keyColumns: KeyColumns,
   { request: { id, handler } }: BatchEntry,
   recorded: ExactJson,
 ): string | undefined {
@@ -98,7 +108,9 @@ function rereadInput(
   try {
     const input = mapAmounts(recorded, amountFields.get(handler) ?? new Set(), rescale);
     const request = model.reader.read({ id, operation: handler, input }, createError);
-    return JSON.stringify(model.reader.inputToJson(request));
+    return JSON.stringify(
+      model.reader.inputToJson(normalizeKeys(model, keyColumns, request, createError)),
+    );
   } catch (error) {
     if (error instanceof InputError) return undefined;
     throw error;

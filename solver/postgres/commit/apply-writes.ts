@@ -89,7 +89,7 @@ function verifyBalances(
 ): readonly QueryRequest[] {
   const { scale } = table;
   const expected = new Map(Array.from(before, ([key, units]) => [key, formatUnits(units, scale)]));
-  for (const { keys, balances } of [changes, created])
+  for (const { keys, balances } of [created, changes])
     for (const [index, key] of keys.entries()) expected.set(key, balances[index] ?? "");
   const onRows = (rows: QueryRows): void => {
     const actual = new Map(rows.map(([key, balance]) => [key, balance]));

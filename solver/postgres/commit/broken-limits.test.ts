@@ -202,3 +202,36 @@ test("ordinals, keys and failed rows are the same whether operations are decided
     });
   }
 });
+
+test.for([
+  ["after", "quota", ["deferred", "admitted", "admitted"]],
+  [undefined, "(select seats from venues)", ["deferred", "admitted", "admitted"]],
+  ["after", manualSql, ["deferred", "admitted", "deferred"]],
+  ["before", "quota", ["admitted", "admitted", "admitted"]],
+] as const)(
+  "with the check %s of %s, new rows that start beyond the limit are %j",
+  async ([check, sql, expected]) => {
+    const db = await createDatabase(venueSql);
+    const limits = { venue: { atMost: { sql }, check } };
+    const sources = [createRulesFile({ operations, limits, newKeys: 12 })];
+    const { submit } = await db.open({ ...table, sources });
+    const refunds = [1, 2, 3].map((seats) =>
+      cart(`${seats}`, { [`new${seats}`]: seats }, "refund"),
+    );
+    expect(await collectOutcomes(refunds.map(submit))).toEqual(expected);
+  },
+);
+
+test("the command defers a new row beyond its limit with a result that verifies, and a dry run warns", async () => {
+  const db = await createDatabase(venueSql);
+  const limits = { venue: { atMost: { sql: "quota" }, check: "after" } };
+  const inputs = {
+    "rules.json": createRulesFile({ operations, limits, newKeys: 12 }).text,
+    "batch.json": JSON.stringify([cart("a", { senior: 1 }, "refund")]),
+  };
+  const { stderr } = await db.admit(inputs, { ...tierFlags, "dry-run": true });
+  expect(stderr).toContain('other verdicts, because a new row starts beyond the limit "venue"');
+  const result = JSON.parse((await db.admit(inputs, { ...tierFlags, format: "json" })).stdout);
+  expect(result.operations).toMatchObject([{ verdict: "deferred", why: [{ shortfall: "1" }] }]);
+  expect(verifyAdmission(result)).toMatchObject({ ok: true });
+});

@@ -27,6 +27,8 @@ type Comparison = {
   readonly key: string;
   readonly initial: Int;
   readonly delta: Int;
+  /** Whether the operation creates the row. */
+  readonly isNew: boolean;
   readonly before: Int | "exempt" | undefined;
   readonly after: Int | "exempt" | undefined;
 };
@@ -39,14 +41,32 @@ export function waiveLaterLimits(target: CommitTarget, rows: QueryRows): QueryRo
   return rows.map((row) => row.map((value, column) => (columns.includes(column) ? "true" : value)));
 }
 
+/** Returns a limit that a row would break as soon as it is created, unless the limit is only checked before. */
+export function findLimitBrokenByNewRow(
+  target: CommitTarget,
+  { rows, selectedRows }: RowSnapshot,
+): RuleBound | undefined {
+  const newRows = selectedRows.filter(([key]) => !rows.has(key ?? ""));
+  const isBeyond = (row: QueryRows[number], bound: RuleBound, index: number): boolean => {
+    const initial = parseUnits(row[1] ?? "NULL", target.table.scale);
+    const limit = parseUnits(row[getLimitColumn(index)] ?? "NULL", 0);
+    if (initial === undefined || limit === undefined) return false;
+    return isBoundBy(row, bound, index) && getLimitHeadroom(initial, { ...bound, limit }) < 0;
+  };
+  return listRowBounds(target).find(
+    ({ bound, index }) =>
+      bound.check !== "before" && newRows.some((row) => isBeyond(row, bound, index)),
+  )?.bound;
+}
+
 /** Checks the limits on the state that the problem's only operation has left, given its rows before and after. */
 export function judgeLimits(
   target: CommitTarget,
   problem: AdmissionProblem,
-  before: QueryRows,
+  before: RowSnapshot,
   after: QueryRows,
 ): Judgment {
-  const rows = new Map(before.map((row) => [row[0], [...row]]));
+  const rows = new Map(before.selectedRows.map((row) => [row[0], [...row]]));
   const warnings: LimitWarning[] = [];
   const blocking: Comparison[] = [];
   for (const { bound, index, isAfter } of listRowBounds(target)) {
@@ -82,7 +102,7 @@ function listRowBounds({ model, table }: CommitTarget) {
 function compareRows(
   { keys, operations: [operation] }: AdmissionProblem,
   { bound, index }: { readonly bound: RuleBound; readonly index: number },
-  rowsBefore: QueryRows,
+  snapshot: RowSnapshot,
   rowsAfter: QueryRows,
 ): readonly Comparison[] {
   const readLimit = (row: QueryRows[number]) =>
@@ -91,7 +111,7 @@ function compareRows(
       : ("exempt" as const);
   const indexLimits = (rows: QueryRows) =>
     new Map(rows.map((row) => [row[0], readLimit(row)] as const));
-  const [before, after] = [indexLimits(rowsBefore), indexLimits(rowsAfter)];
+  const [before, after] = [indexLimits(snapshot.selectedRows), indexLimits(rowsAfter)];
   const deltas = new Map(operation?.effects.map(({ key, delta }) => [key, delta]));
   return (operation?.touches ?? []).map((position) => {
     const { key = "", initial = 0 } = keys[position] ?? {};
@@ -100,6 +120,7 @@ function compareRows(
       key,
       initial,
       delta: deltas.get(position) ?? 0,
+      isNew: !snapshot.rows.has(key),
       before: before.get(key),
       after: after.get(key),
     };
@@ -121,14 +142,14 @@ function fitsLimit(comparison: Comparison, limit: Comparison["before"]): boolean
   return limit !== undefined && !breaksLimit({ ...bound, limit }, delta, add(initial, delta));
 }
 
-/** A row that was beyond its limit may come closer to it, or keep its distance without a change in that direction. */
+/** An existing row that was beyond its limit may come closer, or keep its distance without a change in that direction. */
 function holdsAfter(comparison: Comparison): boolean {
-  const { bound, initial, delta, before, after } = comparison;
+  const { bound, initial, delta, isNew, before, after } = comparison;
   if (after === "exempt") return true;
   if (after === undefined) return before === undefined && !isApproaching(comparison);
   const headroom = getLimitHeadroom(add(initial, delta), { ...bound, limit: after });
   if (headroom >= 0) return true;
-  if (before === "exempt" || before === undefined) return false;
+  if (isNew || before === "exempt" || before === undefined) return false;
   const earlier = getLimitHeadroom(initial, { ...bound, limit: before });
   return isApproaching(comparison) ? headroom > earlier : headroom >= earlier;
 }

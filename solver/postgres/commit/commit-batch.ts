@@ -90,7 +90,7 @@ export function announceWarnings({ noticeOnce }: CommitTarget, { steps }: Commit
 }
 
 function partitionByAppliedIds(
-  { inputFormat, failsOnIdConflict }: CommitTarget,
+  { table, inputFormat, failsOnIdConflict }: CommitTarget,
   entries: readonly BatchEntry[],
   records: QueryRows,
 ): Pick<CommitOutcome, "alreadyApplied" | "idConflicts"> & Pick<DecidedStep, "newEntries"> {
@@ -103,7 +103,10 @@ function partitionByAppliedIds(
     const { id, handler } = entry.request;
     const [, operation, input] = recordsById.get(id) ?? [];
     if (input === undefined) newEntries.push(entry);
-    else if (operation === handler && isSameInput(inputFormat, entry, input ?? "null"))
+    else if (
+      operation === handler &&
+      isSameInput(inputFormat, table.keyColumns, entry, input ?? "null")
+    )
       alreadyApplied.add(entry);
     else {
       const recorded = formatRecordedInput(inputFormat, operation ?? "", input ?? "null");

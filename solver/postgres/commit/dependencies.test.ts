@@ -123,3 +123,22 @@ describe("while an admitter that reads holds is in its callback,", () => {
     expect(await db.sql(`select pg_try_advisory_xact_${call}`).finally(release)).toEqual([[false]]);
   });
 });
+
+test.for([
+  ["not exists (table holds)", 1],
+  ["is_free()", 1],
+  ["spent < 9", 0],
+] as const)(
+  "with row-level security on holds, the rule %s has %i warnings",
+  async ([sql, count]) => {
+    const db =
+      await createDatabase(`${schemaSql}; alter table holds enable row level security, force row level security;
+    create function is_free() returns boolean language sql as 'select not exists (table holds)'`);
+    const notices: string[] = [];
+    const sources = [createRulesFile({ conditions: { free: { sql } } })];
+    await db.open({ sources, onNotice: (notice) => notices.push(notice) });
+    expect(notices.filter((notice) => notice.includes("may hide rows of holds"))).toHaveLength(
+      count,
+    );
+  },
+);

@@ -1,17 +1,22 @@
 import type { QuerySession } from "../session.ts";
 import { type AdmitterLocks, chooseReadLocks } from "../table/admitter-locks.ts";
-import { type InspectedObjects, readCatalogVersion } from "../table/catalog-version.ts";
+import {
+  findResolvedNames,
+  type InspectedObjects,
+  readCatalogVersion,
+} from "../table/catalog-version.ts";
 import { findChanges, findSources, listWritten } from "../table/changes.ts";
 import type { IdsTable } from "../table/ids-table.ts";
-import { findReach, findReads, inspectInTransaction } from "../table/reach.ts";
+import { findFilteredTables, findReach, findReads, inspectInTransaction } from "../table/reach.ts";
 import type { BalanceTable } from "../table/table.ts";
 import type { TableModel } from "./model.ts";
+import { mayUpdateRowTwice } from "./repeated-updates.ts";
 import { findSerialCause } from "./serial-cause.ts";
 import { bindWrites, toEmbeddedInsert, type UserWrites } from "./user-writes.ts";
 
 /** What the rules read and what a transaction changes. It holds while the `catalog` keeps its version. */
 export type Dependencies = {
-  /** Why one operation may change the value of a rule, so that operations must be decided one at a time. */
+  /** Why operations must be decided one at a time: usually, one of them may change the value of a rule. */
   readonly serialCause: string | undefined;
   /**
    * Whether a rule may read other rows. A statement that has waited for a lock sees those as they were before the
@@ -23,8 +28,10 @@ export type Dependencies = {
   readonly locks: AdmitterLocks;
   /** Whether a transaction may change tables that `locks` does not cover. */
   readonly changesOtherTables: boolean;
-  /** The user's only statement, if it is an insert that reads no table, and so cannot tell when the balances change. */
+  /** The user's only statement, if it is a prepared insert that reads no table, and so cannot tell when the balances change. */
   readonly blindInsert: string | undefined;
+  /** The names of the tables in which row-level security may hide rows from the rules. */
+  readonly filteredTables: readonly string[];
   readonly catalog: InspectedObjects & { readonly version: string };
 };
 
@@ -65,7 +72,9 @@ async function inspect(
   );
   const changes =
     userWrites?.callback === undefined ? found : { ...found, opaque: "the write callback" };
-  const serialCause = findSerialCause({ ...table, oid }, reads, changes);
+  const serialCause =
+    findSerialCause({ ...table, oid }, reads, changes) ??
+    writes.find((each) => each.serialCause)?.serialCause;
   const readTables =
     reads.opaque === undefined ? await findSources(session, reads.relations) : "all";
   const { exclusive, shared } = chooseReadLocks(readTables, model.program.rules?.lock === "tables");
@@ -73,12 +82,20 @@ async function inspect(
     ...[reads, ...writes].flatMap((each) => each.relations),
     ...changes.tables.map((each) => each.oid),
   ];
-  const functions = [...reads.functions, ...changes.functions].map((each) => each.oid);
-  const objects = { names, relations: [...new Set(relations)], functions };
+  const reached = [...reads.functions, ...changes.functions];
+  const code = [
+    table.rowExpressions.source,
+    ...writes.map(({ sql }) => sql),
+    ...reached.map(({ definition }) => definition),
+  ];
+  const resolved = await findResolvedNames(session, code.join("\n"));
+  const functions = [...new Set([...reached.map((each) => each.oid), ...resolved.functions])];
+  const objects = { names, relations: [...new Set(relations)], functions, enums: resolved.enums };
   const [version] = await session(readCatalogVersion(objects));
   const [write, secondWrite] = writes;
   const isBlind =
     secondWrite === undefined &&
+    userWrites?.statements[0]?.name !== undefined &&
     write?.relations.length === 1 &&
     !ownTables.includes(write.relations[0] ?? "") &&
     changes.functions.every((each) => each.relations.length === 0);
@@ -94,6 +111,7 @@ async function inspect(
     },
     changesOtherTables: hasWritingCode || changes.tables.some((each) => each.isThroughForeignKey),
     blindInsert: isBlind ? toEmbeddedInsert(write.sql) : undefined,
+    filteredTables: await findFilteredTables(session, reads),
     catalog: { ...objects, version: version?.[0]?.[0] ?? "" },
   };
 }
@@ -106,7 +124,11 @@ async function planWrites(
   const writes = [];
   for (const [index, statement] of bindWrites(userWrites, [], 0).entries()) {
     const reach = await findReach(session, statement);
-    writes.push({ ...reach, label: `the statement at /writes/${index}`, sql: sqls[index] ?? "" });
+    const label = `the statement at /writes/${index}`;
+    const serialCause = (await mayUpdateRowTwice(session, statement))
+      ? `${label} may match one row with several legs, and PostgreSQL would apply only one; group "admitted" by that row first`
+      : undefined;
+    writes.push({ ...reach, label, sql: sqls[index] ?? "", serialCause });
   }
   return writes;
 }

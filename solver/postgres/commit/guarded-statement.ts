@@ -2,7 +2,11 @@ import { fromBigInt } from "../../bosatsu/evaluate/int.ts";
 import { isRowBound, isRowExpression, type RuleBound, type Rules } from "../../declared/rules.ts";
 import type { SqlStatement } from "../session.ts";
 import { formatTryLocks } from "../table/admitter-locks.ts";
-import { formatColumnVersions } from "../table/catalog-version.ts";
+import {
+  formatColumnVersions,
+  formatEnumVersions,
+  formatFunctionVersions,
+} from "../table/catalog-version.ts";
 import { canConflateKeys, formatUnits } from "../table/column-types.ts";
 import type { IdsTable } from "../table/ids-table.ts";
 import {
@@ -56,15 +60,15 @@ export function probe(table: BalanceTable, { catalog }: Dependencies): SqlStatem
  */
 function formatStamp(
   { columns }: BalanceTable,
-  { relations, functions }: Dependencies["catalog"],
+  { relations, functions, enums }: Dependencies["catalog"],
 ): string {
-  const select = (item: string, catalog: string, oids: readonly string[]) =>
-    `array(select (select ${item} from ${catalog} where oid = id) from (select unnest('{${oids.join()}}'::oid[])) as wanted (id))`;
   const triggers = "array(select xmin from pg_trigger where tgrelid = id and not tgisinternal)";
+  const relation = `concat(xmin, pg_table_is_visible(id), case when relhastriggers then ${triggers} end)`;
   const parts = [
     "current_setting('transaction_isolation')",
-    select(`concat(xmin, case when relhastriggers then ${triggers} end)`, "pg_class", relations),
-    ...(functions.length === 0 ? [] : [select("xmin", "pg_proc", functions)]),
+    `array(select (select ${relation} from pg_class where oid = id) from (select unnest('{${relations.join()}}'::oid[])) as wanted (id))`,
+    ...(functions.length === 0 ? [] : [formatFunctionVersions(`'{${functions.join()}}'`)]),
+    ...(enums.length === 0 ? [] : [formatEnumVersions(`'{${enums.join()}}'`)]),
   ];
   // Renaming a column leaves `pg_class` as it is, and could make a rule read a column generated from the balance.
   if (columns.some(({ generation }) => generation !== null))
@@ -80,6 +84,7 @@ export function prepareGuardedStatement(
   tables: GuardedTables,
 ): (batch: GuardedBatch) => SqlStatement {
   const { table } = tables;
+  const { isPreparable, readsClock } = table.rowExpressions;
   const { rowTest, keyLists } = buildRowTest(tables);
   const insert = formatInsert(tables, `$${fixedParameterCount + keyLists.length + 1}`);
   const waiting = { name: "guarded", text: formatStatement(tables, rowTest, insert, "") };
@@ -107,8 +112,9 @@ export function prepareGuardedStatement(
       ...keyLists,
       ...(legs === undefined ? [] : [legs]),
     ];
-    const { name, text } = skipsLocked ? skipping : waiting;
-    return { name, text, values };
+    // The server tests a row before it waits for it, and again only if the row has changed.
+    const { name, text } = skipsLocked || readsClock ? skipping : waiting;
+    return { name: isPreparable ? name : undefined, text, values };
   };
 }
 

@@ -8,7 +8,7 @@ import type { Admitter, Verdict, WriteCallback } from "../index.ts";
 const { createDatabase } = await useTestServer();
 
 const schemaSql = `
-create table accounts (account text primary key, balance int, reserved int, updated_at timestamptz);
+create table accounts (account text primary key, balance int, reserved int default 3, updated_at timestamptz);
 create table holds (account text, amount int);
 create table history (position serial, id text, account text, change int, is_pending boolean default true)`;
 
@@ -36,10 +36,12 @@ const rowTriggerSqls = [
   "new.reserved = new.reserved + old.balance - new.balance",
 ];
 
+/** `dee` has no row at first. */
+const keyArbitrary = fc.constantFrom("ann", "bo", "cy", "dee");
 const moveArbitrary = fc.record({
   operation: fc.constantFrom("take", "add", "move"),
-  source: fc.constantFrom("ann", "bo", "cy"),
-  target: fc.constantFrom("ann", "bo", "cy"),
+  source: keyArbitrary,
+  target: keyArbitrary,
   amount: fc.integer({ min: 1, max: 3 }),
   change: fc.integer({ min: -3, max: 4 }),
 });
@@ -59,6 +61,7 @@ const batchArbitrary = fc.oneof(
 const caseArbitrary = fc.record({
   limit: fc.constantFrom("reserved", ...limitSqls),
   check: fc.constantFrom(undefined, "before", "after"),
+  newKeys: fc.constantFrom(0, 5),
   lock: fc.constantFrom(undefined, "tables"),
   condition: fc.constantFrom(...conditionSqls),
   effect: fc.constantFrom(...effectSqls),
@@ -83,7 +86,7 @@ function createCodeSql({ effect, carrier, rowTrigger }: Case): string {
     ${rowTrigger ? "create trigger t before update on accounts for each row execute function on_account()" : ""}`;
 }
 
-function open(db: Database, { limit, check, lock, condition, effect, carrier }: Case) {
+function open(db: Database, { limit, check, lock, newKeys, condition, effect, carrier }: Case) {
   const fields = { amount: "amount", notes: ["target", "change"] };
   const rules = createRulesFile({
     operations: {
@@ -99,6 +102,7 @@ function open(db: Database, { limit, check, lock, condition, effect, carrier }: 
       ...(carrier === "function" ? ["select apply()"] : []),
     ],
     lock,
+    newKeys,
   });
   const write: WriteCallback = (_, client) => client.query("select apply()");
   return db.open({ sources: [rules], write: carrier === "callback" ? write : undefined });
@@ -106,31 +110,37 @@ function open(db: Database, { limit, check, lock, condition, effect, carrier }: 
 
 // The oracle applies one operation in plain SQL, and uses none of the solver's code.
 
-async function replay(db: Database, { limit, check, condition }: Case, move: Move) {
+async function replay(db: Database, { limit, check, newKeys, condition }: Case, move: Move) {
   const { operation, source, target, amount, change } = move;
   const deltas = new Map([[source, operation === "add" ? amount : -amount]]);
   if (operation === "move") deltas.set(target, (deltas.get(target) ?? 0) + amount);
-  const [[isOpen] = []] = await db.sql(
-    `select ${condition} from accounts where account = '${source}'`,
-  );
+  const read = async (sql: string): Promise<Record<string, number>> =>
+    Object.fromEntries(await db.sql(`select account, (${sql})::int from accounts`));
+  const readHeadroom = () => read(`balance - ${limit}`);
+  const existing = await readHeadroom();
+  const create = (key: string) =>
+    `insert into accounts values ('${key}', ${newKeys}) on conflict do nothing`;
+  await db.sql(`begin; ${create("dee")}`);
+  const before = { ...(await readHeadroom()), ...existing };
+  const isOpen = (await read(condition))[source];
+  await db.sql("rollback");
   if (!isOpen && operation !== "add") return "refused";
-  const readHeadroom = async (): Promise<Record<string, number>> =>
-    Object.fromEntries(await db.sql(`select account, (balance - ${limit})::int from accounts`));
-  const before = await readHeadroom();
   const updates = Array.from(
     deltas,
-    ([key, delta]) => `update accounts set balance = balance + ${delta} where account = '${key}';`,
+    ([key, delta]) =>
+      `${create(key)}; update accounts set balance = balance + ${delta} where account = '${key}';`,
   );
   await db.sql(`begin; ${updates.join("")}
     insert into history (account, change) values ('${source}', ${change}); select apply()`);
   const after = await readHeadroom();
   const rows = Array.from(
     deltas,
-    ([key, delta]) => [delta, before[key] ?? 0, after[key] ?? 0] as const,
+    ([key, delta]) => [delta, before[key] ?? 0, after[key] ?? 0, key in existing] as const,
   );
   const fitsBefore = rows.every(([delta, from]) => delta >= 0 || from + delta >= 0);
   const fitsAfter = rows.every(
-    ([delta, from, to]) => to >= 0 || to > from || (to === from && delta >= 0),
+    ([delta, from, to, existed]) =>
+      to >= 0 || (existed && (to > from || (to === from && delta >= 0))),
   );
   const isAfter = check === undefined ? limit !== "reserved" : check === "after";
   const fits = isAfter ? fitsAfter : fitsBefore;

@@ -17,7 +17,7 @@ export type LockedRows = {
 
 /**
  * Begins the transaction and locks the rows. The applied ids are read afterwards, so that they include those committed
- * by earlier lock holders. So are the expressions of the rules, if they read other rows.
+ * by earlier lock holders. So are the expressions of the rules, if they read other rows or the clock.
  */
 export async function lockAndRead(
   session: QuerySession,
@@ -28,7 +28,7 @@ export async function lockAndRead(
   const { model, table, ids, paddedKeys, isDryRun, lockWaitMs, locks, readsOtherRows } = target;
   const storableKeys = [...keys].filter(table.canStore);
   const requestedIds = entries.map(({ request }) => request.id);
-  const rereads = !isDryRun && readsOtherRows;
+  const rereads = !isDryRun && (readsOtherRows || table.rowExpressions.readsClock);
   const pendingRead = session(
     isDryRun
       ? sql.beginDryRun(previewsRows(target))

@@ -1,3 +1,4 @@
+import type { Int } from "../../bosatsu/evaluate/int.ts";
 import { type QueryRequest, type QueryRows, type QuerySession, sendRequests } from "../session.ts";
 import { formatUnits } from "../table/column-types.ts";
 import * as sql from "../table/statements.ts";
@@ -22,6 +23,14 @@ export function createRows(table: BalanceTable, rows: sql.NewRows): QueryRequest
 /** Returns whether the rules have SQL to evaluate on rows that do not exist yet. */
 export function previewsRows({ model, table }: CommitTarget): boolean {
   return model.program.rules?.newKeys !== undefined && table.rowExpressions.source !== "";
+}
+
+/**
+ * Returns whether a new row is inserted with its initial balance and then updated. It must be if the rules were tried on
+ * such a row, or if a trigger would take the initial balance for part of the batch's change.
+ */
+export function startsAtInitialBalance(target: CommitTarget, initial: Int): boolean {
+  return previewsRows(target) || (initial !== 0 && target.facts.triggers.length > 0);
 }
 
 /**

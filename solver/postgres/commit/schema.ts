@@ -52,14 +52,28 @@ export async function refreshSchema(
     if (version?.[0]?.[0] === dependencies.catalog.version) return dependencies;
     inspection.dependencies = undefined;
   }
+  // The server keeps the meaning of some names in prepared statements and functions.
+  await session({ text: "discard plans" });
   const options = { ...target.options, resolvedName: [table.schema, table.name] };
   const inspected = await inspectColumns(session, model, options);
   Object.assign(target, await inspectWrites(session, model, inspected, options));
   const current = await inspectDependencies(session, target);
   if (!(await hasSameColumns(session, inspected)))
     throw new TransactionConflict("the schema keeps changing");
+  announceFilteredTables(current, target.noticeOnce);
   inspection.dependencies = current;
   return current;
+}
+
+export function announceFilteredTables(
+  { filteredTables }: Dependencies,
+  noticeOnce: CommitTarget["noticeOnce"],
+): void {
+  for (const name of filteredTables)
+    noticeOnce(
+      `filtered ${name}`,
+      `Warning: row-level security may hide rows of ${name} from the rules, which would then admit too much. Give this role a policy for all of them, or read them in a "security definer" function.`,
+    );
 }
 
 /** Detects a migration between the inspection of the columns and the reading of the catalog's version. */

@@ -77,8 +77,7 @@ async function runAlone(
     // A constraint that repeats the limit must not turn a deferral into a failure.
     if (!isDoubtful || !isRejection(error)) throw error;
   }
-  const judgment =
-    rowsAfter && judgeLimits(target, hoped.problem, snapshot.selectedRows, rowsAfter);
+  const judgment = rowsAfter && judgeLimits(target, hoped.problem, snapshot, rowsAfter);
   const step = judgment
     ? toStep(entry, decideOn(judgment), judgment.warnings)
     : toStep(entry, before);

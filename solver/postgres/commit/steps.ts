@@ -3,19 +3,20 @@ import type { BatchDecision } from "../../admission/decide-batch.ts";
 import { getWitnessOrder } from "../../admission/replay/orders.ts";
 import type { Int } from "../../bosatsu/evaluate/int.ts";
 import { AdmissionError } from "../error.ts";
-import type { QueryRows } from "../session.ts";
+import { type QueryRows, sendRequests } from "../session.ts";
 import { parseUnits } from "../table/column-types.ts";
 import { assertNoPaddedDuplicates } from "../table/padded-keys.ts";
 import type { BalanceTable } from "../table/table.ts";
 import { listAdmittedOperations } from "./admitted-operations.ts";
 import { type StepWrites, startWrites } from "./apply-writes.ts";
-import type { LimitWarning } from "./broken-limits.ts";
+import { findLimitBrokenByNewRow, type LimitWarning } from "./broken-limits.ts";
 import { type DecidedRows, decideRows, type RowSnapshot } from "./decide-rows.ts";
 import type { LockedRows } from "./lock-and-read.ts";
 import type { BatchEntry } from "./model.ts";
 import { previewNewRows, previewsRows } from "./new-rows.ts";
 import { TransactionConflict } from "./retry.ts";
 import type { BatchScope } from "./scope.ts";
+import { formatSerialNotice } from "./serial-cause.ts";
 import type { CommitTarget } from "./target.ts";
 import { listFinalChecks, type Transaction } from "./transaction.ts";
 import { buildWriteSet } from "./write-set.ts";
@@ -36,11 +37,15 @@ export async function runTogether(
   { rows, spellings }: LockedRows,
   scope: BatchScope,
 ): Promise<DecidedStep> {
-  const { target, needs } = transaction;
+  const { session, target, needs } = transaction;
   const snapshot = await takeSnapshot(transaction, scope, newEntries.length === 0 ? [] : rows);
+  checkNewRows(transaction, snapshot);
   const decided = decideRows(target.model, newEntries, snapshot, target);
   checkSpellings(target, decided, snapshot, spellings);
   const writes = prepareWrites(target, newEntries, decided, snapshot);
+  // SQL that was prepared before a migration could turn every operation away.
+  if (writes === undefined && !target.isDryRun && target.table.rowExpressions.source !== "")
+    await sendRequests(session, listFinalChecks(transaction));
   // The server writes while the handlers are replayed. Nothing is committed unless both succeed.
   const pending =
     writes &&
@@ -74,6 +79,15 @@ export async function takeSnapshot(
     ...snapshot,
     selectedRows: [...rows, ...(await previewNewRows(session, table, snapshot))],
   };
+}
+
+/** Restarts one operation at a time if a new row starts beyond a limit, since escrow would let any operation move it back. */
+function checkNewRows({ target, needs }: Transaction, snapshot: RowSnapshot): void {
+  const limit = previewsRows(target) ? findLimitBrokenByNewRow(target, snapshot) : undefined;
+  if (limit === undefined) return;
+  needs.serialCause = `a new row starts beyond the limit ${quoteInput(limit.name)}`;
+  if (!target.isDryRun) throw new TransactionConflict(needs.serialCause);
+  target.noticeOnce("serial", formatSerialNotice(target.table, needs.serialCause, true));
 }
 
 export function checkSpellings(

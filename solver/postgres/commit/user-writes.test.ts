@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { accountsTableSql, transfer, useTestServer } from "../database.testing.ts";
+import { accountsTableSql, createRulesFile, transfer, useTestServer } from "../database.testing.ts";
 import { openObservedTarget, settle } from "./paths.testing.ts";
 
 const { createDatabase } = await useTestServer();
@@ -81,3 +81,35 @@ test("a prepared write survives a migration that changes its result", async () =
   await db.sql("alter table history add extra int");
   expect(await settle(target, [transfer("b", "ann", "bo", 1)])).toEqual(["admitted"]);
 });
+
+// biome-ignore format: one case per line.
+test.for([
+  ["update totals t set n = n + delta from admitted a where a.account = t.account", true],
+  ["with a as materialized (table admitted) update totals t set n = n + delta from a where a.account = t.account", true],
+  ["insert into totals select account, delta from admitted on conflict (account) do update set n = totals.n + excluded.n", true],
+  ["update totals t set n = n + d from (select account, sum(delta) as d from admitted group by 1) a where a.account = t.account", false],
+  ["update totals t set n = n + (select sum(delta) from admitted a where a.account = t.account) where account in (select account from admitted)", false],
+  ["insert into totals select account, sum(delta) from admitted group by 1 on conflict (account) do update set n = totals.n + excluded.n", false],
+] as const)("the write %s counts every operation of a batch, one at a time: %s", async ([write, isSerial]) => {
+  const db = await createDatabase(`${accountsTableSql};
+    create table totals (account text primary key, n int); insert into totals values ('ann', 0), ('bo', 0)`);
+  const { exitCode, stderr } = await db.admit({
+    "rules.json": createRulesFile({ writes: [write] }).text,
+    "batch.csv": "id,source,target,amount\na,ann,bo,1\nb,ann,bo,2\nc,ann,bo,4\n",
+  });
+  expect(await db.sql("select n from totals order by account")).toEqual([[-7], [7]]);
+  expect([exitCode, stderr.includes("one at a time")]).toEqual([0, isSerial]);
+});
+
+test.for([[0], [{ sql: "0" }]])(
+  "with the limit %j, triggers see a new row's initial balance and then its change",
+  async ([atLeast]) => {
+    const db =
+      await createDatabase(`${accountsTableSql}; create table log (event text, balance int);
+      create function log() returns trigger language plpgsql as $$ begin insert into log values (tg_op, new.balance); return null; end $$;
+      create trigger log after insert or update on accounts for each row when (new.account = 'dee') execute function log()`);
+    const sources = [createRulesFile({ limits: { floor: { atLeast } }, newKeys: 10 })];
+    await (await db.open({ sources })).submit(transfer("a", "ann", "dee", 50));
+    expect((await db.sql("table log")).flat()).toEqual(["INSERT", 10, "UPDATE", 60]);
+  },
+);

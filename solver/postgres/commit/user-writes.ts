@@ -3,6 +3,7 @@ import type { DatabaseConnection } from "../connection.ts";
 import { AdmissionError } from "../error.ts";
 import { QueryFailure, type QuerySession, type SqlStatement } from "../session.ts";
 import type { BalanceTable } from "../table/table.ts";
+import { expandCode, hasRelativeTime } from "../table/user-code.ts";
 import type { TransactionClient, WriteCallback } from "../types.ts";
 import type { EncodedOperation } from "./admitted-operations.ts";
 import { encodeLegs, listAdmittedColumns, mayReadInput, selectAdmitted } from "./admitted-table.ts";
@@ -41,6 +42,7 @@ export async function prepareUserWrites(
     const rest = match === null ? text : `, ${text.slice(match[0].length)}`;
     return `with ${match?.[1] ?? ""} admitted as (${selectAdmitted(table, "$1")})\n${rest}`;
   });
+  const prepared: SqlStatement[] = [];
   for (const [index, text] of statements.entries()) {
     const plan = await session({ text: `explain verbose ${text}`, values: ["[]"] }).catch(
       (error: unknown) => {
@@ -58,25 +60,17 @@ export async function prepareUserWrites(
       },
     );
     readsInput ||= mayReadInput(writes[index] ?? "", plan.join());
+    const isPrepared = !hasRelativeTime(await expandCode(session, writes[index] ?? ""));
+    prepared.push({ text, isUserCode: true, name: isPrepared ? `write ${index}` : undefined });
   }
-  const prepared = statements.map((text, index) => ({
-    text,
-    isUserCode: true,
-    ...(relativeTimePattern.test(text) ? {} : { name: `write ${index}` }),
-  }));
   return { statements: prepared, callback, readsInput };
 }
 
-/** The server reads these literals when it parses a statement, so a prepared one would keep their first value. */
-const relativeTimePattern = /['$][^'$]*\b(?:now|today|tomorrow|yesterday)\b(?!\s*\()/i;
-
 const insertPattern = new RegExp(String.raw`^(${blank}insert\b[^;]*);?\s*$`, "i");
 
-/** Returns an insert without its semicolon, or undefined if the statement cannot be part of a prepared `with` query. */
+/** Returns an insert without its semicolon, or undefined if the statement cannot be part of a `with` query. */
 export function toEmbeddedInsert(sql: string): string | undefined {
-  return /\breturning\b/i.test(sql) || relativeTimePattern.test(sql)
-    ? undefined
-    : insertPattern.exec(sql)?.[1];
+  return /\breturning\b/i.test(sql) ? undefined : insertPattern.exec(sql)?.[1];
 }
 
 /** Returns the statements for these operations, which follow `earlierCount` admitted ones in their batch. */

@@ -1,11 +1,12 @@
 import { getReserved } from "../../admission/decide/escrow.ts";
-import { add, subtract } from "../../bosatsu/evaluate/int.ts";
+import { add, type Int, subtract } from "../../bosatsu/evaluate/int.ts";
 import { formatUnits } from "../table/column-types.ts";
 import type { AppliedOperations, NewRows, RowChanges } from "../table/statements.ts";
-import type { BalanceTable } from "../table/table.ts";
-import { encodeAppliedInput, type InputFormat } from "./applied-inputs.ts";
+import { encodeAppliedInput } from "./applied-inputs.ts";
 import type { DecidedRows, RowSnapshot } from "./decide-rows.ts";
 import type { BatchEntry } from "./model.ts";
+import { startsAtInitialBalance } from "./new-rows.ts";
+import type { CommitTarget } from "./target.ts";
 
 export type WriteSet = {
   readonly applied: AppliedOperations;
@@ -18,8 +19,9 @@ export function buildWriteSet(
   { problem, decision }: DecidedRows,
   entries: readonly BatchEntry[],
   snapshot: RowSnapshot,
-  { inputFormat, table }: { readonly inputFormat: InputFormat; readonly table: BalanceTable },
+  target: CommitTarget,
 ): WriteSet | undefined {
+  const { inputFormat, table } = target;
   const { scale } = inputFormat;
   const admitted = entries.filter((_, index) => decision.admitted[index]);
   if (admitted.length === 0) return undefined;
@@ -29,6 +31,17 @@ export function buildWriteSet(
   const versioned = new Set(
     table.versionColumn === undefined ? [] : admitted.flatMap(({ footprint }) => footprint),
   );
+  const update = (key: string, initial: Int, delta: Int): void => {
+    changes.keys.push(key);
+    changes.deltas.push(formatUnits(delta, scale));
+    changes.balances.push(formatUnits(add(initial, delta), scale));
+  };
+  const create = (key: string, initial: Int, delta: Int): void => {
+    const isUpdated = delta !== 0 && startsAtInitialBalance(target, initial);
+    created.keys.push(key);
+    created.balances.push(formatUnits(isUpdated ? initial : add(initial, delta), scale));
+    if (isUpdated) update(key, initial, delta);
+  };
   let requiredKeys: ReadonlySet<string> | undefined;
   for (const [index, { key, initial, sumOf }] of problem.keys.entries()) {
     if (sumOf !== undefined) continue;
@@ -36,17 +49,10 @@ export function buildWriteSet(
       getReserved(decision.reserved, "credits", index),
       getReserved(decision.reserved, "debits", index),
     );
-    const balance = formatUnits(add(initial, delta), scale);
     if (!snapshot.rows.has(key)) {
       requiredKeys ??= findRequiredKeys(admitted, snapshot);
-      if (!requiredKeys.has(key)) continue;
-      created.keys.push(key);
-      created.balances.push(balance);
-    } else if (delta !== 0 || versioned.has(key)) {
-      changes.keys.push(key);
-      changes.deltas.push(formatUnits(delta, scale));
-      changes.balances.push(balance);
-    }
+      if (requiredKeys.has(key)) create(key, initial, delta);
+    } else if (delta !== 0 || versioned.has(key)) update(key, initial, delta);
   }
   const applied = {
     ids: admitted.map(({ request }) => request.id),

@@ -15,7 +15,7 @@ export async function findLockedKeys(
       session(
         sql.begin(0, lockWaitMs),
         sql.readRows(table, storableKeys),
-        { ...lock, name: "probe", text: `${lock.text} skip locked` },
+        { ...lock, name: lock.name && "probe", text: `${lock.text} skip locked` },
         { text: "rollback" },
       ),
     );

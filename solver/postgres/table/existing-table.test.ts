@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import {
   accountsTableSql,
   collectOutcomes,
@@ -125,6 +125,75 @@ describe("the ids table", () => {
 });
 
 describe("a retry", () => {
+  test.for([
+    ["alter table accounts rename to wallets", { table: "wallets" }],
+    ["alter table accounts rename balance to credit", { "balance-column": "credit" }],
+    [
+      "alter table accounts rename to moved; alter table moved set schema public",
+      { table: "public.moved" },
+    ],
+  ] as const)("is already applied after: %s", async ([change, flags]) => {
+    const db = await createDatabase();
+    await db.admit(rent);
+    await admin.query(`set local search_path = ${db.role}; ${change}`);
+    onTestFinished(async () => void (await admin.query("drop table if exists public.moved")));
+    for (const _ of ["finds the ids table", "has recorded the new name"])
+      expect((await db.admit(rent, flags)).stdout).toContain("Already applied");
+  });
+
+  test("is a new operation in another table or column, even if the first was dropped", async () => {
+    const db =
+      await createDatabase(`${accountsTableSql}; alter table accounts add credit int default 50;
+      create table wallets (like accounts including all); insert into wallets table accounts`);
+    for (const [flags, change] of [
+      [{}, "alter table accounts drop balance"],
+      [{ "balance-column": "credit" }, "drop table accounts"],
+      [{ table: "wallets" }, ""],
+    ] as const) {
+      expect((await db.admit(rent, flags)).stdout).toContain("Committed 1 operation");
+      await db.sql(change);
+    }
+  });
+
+  test.for([
+    ["accounts", "part"],
+    ["part", "accounts"],
+  ] as const)(
+    "of %s in %s, which has the same rows, needs the first ids table",
+    async ([first, table]) => {
+      const db = await createDatabase(
+        accountsTableSql.replace(
+          ";",
+          " partition by list (account); create table part partition of accounts default;",
+        ),
+      );
+      await db.admit(rent, { table: first });
+      const { exitCode, stderr } = await db.admit(rent, { table });
+      expect([exitCode, (await db.readBalances()).bo]).toEqual([2, "70"]);
+      const ids = /--ids-table (\S+)/.exec(stderr)?.[1] ?? "";
+      expect(await db.admit(rent, { table, "ids-table": ids })).toMatchObject({
+        stderr: "",
+        stdout: expect.stringContaining("Already applied"),
+      });
+    },
+  );
+
+  test.for(["text", "date"])(
+    "is already applied after a %s key becomes a timestamp",
+    async (type) => {
+      const db =
+        await createDatabase(`create table accounts (account ${type} primary key, balance int);
+      insert into accounts values ('2027-01-05', 9), ('2027-01-06', 9)`);
+      const batch = toBatch("a,2027-01-05,2027-01-06,1");
+      await db.admit(batch);
+      await db.sql("alter table accounts alter account type timestamp using account::timestamp");
+      expect((await db.admit(batch)).stdout).toContain("Already applied");
+      expect((await db.admit(toBatch("a,2027-01-05 09:00,2027-01-06,1"))).stderr).toContain(
+        "other contents",
+      );
+    },
+  );
+
   test("is already applied at every scale, and an amount that differs by a power of ten is refused", async () => {
     const db = await createDatabase(
       `${accountsTableSql.replace("bigint", "numeric")}; ${createOldIdsSql(idsTable)}`,
@@ -185,3 +254,27 @@ test("an operation fails if it would create a key that differs from another only
     "fay  ",
   ]);
 });
+
+test.for([
+  ["create rule log as on update to accounts do also notify changed", {}, 'rewrite rule "log"'],
+  [
+    "create rule log as on insert to accounts do also notify changed",
+    { newKeys: 0 },
+    "with a trigger",
+  ],
+  [
+    "alter table accounts drop constraint accounts_pkey; create unique index on accounts (account) where note is null",
+    {},
+    "is unique only where (note IS NULL); use the primary key",
+  ],
+] as const)(
+  "after %s, even a dry run is refused with a way through",
+  async ([change, rules, message]) => {
+    const db = await createDatabase(`${accountsTableSql}; ${change}`);
+    const files = { ...rent, "rules.json": createRulesFile(rules).text };
+    expect(await db.admit(files, { "dry-run": true })).toMatchObject({
+      exitCode: 2,
+      stderr: expect.stringContaining(message),
+    });
+  },
+);

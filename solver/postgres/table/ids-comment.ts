@@ -8,6 +8,8 @@ const recordSchema = z.object({
   schema: z.string().optional(),
   table: z.string(),
   column: z.string(),
+  /** The table's oid and the column's number, which a rename keeps. Releases before 0.6.0 wrote none. */
+  origin: z.string().optional(),
   /** The scale of the recorded amounts that have no decimal point. */
   scale: z.int().min(0).max(18),
   /** The triggers, constraints and policies that the user has been told about. */

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
 import { AdmissionError } from "../error.ts";
 import { QueryFailure, type QuerySession } from "../session.ts";
 import {
@@ -9,6 +10,12 @@ import {
 } from "./catalog.ts";
 import { formatCommentSql, type IdsRecord, parseIdsComment } from "./ids-comment.ts";
 import { checkIdsPrivileges, revokeDefaultPrivileges } from "./ids-privileges.ts";
+import {
+  findEarlierIdsTable,
+  findRelationship,
+  readIdentity,
+  type TableIdentity,
+} from "./related-ids.ts";
 import { type BalanceTable, requirePrivilege } from "./table.ts";
 import { formatNetChangeNotice } from "./table-facts.ts";
 
@@ -26,7 +33,11 @@ export type IdsOptions = {
   readonly onNotice: (message: string) => void;
 };
 
-type IdsContext = IdsOptions & { readonly session: QuerySession; readonly table: BalanceTable };
+type IdsContext = IdsOptions & {
+  readonly session: QuerySession;
+  readonly table: BalanceTable;
+  readonly identity: TableIdentity;
+};
 
 const definition = `(id text collate "C" primary key, operation text not null, input text not null, applied_at timestamptz not null default now())`;
 
@@ -40,7 +51,7 @@ export async function openIdsTable(
   options: IdsOptions,
   observers: readonly string[] = [],
 ): Promise<IdsTable | undefined> {
-  const context = { ...options, session, table };
+  const context = { ...options, session, table, identity: await readIdentity(session, table) };
   const relation = await findOrCreate(context);
   const stored = parseIdsComment(relation?.comment ?? null);
   const unannounced = observers.filter((each) => stored?.announced.includes(each) !== true);
@@ -48,14 +59,16 @@ export async function openIdsTable(
   if (relation === undefined) return undefined;
   const sql = quoteIdentifier(relation.schema, relation.name);
   checkIdsTable(relation, sql, options.isDryRun);
-  const own = createRecord(table, relation.schema);
-  const record = { ...(stored ?? own), announced: [...(stored?.announced ?? []), ...unannounced] };
-  if (stored !== undefined && unannounced.length > 0 && !options.isDryRun)
+  const relationship =
+    stored === undefined ? "own" : await findRelationship(context, relation.schema, stored);
+  const own = { ...createRecord(context, relation.schema), scale: stored?.scale ?? table.scale };
+  const announced = [...(stored?.announced ?? []), ...unannounced];
+  const record = { ...(relationship === "own" ? own : (stored ?? own)), announced };
+  if (stored !== undefined && !isDeepStrictEqual(record, stored) && !options.isDryRun)
     await tryStatement(session, formatCommentSql(sql, record));
   const warnings = [
-    stored === undefined
-      ? await adopt(context, relation, record)
-      : await checkRecordedTarget(context, relation, record),
+    stored === undefined ? await adopt(context, relation, record) : undefined,
+    relationship === "other" ? formatSharingWarning(table, relation, record, own) : undefined,
     await checkIdsPrivileges(session, sql),
   ];
   for (const warning of warnings) if (warning !== undefined) options.onNotice(warning);
@@ -69,9 +82,11 @@ async function findOrCreate(context: IdsContext): Promise<CatalogRelation | unde
     return findOrCreateAt(context, path.length === 1 ? [table.schema, ...path] : path);
   }
   const uniquePath = [table.schema, getUniqueName(table.name, table.balance.name)];
+  const defaultPath = [table.schema, getDefaultName(table)];
   const relation =
     (await findRelation(session, uniquePath)) ??
-    (await findOrCreateAt(context, [table.schema, getDefaultName(table)]));
+    (await findRelation(session, defaultPath)) ??
+    (await findOrCreateAt(context, (await findEarlierIdsTable(context)) ?? defaultPath));
   const stored = parseIdsComment(relation?.comment ?? null);
   // `wallet.credits_balance` and `wallet_credits.balance` have the same default name.
   const isTaken =
@@ -82,13 +97,14 @@ async function findOrCreate(context: IdsContext): Promise<CatalogRelation | unde
 }
 
 async function findOrCreateAt(
-  { session, table, isDryRun, onNotice }: IdsContext,
+  context: IdsContext,
   path: readonly string[],
 ): Promise<CatalogRelation | undefined> {
+  const { session, isDryRun, onNotice } = context;
   const existing = await findRelation(session, path);
   if (existing !== undefined || isDryRun) return existing;
   const sql = quoteIdentifier(...path);
-  const create = `create table ${sql} ${definition}; ${formatCommentSql(sql, createRecord(table, path[0]))}`;
+  const create = `create table ${sql} ${definition}; ${formatCommentSql(sql, createRecord(context, path[0]))}`;
   const failure = await tryStatement(session, `begin; ${create}`);
   if (failure === undefined) await revokeDefaultPrivileges(session, sql);
   await session({ text: failure === undefined ? "commit" : "rollback" });
@@ -104,10 +120,13 @@ async function findOrCreateAt(
   return relation;
 }
 
-function createRecord(table: BalanceTable, idsSchema: string | undefined): IdsRecord {
+function createRecord(
+  { table, identity: { origin } }: IdsContext,
+  idsSchema: string | undefined,
+): IdsRecord {
   const schema = table.schema === idsSchema ? {} : { schema: table.schema };
   const { name, balance, scale } = table;
-  return { ...schema, table: name, column: balance.name, scale, announced: [] };
+  return { ...schema, table: name, column: balance.name, origin, scale, announced: [] };
 }
 
 /** PostgreSQL truncates longer identifiers, which could make two balance tables share one ids table. */
@@ -155,20 +174,16 @@ async function adopt(
   return `Warning: ${sql} does not record its table and scale, so retries would not be recognized after a change of scale. The owner can run: ${statement};`;
 }
 
-/** Returns a warning if the ids table belongs to another column. A column that no longer exists was renamed. */
-async function checkRecordedTarget(
-  { session, table }: IdsContext,
+/** Formats the warning about an ids table that belongs to another column. */
+function formatSharingWarning(
+  table: BalanceTable,
   ids: CatalogRelation,
   record: IdsRecord,
-): Promise<string | undefined> {
+  own: IdsRecord,
+): string {
   const path = [record.schema ?? ids.schema, record.table];
-  if (quoteIdentifier(...path) === table.sql && record.column === table.balance.name)
-    return undefined;
-  const other = await findRelation(session, path);
-  if (other?.columns.some(({ name }) => name === record.column) !== true) return undefined;
   const sql = quoteIdentifier(ids.schema, ids.name);
-  const moved = { ...createRecord(table, ids.schema), scale: record.scale };
-  return `Warning: ${sql} has the applied ids of ${quoteIdentifier(...path, record.column)}, so an id that was applied there counts as applied here. Name another table with --ids-table (idsTable), or, if the balances have moved to ${table.sql}, run: ${formatCommentSql(sql, moved)};`;
+  return `Warning: ${sql} has the applied ids of ${quoteIdentifier(...path, record.column)}, so an id that was applied there counts as applied here. Name another table with --ids-table (idsTable), or, if the balances have moved to ${table.sql}, run: ${formatCommentSql(sql, own)};`;
 }
 
 /** Returns the server's message if the statement fails. */

@@ -1,6 +1,6 @@
 import { splitKeyParts } from "../../declared/composite-key.ts";
 import { AdmissionError } from "../error.ts";
-import type { QuerySession } from "../session.ts";
+import { type QuerySession, selectJson } from "../session.ts";
 import type { AdmitterOptions } from "../types.ts";
 import { type CatalogColumn, type CatalogRelation, quoteIdentifier } from "./catalog.ts";
 import { canConflateKeys, createKeyValidator } from "./column-types.ts";
@@ -26,15 +26,17 @@ export async function checkKeyColumns(
 ): Promise<(key: string) => boolean> {
   const validators = keyColumns.map((column) => checkKeyType(column, table, createsRows));
   const names = keyColumns.map(({ name }) => name);
-  const [rows = []] = await session({ text: uniqueKeysSql, values: [table] });
-  const uniqueKeys = rows.map(([json]): readonly string[] => JSON.parse(json ?? "[]"));
+  const indexes = await selectJson<UniqueIndex>(session, uniqueIndexesSql, [table]);
+  const uniqueKeys = indexes
+    .filter(({ predicate }) => predicate === null)
+    .map(({ columns }) => columns);
   // An index on some of the columns makes the key unique too, but `on conflict` needs an index on all of them.
   const isUnique = uniqueKeys.some(
     (index) =>
       index.every((name) => names.includes(name)) &&
       (!createsRows || names.every((name) => index.includes(name))),
   );
-  if (!isUnique) throw new AdmissionError("setup", formatMissingIndex(names, uniqueKeys, table));
+  if (!isUnique) throw new AdmissionError("setup", formatMissingIndex(names, indexes, table));
   const [first, second] = validators;
   if (first !== undefined && second === undefined) return first;
   return (key) => {
@@ -45,16 +47,17 @@ export async function checkKeyColumns(
   };
 }
 
-/** Selects the column names of each valid, non-partial and non-deferred unique index without expressions. */
-const uniqueKeysSql = `
+type UniqueIndex = { readonly columns: readonly string[]; readonly predicate: string | null };
+
+/** Selects each valid and non-deferred unique index without expressions. */
+const uniqueIndexesSql = `
 select (
   select json_agg(a.attname order by k.position)
   from unnest(i.indkey::int2[]) with ordinality as k (number, position)
   join pg_attribute a on a.attrelid = i.indrelid and a.attnum = k.number
-  where k.position <= i.indnkeyatts)::text
+  where k.position <= i.indnkeyatts) as columns, pg_get_expr(i.indpred, i.indrelid) as predicate
 from pg_index i
-where i.indrelid = $1::regclass and i.indisunique and i.indisvalid and i.indimmediate
-  and i.indpred is null and i.indexprs is null
+where i.indrelid = $1::regclass and i.indisunique and i.indisvalid and i.indimmediate and i.indexprs is null
 order by i.indnkeyatts, i.indexrelid`;
 
 function checkKeyType(
@@ -81,12 +84,20 @@ function checkKeyType(
 
 function formatMissingIndex(
   names: readonly string[],
-  uniqueKeys: readonly (readonly string[])[],
+  indexes: readonly UniqueIndex[],
   table: string,
 ): string {
   const quote = (list: readonly string[]) => list.map((name) => quoteIdentifier(name)).join(", ");
   const subject = `The key ${names.length === 1 ? "column" : "columns"} ${quote(names)} of ${table}`;
-  const wider = uniqueKeys.find((index) => names.every((name) => index.includes(name)));
+  const partial = indexes.find(
+    ({ columns, predicate }) => predicate !== null && columns.every((name) => names.includes(name)),
+  );
+  if (partial !== undefined) {
+    return `${subject} cannot identify a row, because the key is unique only where ${partial.predicate}; use the primary key instead, and add that condition to the "conditions" of the rules.`;
+  }
+  const wider = indexes.find(
+    ({ columns, predicate }) => predicate === null && names.every((name) => columns.includes(name)),
+  )?.columns;
   if (wider === undefined) {
     return `${subject} may contain duplicates; use the primary key instead, or run: create unique index on ${table} (${quote(names)}).`;
   }

@@ -4,6 +4,7 @@ import { AdmissionError } from "../error.ts";
 import { QueryFailure, type QuerySession, type SqlStatement } from "../session.ts";
 import { type CatalogColumn, quoteIdentifier } from "./catalog.ts";
 import { findReads, inspectInTransaction } from "./reach.ts";
+import { expandCode, hasRelativeTime } from "./user-code.ts";
 
 /** The SQL expressions of JSON rules, over the columns of the row `a`. */
 export type RowExpressions = {
@@ -21,6 +22,10 @@ export type RowExpressions = {
   readonly conditions: readonly string[];
   /** All expressions as the user wrote them. It is empty if there are none. */
   readonly source: string;
+  /** Whether a statement with the expressions may be prepared. */
+  readonly isPreparable: boolean;
+  /** Whether an expression may read a clock that advances during a wait for a lock. */
+  readonly readsClock: boolean;
   /** A query with every expression, which names the table only if an expression does. It is planned, but never run. */
   readonly probe: SqlStatement;
 };
@@ -64,11 +69,15 @@ export async function prepareRowExpressions(
       isShared: isRowExpression(limit) && (await mayReadOtherRows(session, createProbe([limit]))),
     });
   }
+  const source = checks.map(({ sql }) => sql).join("\n");
+  const code = source === "" ? "" : await expandCode(session, source);
   return {
     probe: createProbe(checks),
     bounds,
     conditions: (rules?.conditions ?? []).map(({ sql }) => toBoolean(sql)),
-    source: checks.map(({ sql }) => sql).join("\n"),
+    source,
+    isPreparable: !hasRelativeTime(code),
+    readsClock: /clock_timestamp|statement_timestamp|timeofday/i.test(code),
   };
 }
 

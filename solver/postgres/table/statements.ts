@@ -37,7 +37,7 @@ export function beginDryRun(previewsRows: boolean): SqlStatement {
 export function readRows(table: BalanceTable, keys: readonly string[]): SqlStatement {
   const { key, balance } = quoteColumns(table);
   const text = `select ${key.text}, a.${balance}::text${formatSelectItems(table.rowExpressions)} from ${table.sql} as a where ${key.isAnyOf("$1")}`;
-  return { name: "read", text, values: [keys] };
+  return { name: table.rowExpressions.isPreparable ? "read" : undefined, text, values: [keys] };
 }
 
 /**
@@ -47,7 +47,7 @@ export function readRows(table: BalanceTable, keys: readonly string[]): SqlState
 export function lockRows(table: BalanceTable, keys: readonly string[]): SqlStatement {
   const read = readRows(table, keys);
   const text = `${read.text} order by ${table.key.columns} for no key update`;
-  return { ...read, name: "lock", text };
+  return { ...read, name: read.name && "lock", text };
 }
 
 /**

@@ -86,6 +86,7 @@ export async function inspectTable(
   requirePrivilege("select", columns, sql);
   if (access !== "read") requirePrivilege("update", [balance], sql);
   if (access === "create") requirePrivilege("insert", columns, sql);
+  await checkRewriteRules(session, sql, access === "create" || rules?.newKeys !== undefined);
   const checked = { name, sql, columns: relation.columns, balance, scale };
   const rowExpressions = await prepareRowExpressions(session, checked, rules);
   const key = createKeySql(keyColumns);
@@ -115,6 +116,24 @@ function requireColumn(
   const names = columns.map((each) => quoteIdentifier(each.name)).join(", ");
   throw createSetupError(
     `${quoteIdentifier(schema, name)} has no column ${quoteInput(columnName)}, only ${names}.`,
+  );
+}
+
+/** The server cannot rewrite the `with` queries that change the rows. In `ev_type`, 2 is UPDATE and 3 is INSERT. */
+async function checkRewriteRules(
+  session: QuerySession,
+  table: string,
+  createsRows: boolean,
+): Promise<void> {
+  const [rows] = await session({
+    text: `select rulename::text from pg_rewrite
+      where ev_class = $1::regclass and ev_type::text = any($2::text[]) and ev_enabled in ('O', 'A') order by 1`,
+    values: [table, createsRows ? ["2", "3"] : ["2"]],
+  });
+  const name = rows?.[0]?.[0];
+  if (typeof name !== "string") return;
+  throw createSetupError(
+    `${table} has the rewrite rule ${quoteIdentifier(name)}, which PostgreSQL cannot apply to the statements of yichus; replace it with a trigger or with "writes".`,
   );
 }
 

@@ -35,6 +35,17 @@ export async function traceCode(session: QuerySession, text: string): Promise<Re
   }
 }
 
+/** Returns the text, followed by the definitions of the functions that it may call. */
+export async function expandCode(session: QuerySession, text: string): Promise<string> {
+  const { functions } = await traceCode(session, text);
+  return [text, ...functions.map(({ definition }) => definition)].join("\n");
+}
+
+/** Returns whether SQL has a literal such as `'now'`, whose first value a prepared statement would keep. */
+export function hasRelativeTime(sql: string): boolean {
+  return /['$][^'$]*\b(?:now|today|tomorrow|yesterday)\b(?!\s*\()/i.test(sql);
+}
+
 /** Returns whether the text has this name as a whole word, in any letter case. */
 export function mentions(text: string, name: string): boolean {
   return new RegExp(String.raw`${toPattern(name)}(?!\w)`, "i").test(text);
