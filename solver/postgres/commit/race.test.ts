@@ -53,7 +53,7 @@ async function raceBatches(
       const session: QuerySession = async (...statements) => {
         const results: QueryRows[] = [];
         for (const each of statements) {
-          const text = withoutTimeLimits(editSql(each.text));
+          const text = withoutStamp(withoutTimeLimits(editSql(each.text)));
           results.push(...(catalogReplies.get(each.text) ?? (await unedited({ ...each, text }))));
         }
         return results;
@@ -79,6 +79,11 @@ function withoutTimeLimits(sql: string): string {
   return sql
     .replace(/lock_timeout = \d+/, "lock_timeout = 0")
     .replace("date_part('epoch', clock_timestamp())", "0");
+}
+
+/** The race resets its tables before each run, which changes their stamp, and no guarded statement would write. */
+function withoutStamp(sql: string): string {
+  return sql.replace(/ = \$1(?=\s+then count)/, "$& or true");
 }
 
 async function withSession<Result>(
@@ -140,7 +145,7 @@ function sell(id: string, tier: string): Operation {
 
 if (includesNightly) {
   test("two services sell the last seat twice without the admitters' lock", async () => {
-    const editSql = (sql: string) => sql.replaceAll("pg_advisory_xact_lock", "num_nulls");
+    const editSql = (sql: string) => sql.replaceAll(/pg_advisory_xact_lock\w*/g, "num_nulls");
     const rule = async (db: pg.Pool) => (await db.query("table venue")).rows[0].used === 100;
     const search = { rule, first: true, preemptions: 1 };
     const race = raceBatches(lastSeat.batches, { ...lastSeat, editSql, search });
