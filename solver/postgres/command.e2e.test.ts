@@ -317,7 +317,7 @@ const failures: readonly (readonly [problem: string, FailureCase, message: strin
   ["a missing column", { flags: { "key-column": "id" } }, 'has no column "id", only "account"'],
   ["a view", { sql: "create view v as table accounts", flags: { table: "v" } }, "is not a table"],
   ["a key without a unique index", { flags: { "key-column": "note" } }, "may contain duplicates"],
-  ["a partial unique index", { sql: "create unique index on accounts (note) where balance > 99", flags: { "key-column": "note" } }, "may contain duplicates"],
+  ["a partial unique index", { sql: "create unique index on accounts (note) where balance > 99", flags: { "key-column": "note" } }, "is unique only where"],
   ["a duplicate in a child table", { sql: "create table child () inherits (accounts); insert into child values ('ann', 1)" }, 'several rows with the key "ann"'],
   ["a floating-point balance", { sql: "alter table accounts alter balance type real" }, "has the type real"],
   ["decimal places without --scale", { sql: `${alterToNumericSql}(9, 2)` }, "declare them with --scale 2 (scale: 2)"],
