@@ -8,6 +8,7 @@ import { addPaddedKeys } from "../table/padded-keys.ts";
 import * as sql from "../table/statements.ts";
 import type { BalanceTable } from "../table/table.ts";
 import type { EncodedOperation } from "./admitted-operations.ts";
+import { findBalanceWriteWarning } from "./balance-writes.ts";
 import { createRows } from "./new-rows.ts";
 import { TransactionConflict } from "./retry.ts";
 import type { Transaction } from "./transaction.ts";
@@ -59,7 +60,10 @@ export async function startWrites(
   });
   return async () => {
     if (callback === undefined) return rowsAfter;
-    await runCallback(connection, callback, operations);
+    await runCallback(connection, callback, operations, (text) => {
+      const warning = findBalanceWriteWarning(table, "the write callback", text);
+      if (warning !== undefined) target.noticeOnce(warning, warning);
+    });
     await sendRequests(session, closing);
     return rowsAfter;
   };

@@ -142,3 +142,22 @@ test.for([
     );
   },
 );
+
+const fee = `update "accounts" set spent = 1, balance = balance - 500 where account = 'house'`;
+const inCallback: WriteCallback = async (_, client) => void (await client.query(fee));
+
+// biome-ignore format: one case per line.
+test.for<[string, Case & { write?: WriteCallback }, string | undefined]>([
+  ["a fee in a write", { writes: [fee] }, "the statement at /writes/0"],
+  ["a fee in a trigger", { setup: trigger("after insert on history", fee), writes: [history] }, 'the function "run"'],
+  ["a fee in the callback", { write: inCallback }, "the write callback"],
+  ["a write that only reads the balance", { writes: ["update accounts set spent = balance where balance = 0"] }, undefined],
+  ["a balance in another table", { writes: ["update stock set balance = 1"] }, undefined],
+])("the warning about an unchecked balance, for %s", async ([, { setup = "", writes, write }, writer]) => {
+  const db = await createDatabase(`${schemaSql}; insert into accounts (account, balance) values ('p', 5), ('q', 5); ${setup}`);
+  const notices: string[] = [];
+  const sources = [createRulesFile({ writes })];
+  const admitter = await db.open({ sources, ...(write && { write }), onNotice: (notice) => notices.push(notice) });
+  await admitter.submit(transfer("1", "p", "q", 1));
+  expect(notices.flatMap((notice) => /^Warning: (.*) may change a balance/.exec(notice)?.[1] ?? [])).toEqual(writer ? [writer] : []);
+});

@@ -9,6 +9,7 @@ import { findChanges, findSources, listWritten } from "../table/changes.ts";
 import type { IdsTable } from "../table/ids-table.ts";
 import { findFilteredTables, findReach, findReads, inspectInTransaction } from "../table/reach.ts";
 import type { BalanceTable } from "../table/table.ts";
+import { findBalanceWriteWarning } from "./balance-writes.ts";
 import type { TableModel } from "./model.ts";
 import { mayUpdateRowTwice } from "./repeated-updates.ts";
 import { findSerialCause } from "./serial-cause.ts";
@@ -30,8 +31,8 @@ export type Dependencies = {
   readonly changesOtherTables: boolean;
   /** The user's only statement, if it is a prepared insert that reads no table, and so cannot tell when the balances change. */
   readonly blindInsert: string | undefined;
-  /** The names of the tables in which row-level security may hide rows from the rules. */
-  readonly filteredTables: readonly string[];
+  /** Warnings about rows that the rules may not see, and balances that change without their check. */
+  readonly warnings: readonly string[];
   readonly catalog: InspectedObjects & { readonly version: string };
 };
 
@@ -111,9 +112,18 @@ async function inspect(
     },
     changesOtherTables: hasWritingCode || changes.tables.some((each) => each.isThroughForeignKey),
     blindInsert: isBlind ? toEmbeddedInsert(write.sql) : undefined,
-    filteredTables: await findFilteredTables(session, reads),
+    warnings: [
+      ...(await findFilteredTables(session, reads)).map(formatFilterWarning),
+      ...changes.writers.flatMap(
+        ({ label, sql }) => findBalanceWriteWarning(table, label, sql) ?? [],
+      ),
+    ],
     catalog: { ...objects, version: version?.[0]?.[0] ?? "" },
   };
+}
+
+function formatFilterWarning(name: string): string {
+  return `Warning: row-level security may hide rows of ${name} from the rules, which would then admit too much. Give this role a policy for all of them, or read them in a "security definer" function.`;
 }
 
 async function planWrites(

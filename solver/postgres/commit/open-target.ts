@@ -14,7 +14,7 @@ import type { InputFormat } from "./applied-inputs.ts";
 import type { DecisionSettings } from "./decide-rows.ts";
 import { inspectDependencies } from "./dependencies.ts";
 import type { TableModel } from "./model.ts";
-import { announceFilteredTables, hasSameColumns, inspectColumns, inspectWrites } from "./schema.ts";
+import { hasSameColumns, inspectColumns, inspectWrites } from "./schema.ts";
 import { formatSerialNotice, listReadColumns } from "./serial-cause.ts";
 import { asAdmissionError } from "./solver-errors.ts";
 import type { CommitTarget } from "./target.ts";
@@ -67,7 +67,7 @@ export async function inspectTarget(
   }
   const ids = await openIdsTable(session, table, options, listNetChangeObservers(facts));
   const dependencies = await inspectDependencies(session, { model, table, ids, userWrites });
-  announceFilteredTables(dependencies, noticeOnce);
+  for (const warning of dependencies.warnings) noticeOnce(warning, warning);
   const readsRows = dependencies.readsOtherRows || listReadColumns(table).length > 0;
   // A dry run may lack the privileges to plan the writes.
   const unplanned =

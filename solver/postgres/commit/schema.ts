@@ -60,20 +60,9 @@ export async function refreshSchema(
   const current = await inspectDependencies(session, target);
   if (!(await hasSameColumns(session, inspected)))
     throw new TransactionConflict("the schema keeps changing");
-  announceFilteredTables(current, target.noticeOnce);
+  for (const warning of current.warnings) target.noticeOnce(warning, warning);
   inspection.dependencies = current;
   return current;
-}
-
-export function announceFilteredTables(
-  { filteredTables }: Dependencies,
-  noticeOnce: CommitTarget["noticeOnce"],
-): void {
-  for (const name of filteredTables)
-    noticeOnce(
-      `filtered ${name}`,
-      `Warning: row-level security may hide rows of ${name} from the rules, which would then admit too much. Give this role a policy for all of them, or read them in a "security definer" function.`,
-    );
 }
 
 /** Detects a migration between the inspection of the columns and the reading of the catalog's version. */

@@ -109,13 +109,16 @@ export async function runCallback(
   connection: DatabaseConnection,
   callback: WriteCallback,
   operations: readonly EncodedOperation[],
+  onQuery: (sql: string) => void,
 ): Promise<void> {
   const failures: unknown[] = [];
   const pending: Promise<unknown>[] = [];
   let isOpen = true;
   const runQuery: TransactionClient["query"] = async (query, values) => {
     if (!isOpen) throw new Error("the transaction has ended; await each query within `write`");
-    return connection.queryAsUser(toQueryConfig(query, values));
+    const config = toQueryConfig(query, values);
+    onQuery(config.text);
+    return connection.queryAsUser(config);
   };
   const query: TransactionClient["query"] = (text, values) => {
     const result = runQuery(text, values);

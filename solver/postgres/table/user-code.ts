@@ -55,7 +55,8 @@ function calls(text: string, name: string): boolean {
   return new RegExp(String.raw`${toPattern(name)}"?\s*(?:\(|--|/\*)`, "i").test(text);
 }
 
-function toPattern(name: string): string {
+/** Returns a regular expression for the start of a word that is this name. */
+export function toPattern(name: string): string {
   return String.raw`(?<!\w)${name.replaceAll('"', '""').replaceAll(/[$()*+.?[\\\]^{|}]/g, "\\$&")}`;
 }
 
