@@ -79,10 +79,13 @@ function asEdited(comparison: RunComparison): RunComparison {
   return isEdited ? { ...comparison, verdict: "edited" } : comparison;
 }
 
-/** Returns the IDs of the runs whose inputs, program or tools are not those of the results in `artifacts/`. */
+/**
+ * Returns the IDs of the runs whose inputs, program or tools are not those of the results in `artifacts/`, and of those
+ * whose last verdict is not `good`, because their results may have been accepted since.
+ */
 export async function findStaleRuns({ runs }: Manifest, provider: RunProvider) {
-  const executed = readLastReport().filter(({ verdict }) => verdict !== "unavailable");
-  const known = new Set(executed.map(({ id }) => id));
+  const reproduced = readLastReport().filter(({ verdict }) => verdict === "good");
+  const known = new Set(reproduced.map(({ id }) => id));
   // Identifying a program may mean bundling it, which is slow.
   if (known.size === 0) return new Set(runs.map(({ id }) => id));
   const { graph, cache } = await openPipeline(createRunGraph(runs), provider);

@@ -52,3 +52,21 @@ test("accepted results are shown as not run, an edited run is executed first, an
   ]);
   expect(readOutput("demo/b")).toBe("3\n");
 });
+
+test.for(["first", "changed"])(
+  "a run whose %s result was accepted before the server starts is shown as reproduced",
+  async (result) => {
+    newProject({ "a.txt": "1\n" });
+    await added("demo/a", ["cat", "a.txt"]);
+    await acceptAll();
+    if (result === "changed") {
+      write("a.txt", "2\n");
+      await acceptAll();
+    }
+    const { manifest } = await readManifest();
+    const deferred = await showAcceptedResults(await findStaleRuns(manifest, runtimeProvider));
+    const queue = openRunQueue({ ...createLivePages(), reload: () => undefined });
+    await printed(() => queue.runInBackground(deferred));
+    expect(readVerdicts()).toEqual({ "demo/a": "good" });
+  },
+);
