@@ -22,6 +22,21 @@ describe("the check for hard-coded numbers in prose", () => {
     ["rejects a longer number that starts like a year", "in 19861", "19861"],
     ["accepts the number of a standard", "ISO 4217 and RFC 6901", undefined],
     ["rejects a count next to a year", "In 1986, 3 of them", "3"],
+    ["accepts a product's version", "PostgreSQL 16, Node.js 24.1 and Python 3.13.", undefined],
+    ["accepts a version in Japanese text", "PostgreSQL 16では", undefined],
+    ["accepts an HTTP status or version", "HTTP 503 over HTTP/1.1", undefined],
+    [
+      "accepts names that contain digits",
+      "p99, p99.9, S3, IPv6, UUIDv7, SHA-256, x86-64",
+      undefined,
+    ],
+    ["rejects a count next to a name", "The p99 is 12 ms on S3.", "12"],
+    ["rejects a factor after a product", "It beats PostgreSQL 3 times.", "3"],
+    ["rejects a decimal factor after a product", "It beats PostgreSQL 2.5× here.", "2"],
+    ["rejects a large count after a product", "It sends PostgreSQL 16,000 rows.", "16"],
+    ["rejects a number with a unit attached", "It takes 12ms.", "12"],
+    ["rejects a factor with a prefix", "x10", "10"],
+    ["rejects an amount after a currency code", "USD100", "100"],
   ])("%s", (_, value, digits) => {
     const check = () =>
       rejectHardCodedNumbers()(paragraph({ type: "text", value, position }), file);
