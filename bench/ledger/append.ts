@@ -35,8 +35,8 @@ export const appendBenchmark: BenchmarkDefinition = {
         title: createTitle(clients),
         ...throughputFields,
         reference: {
-          en: "pgledger's transfer function, over 50 accounts",
-          ja: "pgledger の振替関数の呼び出し 1 回（50 口座）",
+          en: "pgledger's transfer function, with the same lock contention",
+          ja: "pgledger の振替関数の呼び出し 1 回（ロックの競合は同じ）",
         },
         target: { of: "ratio", limit: 1.3 },
       }),

@@ -16,7 +16,10 @@ export function randomBelow(count: number): number {
 
 type Group = { readonly group: string; readonly members: readonly [string, string, string] };
 
-const groups = Array.from({ length: 2000 }, createGroup);
+/** Each write chooses one group at random, so this number sets the lock contention of evenly and of pgledger. */
+export const groupCount = 2000;
+
+const groups = Array.from({ length: groupCount }, createGroup);
 
 function createGroup(): Group {
   return { group: newId(), members: [newId(), newId(), newId()] };

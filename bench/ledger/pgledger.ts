@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { createBarePool } from "../../ledger/testing/bare-pool.ts";
-import { randomBelow } from "./drafts.ts";
+import { groupCount, randomBelow } from "./drafts.ts";
 
 /** The SQL files of pgledger (github.com/pgr0ss/pgledger), in the order in which it loads them. */
 const sqlFiles = [
@@ -10,11 +10,14 @@ const sqlFiles = [
   "pgledger.sql",
 ];
 
-/** The number of accounts in pgledger's own low-contention benchmark. */
-const accountCount = 50;
+/**
+ * A group has three accounts, as it has three members in evenly. A transfer locks two of them, so two transfers conflict
+ * exactly if they are in the same group, as two appends do.
+ */
+const groupSize = 3;
 
 export type Pgledger = {
-  /** Transfers between two random accounts: one prepared call, without BEGIN and COMMIT. */
+  /** Transfers between two accounts of a random group: one prepared call, without BEGIN and COMMIT. */
   readonly transfer: () => Promise<unknown>;
   readonly close: () => Promise<void>;
 };
@@ -25,16 +28,17 @@ export async function openPgledger(checkout: string, url: string): Promise<Pgled
   const pool = createBarePool(url);
   for (const script of scripts) await pool.query(script);
   const { rows } = await pool.query<{ id: string }>(
-    `select id from generate_series(1, ${accountCount}) as n, pgledger_create_account('account ' || n, 'EUR')`,
+    `select id from generate_series(1, ${groupCount * groupSize}) as n, pgledger_create_account('account ' || n, 'EUR')`,
   );
   return {
     transfer: () => {
-      const from = randomBelow(accountCount);
-      const to = (from + 1 + randomBelow(accountCount - 1)) % accountCount;
+      const first = randomBelow(groupCount) * groupSize;
+      const from = randomBelow(groupSize);
+      const to = (from + 1) % groupSize;
       return pool.query({
         name: "transfer",
         text: "select id from pgledger_create_transfer($1, $2, 5)",
-        values: [rows[from]?.id, rows[to]?.id],
+        values: [rows[first + from]?.id, rows[first + to]?.id],
       });
     },
     close: () => pool.end(),

@@ -1,13 +1,11 @@
 import type { BenchmarkCurve } from "@receipts/formats/site/benchmark.ts";
 import { formatMeasurement } from "@receipts/formats/site/benchmark-format.ts";
 
-/** A measured curve, or lines that the site derives from results. Derived lines have no growth exponent. */
+/** A measured curve, or lines that the site derives from results. */
 export type LineChart = Pick<BenchmarkCurve, "id" | "title" | "along"> & {
   /** `×` means multiples of a baseline. */
   readonly unit: BenchmarkCurve["unit"] | "×";
-  readonly series: readonly (Omit<BenchmarkCurve["series"][number], "exponent"> & {
-    readonly exponent?: number;
-  })[];
+  readonly series: readonly Omit<BenchmarkCurve["series"][number], "exponent">[];
 };
 
 /** The dimensions of a chart, in the units of its view box. */

@@ -31,10 +31,13 @@ const subjectsByProgram = [
   ["receipts", ["manifest", "site"]],
 ] as const satisfies readonly (readonly [string, readonly BenchmarkSubject[]])[];
 
-/** The ids of the comparisons with other tools that each section shows as bars, in order. */
+/**
+ * The ids of the results that each section shows as bars, in order. A bar reads as a win or a loss, so its baseline must
+ * do the same work.
+ */
 const headlinePatterns = [
   /^interleaving\/race-doctors$/,
-  /^interleaving\/.*scan/,
+  /^interleaving\/race-scan$/,
   /^interleaving\/(seven-different|outbox-)/,
   /^ledger\/append-transfer-[18]$/,
   /^manifest\/(no|one)-change$/,

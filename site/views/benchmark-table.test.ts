@@ -1,4 +1,4 @@
-import { type BenchmarkFigure, countTargets } from "@receipts/formats/site/benchmark.ts";
+import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
 import { expect, test } from "vitest";
 import { benchmarkMessages } from "../i18n/messages/benchmark.ts";
 import { renderHtml } from "../markup/html.ts";
@@ -27,28 +27,10 @@ const unavailable = { status: "unavailable", why: "failed", detail: "it <drifts>
 const cases: readonly (readonly [string, BenchmarkFigure, readonly string[], readonly string[]])[] =
   [
     [
-      "that meets its target",
-      createFigure(createMeasuredOutcome(true), 10),
-      ["≤ 10 ms", "mark good", ">met<"],
-      ["mark bad", "missed"],
-    ],
-    [
-      "that misses its target",
+      "without its internal target",
       createFigure(createMeasuredOutcome(false), 9),
-      ["≤ 9 ms", "mark bad", ">missed<"],
-      ["mark good"],
-    ],
-    [
-      "that misses its target by less than the rounding",
-      createFigure({ ...createMeasuredOutcome(false), value: { ...spread, median: 10.02 } }, 10),
-      ["10.02 ms", "≤ 10 ms"],
-      ["mark good"],
-    ],
-    [
-      "without a target",
-      createFigure(createMeasuredOutcome(null)),
       ["10 ms", "9× to 12×", "5 rounds"],
-      ['class="mark', "≤"],
+      ['class="mark', "≤", "Target"],
     ],
     [
       "that was measured once",
@@ -65,7 +47,7 @@ const cases: readonly (readonly [string, BenchmarkFigure, readonly string[], rea
     [
       "that was not measured",
       createFigure(unavailable, 9),
-      ["≤ 9 ms", "mark unavailable", "the measurement failed (it &lt;drifts&gt;)"],
+      ["mark unavailable", "the measurement failed (it &lt;drifts&gt;)"],
       ["10 ms", "mark good", "mark bad"],
     ],
   ];
@@ -81,11 +63,6 @@ test.each(cases)(
     for (const part of unexpectedParts) expect(html).not.toContain(part);
   },
 );
-
-test("countTargets counts each benchmark target once, as met, missed or not measured", () => {
-  const figures = cases.map(([, benchmarkFigure]) => benchmarkFigure);
-  expect(countTargets(figures)).toEqual({ met: 1, missed: 2, absent: 1 });
-});
 
 test("the table row of a benchmark links only to the model file that it was measured on", () => {
   const models = [

@@ -1,7 +1,10 @@
-import type { BenchmarkFigure, BenchmarkMeasurement } from "@receipts/formats/site/benchmark.ts";
+import type {
+  BenchmarkFigure,
+  BenchmarkMeasurement,
+  UnavailableMeasurement,
+} from "@receipts/formats/site/benchmark.ts";
 import {
   formatRatio,
-  formatTarget,
   formatWithUnit,
   isCountUnit,
 } from "@receipts/formats/site/benchmark-format.ts";
@@ -27,19 +30,13 @@ type RenderContext = {
   readonly models?: readonly ReferenceModel[];
 };
 
-/**
- * The page-size figures that only have a budget. Their baseline would be the whole site, which is not a meaningful
- * comparison.
- */
+/** The page sizes. Their baseline would be the whole site, which is not a meaningful comparison. */
 const figuresWithoutBaseline: ReadonlySet<string> = new Set([
   "site/weight-reading",
   "site/weight-scripts",
 ]);
 
-/**
- * Renders a row for each figure (one benchmark result), with its measurement, its reference measurement and its
- * target.
- */
+/** Renders a row for each figure (one benchmark result), with its measurement and its reference measurement. */
 export function renderBenchmarkTable(
   title: string,
   figures: readonly BenchmarkFigure[],
@@ -51,7 +48,6 @@ export function renderBenchmarkTable(
   const head = [
     element("th", { scope: "col", role: "columnheader" }, columns.figure),
     [columns.measured, columns.reference, columns.ratio].map(numberHeader),
-    element("th", { scope: "col", role: "columnheader" }, columns.target),
   ];
   const body = figures.map((figure) => renderRow(figure, context));
   const table = element(
@@ -72,7 +68,7 @@ function renderRow(
   figure: BenchmarkFigure,
   { language, messages, models = [] }: RenderContext,
 ): Markup {
-  const { id, title, better, reference, target, outcome } = figure;
+  const { id, title, reference, outcome } = figure;
   const unit = translateUnit(figure.unit, language);
   const measurement = outcome.status === "measured" ? outcome : undefined;
   const hasBaseline = !figuresWithoutBaseline.has(id);
@@ -110,30 +106,19 @@ function renderRow(
           )
         : undefined,
     ),
-    cell(columns.measured, measurement && formatValue(unit, measurement, target), rounds),
+    cell(
+      columns.measured,
+      outcome.status === "measured"
+        ? formatWithUnit(unit, outcome.value.median)
+        : renderAbsence(outcome, messages),
+      rounds,
+    ),
     cell(
       columns.reference,
       comparableMeasurement && formatWithUnit(unit, comparableMeasurement.reference.median),
     ),
     cell(columns.ratio, isCountUnit(figure.unit) ? undefined : ratio),
-    element(
-      "td",
-      { role: "cell", "data-column": columns.target },
-      target === null ? undefined : `${formatTarget(target, { better, unit })} `,
-      renderVerdict(outcome, messages),
-    ),
   );
-}
-
-/** Formats the measured value, with all its digits if rounding would make a missed target look met. */
-function formatValue(
-  unit: string,
-  { value: { median }, met }: BenchmarkMeasurement,
-  target: BenchmarkFigure["target"],
-): string {
-  const rounded = formatWithUnit(unit, median);
-  const looksMet = target?.of === "value" && rounded === formatWithUnit(unit, target.limit);
-  return met === false && looksMet ? `${median} ${unit}` : rounded;
 }
 
 function renderRatio({ ratio, rounds }: BenchmarkMeasurement, messages: BenchmarkMessages): Markup {
@@ -143,16 +128,13 @@ function renderRatio({ ratio, rounds }: BenchmarkMeasurement, messages: Benchmar
   return [formatRatio(median), element("span", { class: "range" }, range)];
 }
 
-function renderVerdict(outcome: BenchmarkFigure["outcome"], messages: BenchmarkMessages): Markup {
-  if (outcome.status === "unavailable") {
-    const { why: reason, detail } = outcome;
-    return [
-      createVerdictBadge("unavailable", messages.unavailable),
-      `: ${messages.absenceReasons[reason]}${detail === null ? "" : ` (${detail})`}`,
-    ];
-  }
-  if (outcome.met === null) return undefined;
-  return outcome.met
-    ? createVerdictBadge("good", messages.met)
-    : createVerdictBadge("bad", messages.missed);
+function renderAbsence(
+  { why, detail }: UnavailableMeasurement,
+  messages: BenchmarkMessages,
+): Markup {
+  const reason = `${messages.absenceReasons[why]}${detail === null ? "" : ` (${detail})`}`;
+  return [
+    createVerdictBadge("unavailable", messages.unavailable),
+    element("span", { class: "beside" }, reason),
+  ];
 }

@@ -35,16 +35,16 @@ export function renderGrowthFigure(curve: LineChart, context: RenderContext): Ma
       element("summary", {}, messages.curve.asTable),
       scrollable(
         localize(curve.title, language).replaceAll("`", ""),
-        renderGrowthTable(curve, context),
+        renderGrowthTable(curve, language),
       ),
     ),
   );
 }
 
-/** Renders a row for each size and a column for each series, with any growth exponents below. */
+/** Renders a row for each size and a column for each series. */
 function renderGrowthTable(
   { series, along: xAxisLabel, unit }: LineChart,
-  { language, messages }: RenderContext,
+  language: Language,
 ): MarkupElement {
   const sizes = [
     ...new Set(series.flatMap(({ points }) => points.map(({ at: inputSize }) => inputSize))),
@@ -58,13 +58,6 @@ function renderGrowthTable(
       });
       return row(rowHead(formatMeasurement(size)), cells.map(numberCell));
     });
-  const exponents = series.flatMap(
-    ({ exponent }) => exponent?.toFixed(2).replace("-", "\u2212") ?? [],
-  );
   const names = series.map(({ title }) => numberHead(renderInlineCode(localize(title, language))));
-  const foot =
-    exponents.length === 0
-      ? undefined
-      : row(rowHead(messages.curve.growthExponent), exponents.map(numberCell));
-  return table({ head: [columnHead(localize(xAxisLabel, language)), names], rows, foot });
+  return table({ head: [columnHead(localize(xAxisLabel, language)), names], rows });
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { decodeBenchmark } from "@receipts/formats/site/benchmark.ts";
-import { formatTarget, formatWithUnit } from "@receipts/formats/site/benchmark-format.ts";
+import { formatWithUnit } from "@receipts/formats/site/benchmark-format.ts";
 import { localize } from "@receipts/formats/site/languages.ts";
 import { describe, expect, test } from "vitest";
 import { base, listContentPages, readSiteFile } from "../support/built-site.ts";
@@ -19,25 +19,27 @@ describe.each(["en", "ja"] as const)("the benchmarks page in %s", (language) => 
   const url = `${base}${language}/bench/`;
   const html = readSiteFile(`${language}/bench/index.html`).toString();
 
-  test.for(figures)("shows $id", ({ id, title, unit, better, target, outcome }) => {
+  test.for(figures)("shows $id", ({ id, title, unit, outcome }) => {
     const row = findElementHtml(html, "tr", id.replaceAll("/", "-"));
     expect(row.replaceAll(/<\/?code>/g, "`").replaceAll(/<\/?span.*?>/g, "")).toContain(
       escapeHtml(localize(title, language)),
     );
     expect(row).not.toMatch(/\de\+|>0(\.0000\d+)?×/);
-    if (target !== null && language === "en")
-      expect(row).toContain(formatTarget(target, { better, unit }));
-    if (outcome.status === "unavailable") return expect(row).toContain("mark unavailable");
-    const { median } = outcome.value;
-    const isShown = [formatWithUnit(unit, median), `${median} ${unit}`].some((it) =>
-      row.includes(it),
-    );
-    if (language === "en") expect(isShown, row).toBe(true);
-    const marks = { true: "mark good", false: "mark bad", null: "</td></tr>" };
-    return expect(row).toContain(marks[`${outcome.met}`]);
+    if (outcome.status === "unavailable") expect(row).toContain("mark unavailable");
+    else if (language === "en") expect(row).toContain(formatWithUnit(unit, outcome.value.median));
   });
 
-  test("shows each program's wins and losses under its name, and targets only in folds", () => {
+  test("shows no internal target and no growth exponent", () => {
+    expect(html.slice(0, html.indexOf('id="again"'))).not.toMatch(/[≤≥]|mark (good|bad)|<tfoot/);
+  });
+
+  test("draws no bar for a result whose baseline is a smaller input", () => {
+    const bars = html.match(/<li class="(?:win|loss)".*?<\/li>/gs) ?? [];
+    expect(bars.length).toBeGreaterThan(0);
+    expect(bars.filter((bar) => /such requests|race-scan-twenty/.test(bar))).toEqual([]);
+  });
+
+  test("shows each program's wins and losses under its name", () => {
     const unfolded = html.replaceAll(/<details class="wide fold.*?(?=<h2)/gs, "");
     for (const [program, id, kind] of [
       ["yichus", "interleaving-race-doctors", "win"],
@@ -48,7 +50,6 @@ describe.each(["en", "ja"] as const)("the benchmarks page in %s", (language) => 
       const section = unfolded.split("<h2").find((it) => it.startsWith(` id="${program}"`));
       const row = section?.split("<li").find((it) => it.includes(`#${id}"`));
       expect(row).toMatch(new RegExp(`^ class="${kind}".*?<a [^>]*>[^/]*${program}`));
-      expect(section).not.toMatch(/mark (good|bad)/);
     }
   });
 

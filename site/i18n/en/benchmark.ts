@@ -7,16 +7,12 @@ type ReasonLabels = Readonly<Record<UnavailableMeasurement["why"], string>>;
 export const messages = {
   title: "Benchmarks",
   description:
-    "How the solver, the race checker, the ledger and this site compare with other tools and with their own targets.",
+    "How the solver, the race checker, the ledger and this site compare with other tools.",
   lede: "The speed of each program compared with an alternative, including where it loses.",
   notAudited:
     "These results were measured before the site was built. Timings are not reproducible, so the audit does not cover them.",
   auditLink: "See what the audit covers",
   downloadResults: "Download the results",
-  targetSummary: (met: string, missed: string, absent: string) =>
-    absent === "0"
-      ? `Targets: ${met} met, ${missed} missed.`
-      : `Targets: ${met} met, ${missed} missed, ${absent} not measured.`,
   facts: {
     measuredOn: "Measured on",
     machine: "Machine",
@@ -61,13 +57,10 @@ export const messages = {
     measured: "Measured",
     reference: "Baseline",
     ratio: "Ratio",
-    target: "Target",
   },
   baselinePrefix: "baseline: ",
   linkTo: (id: string) => `Link to ${id}`,
   range: (low: string, high: string) => `${low} to ${high}`,
-  met: "met",
-  missed: "missed",
   unavailable: "not measured",
   absenceReasons: {
     "no-pgledger": "PGLEDGER was not set to a pgledger checkout",
@@ -96,7 +89,7 @@ export const messages = {
     interleaving:
       "Models are compared with SPIN on an equivalent Promela model, and races with running every interleaving. SPIN runs without partial-order reduction and with its default hash table; a smaller table makes it faster on small models.",
     ledger:
-      "Each append is one function call to a PostgreSQL server with durable commits. Journals are spread over 2,000 groups and pgledger transfers over 50 accounts, so with several clients pgledger waits for more locks.",
+      "Each append is one function call to a PostgreSQL server with durable commits. evenly and pgledger write to the same number of groups of accounts, and two writes wait for each other only if they choose the same group.",
     manifest: "Each run starts in an empty directory, and its outputs are compared byte for byte.",
     site: "Measured in a fresh clone. Sizes are compressed, as served.",
   } satisfies SubjectLabels,
@@ -107,13 +100,12 @@ export const messages = {
     aboveBaseline: "faster",
     belowBaseline: "slower",
     asTable: "View as a table",
-    growthExponent: "growth exponent",
   },
   faster: (ratio: string) => `${ratio} faster`,
   slower: (ratio: string) => `${ratio} slower`,
   allResults: (subject: string) => `${subject}: all results`,
-  allNote:
-    "A target is a goal that we set for ourselves, so a result can beat its baseline and still miss it.",
+  baselineNote:
+    "Each bar compares a program with another way to do the same work. The tables also have baselines that are not alternatives: a lower bound, such as an empty process, or the same program on a smaller input. Those ratios show overhead or growth.",
   /** Translations of the units in the results. Other units are shown unchanged. */
   unitNames: {} as Readonly<Record<string, string>>,
 };

@@ -2,16 +2,12 @@ import type { BenchmarkMessages } from "../en/benchmark.ts";
 
 export const messages: BenchmarkMessages = {
   title: "ベンチマーク",
-  description: "ソルバー、台帳、このサイトの速度を基準と比べ、達成していない目標も示します。",
+  description: "ソルバー、台帳、このサイトの速度を、ほかのツールと比べます。",
   lede: "各プログラムの速度を、同じ処理をするほかの方法と比べます。遅い場合も示します。",
   notAudited:
     "サイトのビルドより前に計測した結果です。時間は毎回変わるため、監査の対象ではありません。",
   auditLink: "監査の対象は、監査ページにあります",
   downloadResults: "計測結果のファイル",
-  targetSummary: (met, missed, absent) =>
-    absent === "0"
-      ? `目標のうち ${met} 件に届き、${missed} 件に届いていません。`
-      : `目標のうち ${met} 件に届き、${missed} 件に届かず、${absent} 件は測れませんでした。`,
   facts: {
     measuredOn: "計測日",
     machine: "マシン",
@@ -57,13 +53,10 @@ export const messages: BenchmarkMessages = {
     measured: "計測値",
     reference: "基準",
     ratio: "比",
-    target: "目標",
   },
   baselinePrefix: "基準：",
   linkTo: (id) => `${id}へのリンク`,
   range: (low, high) => `${low}～${high}`,
-  met: "達成",
-  missed: "未達",
   unavailable: "計測なし",
   absenceReasons: {
     "no-pgledger": "PGLEDGER に pgledger のチェックアウトが指定されていなかった",
@@ -92,7 +85,7 @@ export const messages: BenchmarkMessages = {
     interleaving:
       "モデルはPromelaで書いた同じモデルのSPINと、競合テストはすべての順序の実行と比べます。SPINは半順序簡約なし、デフォルトのハッシュテーブルで実行しています。小さいモデルでは、テーブルを小さくするとSPINは速くなります。",
     ledger:
-      "コミットがディスクに書き込まれるPostgreSQLサーバーで計測しました。どの方法も、関数を1回呼び出します。仕訳は2,000グループに、pgledgerの振替は50口座に分散するため、クライアントが複数の場合はpgledgerのロック待ちが多くなります。",
+      "コミットがディスクに書き込まれるPostgreSQLサーバーで計測しました。どの方法も、関数を1回呼び出します。evenlyとpgledgerは同じ数の口座グループに書き込み、2つの書き込みが互いを待つのは、同じグループを選んだときだけです。",
     manifest: "空のディレクトリで実行し、出力をバイト単位で比べます。",
     site: "新しくクローンしたリポジトリでビルドしました。サイズは、サーバーが送信するときと同じ圧縮後の値です。",
   },
@@ -102,12 +95,12 @@ export const messages: BenchmarkMessages = {
     aboveBaseline: "速い",
     belowBaseline: "遅い",
     asTable: "表で見る",
-    growthExponent: "増加の次数",
   },
   faster: (ratio) => `${ratio.replace("×", "倍")}速い`,
   slower: (ratio) => `${ratio.replace("×", "倍")}遅い`,
   allResults: (subject) => `${subject}：すべての結果`,
-  allNote: "目標は私たちが自分で決めた値です。基準より速くても、未達になることがあります。",
+  baselineNote:
+    "棒グラフは、同じ処理をするほかの方法との比較です。表には、代わりの方法ではない基準もあります。空のプロセスのような下限や、同じプログラムに小さい入力を与えた場合です。その比は、オーバーヘッドや、入力に応じた増え方を表します。",
   unitNames: {
     s: "秒",
     "per second": "件/秒",
