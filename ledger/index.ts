@@ -166,7 +166,12 @@ export function deliver(ledger: Ledger, options: TimestampAndSeed): Promise<Resu
  */
 export function balances(
   ledger: Ledger,
-  options: { readonly group?: string; readonly asOf?: string } = {},
+  options: {
+    /** The group's name or id. Defaults to all groups. */
+    readonly group?: string;
+    /** The day at whose end the balances are taken, such as `2026-10-31`. */
+    readonly asOf?: string;
+  } = {},
 ): Promise<Result<readonly Balance[]>> {
   return withLedgerDatabase(ledger, async (database, nameRule) => {
     const groupId =
@@ -199,7 +204,10 @@ export function balances(
  */
 export function settleUp(
   ledger: Ledger,
-  filter: { readonly group?: string } = {},
+  filter: {
+    /** The group's name or id. Defaults to all groups. */
+    readonly group?: string;
+  } = {},
 ): Promise<Result<readonly Payment[]>> {
   return withLedgerDatabase(ledger, async (database, nameRule) => {
     const groupId =

@@ -20,9 +20,18 @@ export type Problem = {
 
 /** Where a ledger is stored: on a PostgreSQL server, in a directory, or in memory until it is closed. */
 export type LedgerLocation =
-  | { readonly server: string }
-  | { readonly folder: string }
-  | { readonly memory: true };
+  | {
+      /** The connection URL of a PostgreSQL database. */
+      readonly server: string;
+    }
+  | {
+      /** The directory of a local ledger. */
+      readonly folder: string;
+    }
+  | {
+      /** Keeps the ledger in memory until it is closed. */
+      readonly memory: true;
+    };
 
 /** The options of `open` and `join`. */
 export type LedgerOptions = {
@@ -147,7 +156,12 @@ export type RecordOutcome =
   | { readonly event: string; readonly outcome: "refused"; readonly problem: Problem };
 
 /** The timestamp (`at`) of new journals, and the seed from which their ids are derived. Use a new seed for each call. */
-export type TimestampAndSeed = { readonly at: string; readonly seed: string };
+export type TimestampAndSeed = {
+  /** The current time, such as `new Date().toISOString()`. */
+  readonly at: string;
+  /** A text from which new ids are derived. Use a new one, such as `crypto.randomUUID()`, except in a retry. */
+  readonly seed: string;
+};
 
 /**
  * The result of `deliver`: the number of events per outcome. `known` events were delivered before. `waiting` events
@@ -269,9 +283,11 @@ export type BalanceExplanation = Balance & {
   }[];
 };
 
-/** An expense. `group` is optional if the ledger has one group. `date` defaults to the local day of `at`. */
+/** An expense. `group` is optional if the ledger has one group. */
 export type AddInput = {
+  /** The group's name or id. It can be omitted if the ledger has one group. */
   readonly group?: string | undefined;
+  /** What the expense was for. */
   readonly title: string;
   /** The total, such as `120.50 EUR`. */
   readonly amount: string;
@@ -285,24 +301,35 @@ export type AddInput = {
    * `Asha=60%,Jonas=40%`. Defaults to all members.
    */
   readonly for?: string | readonly string[] | undefined;
+  /** The date, such as `2026-10-03`. Defaults to the local day of `at`. */
   readonly date?: string | undefined;
 };
 
 /** A payment from one member to another. */
 export type PayInput = {
+  /** The group's name or id. It can be omitted if the ledger has one group. */
   readonly group?: string | undefined;
+  /** The member who pays. */
   readonly from: string;
+  /** The member who receives the payment. */
   readonly to: string;
+  /** The amount, such as `40 EUR`. */
   readonly amount: string;
+  /** The date, such as `2026-10-03`. Defaults to the local day of `at`. */
   readonly date?: string | undefined;
 };
 
 /** A debt that the creditor forgives. */
 export type ForgiveInput = {
+  /** The group's name or id. It can be omitted if the ledger has one group. */
   readonly group?: string | undefined;
+  /** The member who gives up the claim. */
   readonly creditor: string;
+  /** The member whose debt is forgiven. */
   readonly debtor: string;
+  /** The amount, such as `0.17 EUR`. */
   readonly amount: string;
+  /** The date, such as `2026-10-03`. Defaults to the local day of `at`. */
   readonly date?: string | undefined;
   /** If true, the debt is forgiven even if the debtor owes nothing and the creditor is owed nothing on balance. */
   readonly force?: boolean | undefined;
@@ -310,39 +337,63 @@ export type ForgiveInput = {
 
 /** Selects an entry in a group's log by its number, or an expense by its title. */
 export type EntrySelector = {
+  /** The group's name or id. It can be omitted if the ledger has one group. */
   readonly group?: string | undefined;
+  /** The entry's number in the log, or the title of an expense. */
   readonly entry?: string | undefined;
 };
 
 /** The members of a new group, or the members to add to an existing one. */
-export type AddPeopleInput = { readonly group: string; readonly members: readonly string[] };
+export type AddPeopleInput = {
+  /** The name of a new or existing group. */
+  readonly group: string;
+  /** The names of the members to add. */
+  readonly members: readonly string[];
+};
 
 /** A new name for a group, or for a member if one is given. */
 export type RenameInput = {
+  /** The group's name or id. It can be omitted if the ledger has one group. */
   readonly group?: string | undefined;
+  /** The member to rename. Without it, the group is renamed. */
   readonly member?: string | undefined;
+  /** The new name. */
   readonly to: string;
 };
 
 /** The changes to an entry. Omitted fields keep their values. */
 export type EditInput = {
+  /** The group's name or id. It can be omitted if the ledger has one group. */
   readonly group?: string | undefined;
   /** The entry's number in the log, or the title of an expense. */
   readonly entry: string;
+  /** The new title. */
   readonly title?: string | undefined;
+  /** The new total. */
   readonly amount?: string | undefined;
+  /** The new payers, written as for `add`. */
   readonly paid?: string | readonly string[] | undefined;
+  /** The new shares, written as for `add`. */
   readonly for?: string | readonly string[] | undefined;
+  /** The new date. */
   readonly date?: string | undefined;
 };
 
 /** The member whose balance `why` explains. */
-export type WhyQuery = { readonly group?: string | undefined; readonly member: string };
+export type WhyQuery = {
+  /** The group's name or id. It can be omitted if the ledger has one group. */
+  readonly group?: string | undefined;
+  /** The member whose balance is explained. */
+  readonly member: string;
+};
 
 /** The member who leaves a group. `date` defaults to the local day of `at`. */
 export type LeaveInput = {
+  /** The group's name or id. It can be omitted if the ledger has one group. */
   readonly group?: string | undefined;
+  /** The member who leaves. */
   readonly member: string;
+  /** The date, such as `2026-10-03`. Defaults to the local day of `at`. */
   readonly date?: string | undefined;
 };
 
@@ -354,9 +405,13 @@ export type Rates = { readonly into: string; readonly rates: readonly string[] }
  * `by`.
  */
 export type SettleInput = {
+  /** The group's name or id. It can be omitted if the ledger has one group. */
   readonly group?: string | undefined;
+  /** The members whose payments are recorded. Defaults to all members. */
   readonly by?: string | readonly string[] | undefined;
+  /** Converts the debts to one currency before settling them. */
   readonly rates?: Rates | undefined;
+  /** The date, such as `2026-10-03`. Defaults to the local day of `at`. */
   readonly date?: string | undefined;
 };
 

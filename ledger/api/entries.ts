@@ -166,7 +166,10 @@ export function undo(
 /** Returns the entries, newest first. Each entry has a number, which you can pass to `edit`, `remove` and `undo`. */
 export function log(
   ledger: Ledger,
-  filter: { readonly group?: string } = {},
+  filter: {
+    /** The group's name or id. Defaults to all groups. */
+    readonly group?: string;
+  } = {},
 ): Promise<Result<readonly Log[]>> {
   return withLedgerDatabase(
     ledger,

@@ -16,7 +16,12 @@ import { apiFailure, withLedgerDatabase } from "./result.ts";
  */
 export function consume(
   ledger: Ledger,
-  options: { readonly consumer: string; readonly size?: number },
+  options: {
+    /** The name under which the consumer's position is stored. */
+    readonly consumer: string;
+    /** The maximum number of events in one call of `handle`. Default: 100. */
+    readonly size?: number;
+  },
   handle: (events: readonly OutboxEvent[]) => Promise<void>,
 ): Promise<Result<number>> {
   return withLedgerDatabase(ledger, async (database) => {
