@@ -1,98 +1,161 @@
 import GithubSlugger from "github-slugger";
-import ts from "typescript";
-import { renderCodeBlock, renderMarkdownPage, toMarkdownBlocks } from "./markdown.ts";
+import { type Declaration, type Option, parseDeclarations } from "./declarations.ts";
+import {
+  renderCodeBlock,
+  renderMarkdownPage,
+  toInlineMarkdown,
+  toMarkdownBlocks,
+} from "./markdown.ts";
 
-type Declaration = {
-  readonly name: string;
-  readonly isType: boolean;
-  readonly code: string;
-  readonly comment: string;
-};
+/** The declarations that share a name: the overloads of a function, or a value and a type. */
+type Entry = { readonly name: string; readonly declarations: readonly Declaration[] };
 
-/** Returns the API reference of a module from its self-contained declaration file: values first, then types. */
-export function renderApiReference(module: string, declarations: string): string {
-  const source = ts.createSourceFile("module.d.ts", declarations, ts.ScriptTarget.Latest, true);
-  // Declarations with the same name share one entry: the overloads of a function, or a value and a type.
-  const entries = [
-    ...Map.groupBy(source.statements.flatMap(parseDeclarations), ({ name }) => name),
-  ];
-  const sections = [
-    {
-      title: "Functions and values",
-      members: entries.filter(([, overloads]) => overloads.some((it) => !it.isType)),
-    },
-    {
-      title: "Types",
-      members: entries.filter(([, overloads]) => overloads.every((it) => it.isType)),
-    },
-  ];
+/** Maps each name to the anchor of its entry. */
+type Anchors = ReadonlyMap<string, string>;
+
+const linkTag = /\{@link\s+([^\s}]+)\s*\}/g;
+
+/**
+ * Returns the API reference of a module from its self-contained declaration file: values, then types, then the
+ * deprecated names in a fold.
+ */
+export function renderApiReference(module: string, text: string): string {
+  const entries = [...Map.groupBy(parseDeclarations(text), ({ name }) => name)].map(
+    ([name, declarations]): Entry => ({ name, declarations }),
+  );
+  const { values = [], types = [], deprecated = [] } = Object.groupBy(entries, getSection);
   const slugger = new GithubSlugger();
   const anchors = new Map(
-    sections.flatMap(({ members }) => members.map(([name]) => [name, slugger.slug(name)] as const)),
+    [...values, ...types, ...deprecated].map(({ name }) => [name, slugger.slug(name)]),
   );
-  const blocks = sections.flatMap(({ title, members }) =>
+  const current = [...values, ...types].flatMap(({ declarations }) => declarations);
+  const renderSection = (title: string, members: readonly Entry[]) =>
     members.length === 0
       ? []
-      : [`## ${title}`, ...members.flatMap(([name, all]) => renderEntry(name, all, anchors))],
-  );
-  const introduction = `This page lists the exports of the \`${module}\` module, and the types that they refer to.`;
-  return renderMarkdownPage(`${module} API reference`, [introduction, ...blocks]);
+      : [`## ${title}`, ...members.flatMap((entry) => renderEntry(entry, current, anchors))];
+  return renderMarkdownPage(`${module} API reference`, [
+    `This page lists the exports of the \`${module}\` module, and the types that they refer to. In a table of options, \`?\` marks an optional field.`,
+    ...renderSection("Functions and values", values),
+    ...renderSection("Types", types),
+    ...renderDeprecated(deprecated, current, anchors),
+  ]);
 }
 
-/** Renders an entry. A `{@link name}` tag becomes code, which links to the name's entry where Markdown allows it. */
+function getSection({ declarations }: Entry): "values" | "types" | "deprecated" {
+  // A value and a type of the same name may share the comment of the first.
+  const isOld = declarations.slice(0, 1).some(isDeprecated);
+  if (isOld && declarations.every((it) => isDeprecated(it) || it.comment === ""))
+    return "deprecated";
+  return declarations.every(({ isType }) => isType) ? "types" : "values";
+}
+
+function isDeprecated({ comment }: { readonly comment: string }): boolean {
+  return /^@deprecated\b/m.test(comment);
+}
+
 function renderEntry(
-  name: string,
-  declarations: readonly Declaration[],
-  anchors: ReadonlyMap<string, string>,
+  { name, declarations }: Entry,
+  all: readonly Declaration[],
+  anchors: Anchors,
 ): readonly string[] {
-  const linkTag = /\{@link\s+([^\s}]+)\s*\}/g;
-  const removeTags = (text: string) => text.replaceAll(linkTag, "`$1`");
-  const renderComment = (comment: string) => {
-    const linked = new Set([...comment.matchAll(linkTag)].map(([, target]) => target));
-    const addLink = (code: string, target: string) =>
-      linked.has(target) && anchors.has(target) ? `[${code}](#${anchors.get(target)})` : code;
-    return toMarkdownBlocks(removeTags(comment), () => "ts").map((block) =>
-      block.startsWith("```") ? block : block.replaceAll(/`([^`]+)`/g, addLink),
-    );
-  };
-  const comments = new Set(declarations.map(({ comment }) => comment));
+  const heading = `### \`${name}\``;
+  const comments = [...new Set(declarations.map(({ comment }) => comment))].flatMap((comment) =>
+    renderComment(comment.replaceAll(/^@deprecated /gm, "\nDeprecated. "), anchors),
+  );
+  // A type that only describes options is not repeated after their table.
+  const users = all.filter(({ references }) => references.includes(name));
+  if (users.length > 0 && users.every(({ optionTypes }) => optionTypes.includes(name))) {
+    const links = new Set(users.map((user) => renderLink(user.name, anchors)));
+    return [heading, ...comments, `Its fields are listed under ${[...links].join(", ")}.`];
+  }
   return [
-    `### \`${name}\``,
-    renderCodeBlock("ts", removeTags(declarations.map(({ code }) => code).join("\n"))),
-    ...[...comments].flatMap(renderComment),
+    heading,
+    renderCode(declarations, anchors),
+    ...comments,
+    ...declarations.flatMap(({ options }) => renderOptions(options, anchors)),
   ];
 }
 
-function parseDeclarations(statement: ts.Statement): readonly Declaration[] {
-  if (ts.isImportDeclaration(statement)) return [];
-  const comment = getDocComment(statement);
-  if (ts.isExportDeclaration(statement)) {
-    const { exportClause } = statement;
-    const hasNamedExports = exportClause !== undefined && ts.isNamedExports(exportClause);
-    return (hasNamedExports ? exportClause.elements : []).map((element) => ({
-      name: element.name.text,
-      isType: statement.isTypeOnly || element.isTypeOnly,
-      code: `export { ${element.getText()} };`,
-      comment: getDocComment(element) || comment,
-    }));
-  }
-  const declaration = ts.isVariableStatement(statement)
-    ? statement.declarationList.declarations[0]
-    : statement;
-  const name = declaration?.getChildren().find(ts.isIdentifier)?.text;
-  if (name === undefined) throw new Error(`This declaration has no name: ${statement.getText()}`);
-  const isType = ts.isTypeAliasDeclaration(statement) || ts.isInterfaceDeclaration(statement);
-  const code = statement
-    .getText()
-    .replace(/^(export )?declare /, "$1")
-    .replaceAll("\t", "  ");
-  return [{ name, isType, code, comment }];
+/** Renders the declarations as a code block. The site turns the names in `links=` into links. */
+function renderCode(declarations: readonly Declaration[], anchors: Anchors): string {
+  const links = [...new Set(declarations.flatMap(({ references }) => references))]
+    .filter((name) => anchors.has(name))
+    .map((name) => `${name}#${anchors.get(name)}`);
+  const code = declarations.map((it) => it.code.replaceAll(linkTag, "`$1`")).join("\n");
+  return renderCodeBlock(links.length === 0 ? "ts" : `ts links=${links.join(",")}`, code);
 }
 
-function getDocComment(node: ts.Node): string {
-  const comment = node.getChildren().findLast(ts.isJSDoc)?.getText() ?? "";
-  return comment
-    .replaceAll(/^\/\*\*\s*(?:\* )?|\s*\*\/$|^[ \t]*\* ?/gm, "")
-    .replaceAll(/^@deprecated /gm, "\nDeprecated. ")
-    .replaceAll(/\s*@alias\b/g, "");
+function renderOptions(options: readonly Option[], anchors: Anchors): readonly string[] {
+  const rows = options
+    .filter((option) => !isDeprecated(option))
+    .map(({ name, isOptional, type, comment }) => [
+      `\`${name}${isOptional ? "?" : ""}\``,
+      renderType(type, anchors),
+      renderInlineComment(comment, anchors),
+    ]);
+  if (rows.length === 0) return [];
+  const lines = [["Option", "Type", "Description"], ["---", "---", "---"], ...rows].map(
+    (cells) => `| ${cells.map((cell) => cell.replaceAll("|", "\\|")).join(" | ")} |`,
+  );
+  return [lines.join("\n")];
+}
+
+/** Renders a type as inline code, in which the capitalized names link to their entries. */
+function renderType(type: string, anchors: Anchors): string {
+  const parts = type.split(/(?<!")\b([A-Z]\w*)/);
+  if (!parts.some((part, index) => index % 2 === 1 && anchors.has(part))) return `\`${type}\``;
+  const linked = parts.map((part, index) =>
+    index % 2 === 1 && anchors.has(part)
+      ? `[${part}](#${anchors.get(part)})`
+      : toInlineMarkdown(part),
+  );
+  return `<code>${linked.join("")}</code>`;
+}
+
+/** Renders a folded list of the deprecated exports, which keep their anchors, and of the deprecated options. */
+function renderDeprecated(
+  entries: readonly Entry[],
+  current: readonly Declaration[],
+  anchors: Anchors,
+): readonly string[] {
+  const renderAdvice = (comment = "") =>
+    renderInlineComment(comment.replace(/^@deprecated\b/m, ""), anchors);
+  const items = [
+    ...entries.map(
+      ({ name, declarations }) =>
+        `- <code id="${anchors.get(name)}">${name}</code>: ${renderAdvice(declarations[0]?.comment)}`,
+    ),
+    ...current.flatMap(({ name, options }) =>
+      options
+        .filter(isDeprecated)
+        .map(
+          (it) => `- \`${it.name}\` in ${renderLink(name, anchors)}: ${renderAdvice(it.comment)}`,
+        ),
+    ),
+  ];
+  if (items.length === 0) return [];
+  return [
+    "## Deprecated names",
+    '<details class="fold"><summary>Names from earlier releases, which still work</summary>',
+    items.join("\n"),
+    "</details>",
+  ];
+}
+
+/** Renders a doc comment. A `{@link name}` tag becomes code, which links to the name's entry where Markdown allows it. */
+function renderComment(comment: string, anchors: Anchors): readonly string[] {
+  const linked = new Set([...comment.matchAll(linkTag)].map(([, target]) => target));
+  const addLink = (code: string, target: string) =>
+    linked.has(target) && anchors.has(target) ? renderLink(target, anchors) : code;
+  return toMarkdownBlocks(comment.replaceAll(linkTag, "`$1`"), () => "ts").map((block) =>
+    block.startsWith("```") ? block : block.replaceAll(/`([^`]+)`/g, addLink),
+  );
+}
+
+function renderInlineComment(comment: string, anchors: Anchors): string {
+  return renderComment(comment.replaceAll(/\s+/g, " ").trim(), anchors).join("");
+}
+
+function renderLink(name: string, anchors: Anchors): string {
+  return `[\`${name}\`](#${anchors.get(name)})`;
 }

@@ -43,15 +43,14 @@ test("the command reference rejects a man page request that it cannot convert", 
 
 test("the API reference lists values before types, with comments, examples and aliases", () => {
   const declarations = `import { Pool } from "pg";
-type Options = {\n\t/** The pool. */\n\tpool: Pool;\n};
+type Handle = {\n\t/** The pool. */\n\tpool: Pool;\n};
 /**
  * Opens it.
  *
- *     await open({ pool });
+ *     await open();
  */
-export declare function open(options: Options): void;
-/** @deprecated Use \`open\`. */
-export declare const start: typeof open;
+export declare function open(): Handle;
+export declare function close(handle: Handle): void;
 export { open as begin };
 export {};`;
   const page = renderApiReference("tool", declarations);
@@ -59,17 +58,76 @@ export {};`;
     [
       "## Functions and values",
       "### `open`",
-      "```ts\nexport function open(options: Options): void;\n```",
+      "```ts links=Handle#handle\nexport function open(): Handle;\n```",
       "Opens it.",
-      "```ts\nawait open({ pool });\n```",
-      "### `start`",
-      "```ts\nexport const start: typeof open;\n```",
-      "Deprecated. Use `open`.",
+      "```ts\nawait open();\n```",
+      "### `close`",
+      "```ts links=Handle#handle\nexport function close(handle: Handle): void;\n```",
       "### `begin`",
-      "```ts\nexport { open as begin };\n```",
+      "```ts links=open#open\nexport { open as begin };\n```",
+      "## Types",
+      "### `Handle`",
+      "```ts\ntype Handle = {\n  /** The pool. */\n  pool: Pool;\n};\n```\n",
+    ].join("\n\n"),
+  );
+});
+
+test.for([
+  ["a named type", "options: Options", ["| `size?` | `number` | The size. |"]],
+  ["an optional parameter", "options?: Options", ["| `size?` | `number` | The size. |"]],
+  [
+    "a Pick",
+    'options: Pick<Base, "ids">',
+    ["| `ids` | <code>readonly [Id](#id)\\[\\]</code> |  |"],
+  ],
+  [
+    "an intersection with a union",
+    "options: ({ a: 1 | 2 } | { b: true }) & Options",
+    ["| `a?` | `1 \\| 2` |  |", "| `size?` | `number` | The size. |", "| `b?` | `true` |  |"],
+  ],
+  [
+    "several objects",
+    "name: string, input: { a: string }, options: Options",
+    ["| `input.a` | `string` |  |", "| `options.size?` | `number` | The size. |"],
+  ],
+  [
+    "a nested object",
+    "options: { layout?: {\n/** The key. */\nkey: string } }",
+    ["| `layout?` | `object` |  |", "| `layout.key` | `string` | The key. |"],
+  ],
+  ["no object", "names: readonly string[], id: Id", []],
+] as const)(
+  "the API reference lists the options of a function that takes %s",
+  ([, parameters, rows]) => {
+    const page = renderApiReference(
+      "tool",
+      `type Id = string;
+type Base = { ids: readonly Id[]; other: string };
+type Options = {\n/** The size. */\nsize?: number | undefined };
+export declare function run(${parameters}): void;`,
+    );
+    expect(page.match(/^\| `.*/gm) ?? []).toEqual(rows);
+  },
+);
+
+test("the API reference folds deprecated exports and options, and does not repeat the type of a table", () => {
+  const page = renderApiReference(
+    "tool",
+    `export type Options = {\n/** @deprecated Use \`size\`. */\nlength?: number; size?: number };
+export declare function open(options: Options): void;
+/** @deprecated Use {@link open}. */
+export declare const start: typeof open;`,
+  );
+  expect(page.slice(page.indexOf("| Option"))).toBe(
+    [
+      "| Option | Type | Description |\n| --- | --- | --- |\n| `size?` | `number` |  |",
       "## Types",
       "### `Options`",
-      "```ts\ntype Options = {\n  /** The pool. */\n  pool: Pool;\n};\n```\n",
+      "Its fields are listed under [`open`](#open).",
+      "## Deprecated names",
+      '<details class="fold"><summary>Names from earlier releases, which still work</summary>',
+      '- <code id="start">start</code>: Use [`open`](#open).\n- `length` in [`open`](#open): Use `size`.',
+      "</details>\n",
     ].join("\n\n"),
   );
 });

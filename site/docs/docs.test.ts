@@ -56,6 +56,9 @@ test.each([
   ],
   ["[`a`](../../src/a.ts)", undefined, "`a`"],
   ["[a](../../bench/results/published.json)", undefined, "[a](/bench/)"],
+  ["[a](../../solver/race/a.ts#name)", undefined, "[a](/docs/reference/yichus-race-api/#name)"],
+  ["[a](../../solver/index.ts#name)", undefined, "[a](/docs/reference/yichus-api/#name)"],
+  ["[a](../../solver/index.ts#L3)", undefined, "a"],
   ["[a](/schemas/a-1.json)", undefined, "[a](/files/schemas/a-1.json)"],
   ["[a](#b) [c](https://example.com/) `[d](e.md)`", undefined, undefined],
 ])(
@@ -127,6 +130,59 @@ test("flags are marked as unbreakable in inline code and shell blocks, but not i
 test("only a code block that is marked as output is wrapped in an output container", async () => {
   const { html } = await renderMarkdown("# T\n\n```text\na\n```\n\n```text output\nb\n```\n");
   expect(html).toMatch(/^<pre.*>a<.*<\/pre>\n<div class="output"><pre.*>b<.*<\/pre><\/div>$/);
+});
+
+test.for(["js file=src/a.mjs", "diff file=src/a.mjs"])(
+  "the code block `%s` shows its file name outside the code, also in a list",
+  async (fence) => {
+    const lines = [`\`\`\`${fence}`, "+b", "```"];
+    for (const markdown of [lines.join("\n"), `- ${lines.join("\n  ")}`]) {
+      const { html } = await renderMarkdown(markdown);
+      expect(html).toMatch(/<figure class="named-code"><figcaption>src\/a.mjs<\/figcaption><pre/);
+    }
+  },
+);
+
+test.for([
+  ["WARNING", "en", "warning", "Warning"],
+  ["NOTE", "en", "note", "Note"],
+  ["WARNING", "ja", "warning", "警告"],
+] as const)(
+  "a [!%s] quote in %s is a callout with a label",
+  async ([marker, language, kind, label]) => {
+    for (const gap of ["", ">\n"]) {
+      const { html } = await renderMarkdown(`> [!${marker}]\n${gap}> \`a\` fails.`, language);
+      expect(html).toBe(
+        `<div class="callout ${kind}" role="note"><p class="callout-label">${label}</p><p><code>a</code> fails.</p></div>`,
+      );
+    }
+  },
+);
+
+test("an ordinary quote stays a quote, and a marker that is unknown or shares its line is rejected", async () => {
+  expect((await renderMarkdown("> [a] b")).html).toContain("<blockquote>");
+  for (const quote of ["> [!TIP]\n> a", "> [!WARNING] a", "> [!WARNING] `a`"])
+    await expect(renderMarkdown(quote)).rejects.toThrow("on a line of its own");
+});
+
+test("the names in a code block's `links` become links, and its text is unchanged", async () => {
+  const code = "function f(a: Pool, b: PoolSize): Result<Pool>;";
+  const { html } = await renderMarkdown(
+    `\`\`\`ts links=Pool#pool,Result#result-1\n${code}\n\`\`\``,
+  );
+  const links = [
+    ...html.replaceAll(/<\/?span[^>]*>/g, "").matchAll(/<a [^>]*href="(.*?)".*?>(.*?)</g),
+  ];
+  expect(links.map(([, href, text]) => `${text}${href}`)).toEqual([
+    "Pool#pool",
+    "Result#result-1",
+    "Pool#pool",
+  ]);
+  expect(html.replaceAll(/<[^>]*>/g, "").replace("&#x3C;", "<")).toBe(code);
+});
+
+test("a sentence below the first heading does not become the page's description", async () => {
+  expect((await renderMarkdown("# T\n\n## A\n\nA detail.")).description).toBe("");
 });
 
 test("converting a concept page to Markdown replaces components outside code blocks, and throws for an unknown component", () => {

@@ -3,7 +3,7 @@ import {
   type MarkdownLink,
   resolveLinkTarget,
 } from "@receipts/formats/site/markdown-outline.ts";
-import { getPagePath } from "./paths.ts";
+import { findReferencePage, getPagePath } from "./paths.ts";
 
 export type LinkResolvers = {
   /** Returns the URL of a page, given its path without the language prefix. */
@@ -29,7 +29,9 @@ export function rewriteLinks(
       throw new Error(`${source.file}: the site can show ${url} only as an inline link.`);
     }
     const fragment = target.anchor === "" ? "" : `#${encodeURI(target.anchor)}`;
-    const href = resolveFileLink(target.file, resolvers);
+    const reference = findReferencePage(target);
+    const href =
+      reference === undefined ? resolveFileLink(target.file, resolvers) : resolvers.page(reference);
     const text = href === undefined ? label : `[${label}](${href}${fragment})`;
     return [{ start, end, text }];
   });

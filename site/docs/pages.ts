@@ -46,7 +46,10 @@ This site also distributes libraries, fonts and PostgreSQL under their own licen
 `;
 
 const getOutline = memoize(parseOutline);
-const render = memoize(renderMarkdown);
+const render = memoize((source) => {
+  const { markdown, language } = JSON.parse(source);
+  return renderMarkdown(markdown, language);
+});
 const cache = new Map<Language, readonly DocsPage[]>();
 
 /** Returns every Markdown documentation page in the given language. Untranslated pages fall back to English. */
@@ -66,7 +69,8 @@ export function getDocsSidebar(language: Language): readonly SidebarSection[] {
 /** Renders a page. Its links are relative, so an untranslated page is rendered once for all languages. */
 export async function renderDocsPage(page: DocsPage): Promise<RenderedMarkdown> {
   const relative = (path: string) => `${posix.relative(page.path, path) || "."}/`;
-  const rendered = await render(prepareMarkdown(page, { page: relative, published: fileLink }));
+  const markdown = prepareMarkdown(page, { page: relative, published: fileLink });
+  const rendered = await render(JSON.stringify({ markdown, language: page.language }));
   if (page.language === defaultLanguage) return rendered;
   return { ...rendered, html: addOriginalAnchors(rendered, page) };
 }

@@ -23,6 +23,28 @@ export function getPagePath(file: string): string | undefined {
   return getOriginalFile(file).replace(/(?:\/README|\/quick-start)?\.md$/, "");
 }
 
+/** Maps each library's source directory to its generated API reference. The first match applies. */
+const referencePages = [
+  ["solver/race/", "yichus-race-api"],
+  ["solver/postgres/", "yichus-postgres-api"],
+  ["solver/", "yichus-api"],
+  ["ledger/", "evenly-api"],
+  ["integrations/astro/", "receipts-astro-api"],
+] as const;
+
+/**
+ * Returns the page path of the API reference for a link such as `ledger/api/open.ts#open`. The reference has no file in
+ * the repository, so a manual links to the documented source, with the entry as the anchor.
+ */
+export function findReferencePage(target: {
+  readonly file: string;
+  readonly anchor: string;
+}): string | undefined {
+  if (!target.file.endsWith(".ts") || !/^[a-z]/.test(target.anchor)) return undefined;
+  const page = referencePages.find(([directory]) => target.file.startsWith(directory))?.[1];
+  return page && `docs/reference/${page}`;
+}
+
 /** Returns the English file that a file in docs/LANGUAGE/ translates. Other files are returned unchanged. */
 export function getOriginalFile(file: string): string {
   return file.replace(new RegExp(`^docs/(?:${languages.join("|")})/`), "docs/");

@@ -1,19 +1,22 @@
 import { createMarkdownProcessor, type MarkdownHeading } from "@astrojs/markdown-remark";
+import { defaultLanguage, type Language } from "@receipts/formats/site/languages.ts";
 import remarkCjkFriendly from "remark-cjk-friendly";
 import { codeLanguages, codeTheme, codeTransformers } from "../highlight/code.ts";
 import { scrollableTables } from "../markdown/scrollable-tables.ts";
 import { getText, type TreeNode, walk } from "../markdown/tree.ts";
 import { unbrokenFlags } from "../markdown/unbroken-flags.ts";
 import { renderHtml } from "../markup/html.ts";
+import { markCallout, markFileName, markOutput } from "./blocks.ts";
 import { renderFlowchart } from "./flowchart.ts";
 import { diffLines, traceColumns } from "./line-classes.ts";
+import { linkedNames } from "./linked-names.ts";
 import { parseFlowchart } from "./parse-flowchart.ts";
 
 export type RenderedMarkdown = {
   /** The HTML of everything below the title. */
   readonly html: string;
   readonly headings: readonly MarkdownHeading[];
-  /** The first sentence of the first paragraph, as plain text. */
+  /** The first sentence of the introduction as plain text, or nothing if the page begins with a section. */
   readonly description: string;
 };
 
@@ -29,50 +32,55 @@ const processor = createMarkdownProcessor({
   shikiConfig: {
     langs: codeLanguages,
     theme: codeTheme,
-    transformers: [...codeTransformers, diffLines, traceColumns],
+    transformers: [...codeTransformers, diffLines, traceColumns, linkedNames],
     wrap: null,
   },
 });
 
-/** Renders GitHub Markdown. The layout shows the title, so the first heading is left out. */
-export async function renderMarkdown(markdown: string): Promise<RenderedMarkdown> {
-  const frontmatter = { description: "" };
+/** Renders GitHub Markdown that is written in `language`. The layout shows the title, so the first heading is left out. */
+export async function renderMarkdown(
+  markdown: string,
+  language: Language = defaultLanguage,
+): Promise<RenderedMarkdown> {
+  const frontmatter = { description: "", language };
   const { code, metadata } = await (await processor).render(markdown, { frontmatter });
   return { html: code, headings: metadata.headings, description: frontmatter.description };
 }
 
 function prepareTree(
   tree: TreeNode,
-  file: { readonly data: { astro?: { frontmatter?: Record<string, unknown> } } },
+  file: { readonly data: { astro?: { frontmatter?: { language?: Language } } } },
 ): void {
   const [title, ...blocks] = tree.children ?? [];
   const body = title?.type === "heading" ? blocks : (tree.children ?? []);
-  tree.children = body
-    .filter((node) => !isComment(node))
-    .map(markOutput)
-    .map(drawDiagram);
+  const language = file.data.astro?.frontmatter?.language ?? defaultLanguage;
+  tree.children = body.filter((node) => !isComment(node));
+  replaceBlocks(tree, (node) => drawDiagram(markOutput(markFileName(markCallout(node, language)))));
   walk(tree, (node) => {
     if (node.type !== "code") return undefined;
     if (node.lang === "diff") node.meta = "diff";
-    const language = node.lang === "js" ? "ts" : node.lang;
-    node.lang = highlightedLanguages.has(language ?? "") ? language : "plaintext";
+    const grammar = node.lang === "js" ? "ts" : node.lang;
+    node.lang = highlightedLanguages.has(grammar ?? "") ? grammar : "plaintext";
     return false;
   });
-  const paragraph = tree.children.find(({ type }) => type === "paragraph");
-  const text = paragraph === undefined ? "" : getText(paragraph).replaceAll(/\s+/g, " ");
-  const description = /^.*?(?:\.(?= |$)|。)/.exec(text)?.[0] ?? text;
-  Object.assign(file.data.astro?.frontmatter ?? {}, { description });
+  Object.assign(file.data.astro?.frontmatter ?? {}, { description: getDescription(tree.children) });
+}
+
+/** Replaces each node, including those in lists and quotes, after its children. */
+function replaceBlocks(parent: TreeNode, replace: (node: TreeNode) => TreeNode): void {
+  if (parent.children === undefined) return;
+  for (const child of parent.children) replaceBlocks(child, replace);
+  parent.children = parent.children.map(replace);
+}
+
+function getDescription(blocks: readonly TreeNode[]): string {
+  const first = blocks.find(({ type }) => type === "paragraph" || type === "heading");
+  const text = first?.type === "paragraph" ? getText(first).replaceAll(/\s+/g, " ") : "";
+  return /^.*?(?:\.(?= |$)|。)/.exec(text)?.[0] ?? text;
 }
 
 function isComment({ type, value }: TreeNode): boolean {
   return type === "html" && value?.startsWith("<!--") === true;
-}
-
-/** Wraps a `text output` block in `<div class="output">`, so that readers do not mistake it for a command. */
-function markOutput(node: TreeNode): TreeNode {
-  if (node.type !== "code" || !node.meta?.startsWith("output")) return node;
-  const data = { hName: "div", hProperties: { className: ["output"] } };
-  return { type: "output", data, children: [node] };
 }
 
 function drawDiagram(node: TreeNode): TreeNode {

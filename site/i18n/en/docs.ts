@@ -10,6 +10,7 @@ export const messages = {
   outdated: "The English page has changed since this translation was made.",
   moved: "This page has moved",
   readOriginal: "Read the English page",
+  callouts: { warning: "Warning", note: "Note" },
 };
 
 export type DocsMessages = typeof messages;

@@ -12,4 +12,5 @@ export const messages: DocsMessages = {
   outdated: "翻訳後に英語版が更新されたため、このページの内容は古い可能性があります。",
   moved: "このページは移動しました",
   readOriginal: "英語版を読む",
+  callouts: { warning: "警告", note: "補足" },
 };
