@@ -37,6 +37,19 @@ test("a redirect page, which has no main element, yields no sections", () => {
   expect(extractSections("<p>Moved</p>", "a/")).toEqual([]);
 });
 
+test.for([
+  ["Outbox: Title", "Outbox: Title"],
+  ["Another text", "Title"],
+])("a page whose metadata has the title %s is indexed as %s", ([metadata, title]) => {
+  const html = `<meta property="og:title" content="${metadata}">${page("a")}`;
+  expect(extractSections(html, "blog/a/").map((it) => it.title)).toEqual([title]);
+});
+
+test("a transcript is not indexed, even in a fold", () => {
+  const transcript = '<figure class="transcript"><pre>b</pre></figure>';
+  expect(extractTexts(`<details class="fold">a${transcript}</details>`)).toEqual(["a"]);
+});
+
 test("an h3 heading starts a new section only on documentation pages", () => {
   const extractUrls = (url: string) =>
     extractSections(page('a<h2 id="b">B</h2><h3 id="c">C</h3>'), url).map((it) => it.address);

@@ -5,7 +5,7 @@ import type { SearchSection } from "../search/search.ts";
 import { decodeEntities } from "./entities.ts";
 
 /**
- * Controls, navigation and whole source files are not indexed, because they would overwhelm the prose in search
+ * Controls, navigation, transcripts and whole source files are not indexed, because they would overwhelm the prose in search
  * results.
  */
 const excludedElements = new Set([
@@ -23,6 +23,7 @@ const excludedClasses = new Set([
   "receipts-whole",
   "visually-hidden",
   "numbered",
+  "transcript",
   "untranslated",
 ]);
 /** Elements that can be part of a word. Every other element is separated from its neighbours by a space. */
@@ -81,6 +82,7 @@ export function extractSections(page: string, url: string): readonly SearchSecti
   const label = /class="docs-sidebar".*?aria-current="page">([^<]*)/s.exec(page)?.[1];
   const also = normalizeText(`${slug?.replaceAll(/[-/]/g, " ") ?? ""} ${label ?? ""}`) || undefined;
   const group = findGroup(main);
+  const fullTitle = addSubject(getText(title), page);
   const sections: SectionDraft[] = [{ anchor: "", heading: "", text: "", also }];
   const isUntranslated =
     title.type === ELEMENT_NODE && title.attributes["lang"] === defaultLanguage;
@@ -90,7 +92,7 @@ export function extractSections(page: string, url: string): readonly SearchSecti
     .map(({ anchor, parent, heading, text, also }) => ({
       address: `${url}${anchor}`,
       group,
-      title: getText(title),
+      title: fullTitle,
       parent,
       heading,
       text: formatRows(text),
@@ -98,6 +100,14 @@ export function extractSections(page: string, url: string): readonly SearchSecti
       ...(isUntranslated ? { lang: defaultLanguage } : {}),
     }))
     .filter(({ text, heading }) => text !== "" || heading !== "");
+}
+
+/** Puts a post's subject before its title. Only the page's metadata has both. */
+function addSubject(title: string, page: string): string {
+  const fullTitle = normalizeText(
+    /<meta property="og:title" content="([^"]*)"/.exec(page)?.[1] ?? "",
+  );
+  return fullTitle.endsWith(title) ? fullTitle : title;
 }
 
 /** Returns the last item of the page's breadcrumb trail, unless that is the home page. */

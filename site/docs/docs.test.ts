@@ -181,8 +181,11 @@ test("the names in a code block's `links` become links, and its text is unchange
   expect(html.replaceAll(/<[^>]*>/g, "").replace("&#x3C;", "<")).toBe(code);
 });
 
-test("a sentence below the first heading does not become the page's description", async () => {
-  expect((await renderMarkdown("# T\n\n## A\n\nA detail.")).description).toBe("");
+test.for([
+  ["begins with a section", "## A\n\nA detail.", ""],
+  ["introduces a code block", "Run this:", "Run this."],
+] as const)("a page that %s gets no misleading description", async ([, body, description]) => {
+  expect((await renderMarkdown(`# T\n\n${body}`)).description).toBe(description);
 });
 
 test("converting a concept page to Markdown replaces components outside code blocks, and throws for an unknown component", () => {

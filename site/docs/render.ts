@@ -76,7 +76,7 @@ function replaceBlocks(parent: TreeNode, replace: (node: TreeNode) => TreeNode):
 function getDescription(blocks: readonly TreeNode[]): string {
   const first = blocks.find(({ type }) => type === "paragraph" || type === "heading");
   const text = first?.type === "paragraph" ? getText(first).replaceAll(/\s+/g, " ") : "";
-  return /^.*?(?:\.(?= |$)|。)/.exec(text)?.[0] ?? text;
+  return /^.*?(?:\.(?= |$)|。)/.exec(text)?.[0] ?? text.replace(/:$/, ".").replace(/：$/, "。");
 }
 
 function isComment({ type, value }: TreeNode): boolean {

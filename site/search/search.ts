@@ -48,6 +48,7 @@ export const resultsMax = 20;
 
 /** Manuals and articles rank above generated listings and records. The first matching pattern applies. */
 const weights: readonly (readonly [address: RegExp, weight: number])[] = [
+  [/^docs\/reference\/\w+-formats\//, 0.1],
   [/^docs\/(changelog|contributing|architecture|reference)\//, 0.3],
   [/^docs\/|^(blog|demos|notes)\/./, 1],
 ];
@@ -114,12 +115,14 @@ function rankMatches(
         {
           section,
           matched,
-          isListing: !/[./]/.test(phrase) && /^(sources|runs)\//.test(section.address),
+          isListing:
+            !/[./]/.test(phrase) && /^(sources\/|runs\/|docs\/changelog\/#)/.test(section.address),
           score: sum * getWeight(section) * getPhraseBonus(section, phrase),
         },
       ];
     })
-    // Source files and runs come last, unless the query looks like a file name or a run's id.
+    // Source files, runs and changelog entries come last, unless the query looks like a file name, a run's id or a
+    // version.
     .sort(
       (a, b) =>
         b.matched.length - a.matched.length ||

@@ -127,6 +127,31 @@ describe("the built documentation", () => {
     },
   );
 
+  test.each(["en", "ja"])("shows the name of every file that a %s manual creates", (language) => {
+    const manuals = sources.filter((file) => translations.includes(file) === (language === "ja"));
+    const named = manuals.flatMap((file) =>
+      [...readFileSync(file, "utf8").matchAll(/^```.* file=(\S+)/gm)].map(([, name]) => ({
+        file,
+        name,
+      })),
+    );
+    expect(named.length).toBeGreaterThan(0);
+    for (const { file, name } of named) {
+      const html = readBuiltText(`${language}/${getPagePath(file)}/index.html`);
+      expect(html, file).toContain(`<figcaption>${name}</figcaption>`);
+    }
+  });
+
+  test.for([
+    ["yichus-race", "preemptions?", "racesummary"],
+    ["yichus-postgres", "versionColumn?", "admitter"],
+    ["evenly", "exactNames?", "writeresult"],
+  ])("lists options and links types in the %s API reference", ([module, option, type]) => {
+    const html = readBuiltText(`en/docs/reference/${module}-api/index.html`);
+    expect(html).toMatch(new RegExp(`<td[^>]*><code>${option?.replace("?", "\\?")}</code>`));
+    expect(html.match(/<pre.*?<\/pre>/gs)?.join("")).toContain(`href="#${type}"`);
+  });
+
   test("links every published JSON Schema from a format reference", () => {
     const linkedNames = ["yichus", "evenly", "receipts"].flatMap((program) =>
       listLinkedFiles(readBuiltText(`en/docs/reference/${program}-formats.md`)),

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { createSearch } from "../../site/search/search.ts";
+import { createSearch, type SearchSection } from "../../site/search/search.ts";
 import { readSiteFile } from "../support/built-site.ts";
 import { nightly } from "../support/nightly.ts";
 import { createSharedTab } from "./support/shared-tab.ts";
@@ -37,6 +37,8 @@ const englishCases: readonly SearchCase[] = [
   // These words occur only in a former heading of that section.
   ["letting go", `${ledgerPost}#a-write-off-is-not-a-payment`],
   ["lost update", "demos/anomalies/", "demos/interleavings/"],
+  ["outbox", watermarkPost],
+  ["changelog", "docs/changelog/"],
   ["wattermark", watermarkPost],
   ["why the watermark", watermarkPost],
 ];
@@ -75,6 +77,14 @@ describe.each([
     const first = pages[0]?.includes("#") ? urls[0] : urls[0]?.replace(/#.*/, "");
     expect(pages, urls.join("\n")).toContain(first);
   });
+});
+
+test("search omits transcripts, and ranks changelog entries below every manual and article", () => {
+  const sections: SearchSection[] = JSON.parse(readSiteFile("en/search.json").toString());
+  expect(sections.filter(({ text }) => text.includes("How to get evenly"))).toEqual([]);
+  const pages = createSearch(sections)("upgrade").sections.map(({ address }) => address);
+  const rest = pages.slice(pages.findIndex((address) => address.startsWith("docs/changelog/")));
+  expect(rest.filter((address) => !/^(docs\/changelog|runs|sources)\//.test(address))).toEqual([]);
 });
 
 describe("the search form", () => {

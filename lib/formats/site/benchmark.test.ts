@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import {
   type BenchmarkFigure,
   type BenchmarkReport,
+  countTargets,
   decodeBenchmark,
   encodeBenchmark,
   isTargetMet,
@@ -164,4 +165,11 @@ test("formats amounts and targets with their unit, and targets with their direct
   expect(formatTarget({ of: "excess", limit: 150 }, { better: "less", unit: "ms" })).toBe(
     "≤ +150 ms",
   );
+});
+
+test("countTargets counts each target once, as met, missed or not measured", () => {
+  if (figure.outcome.status !== "measured") throw new Error("the figure is measured");
+  const missed = { ...figure, outcome: { ...figure.outcome, met: false } };
+  const figures = [figure, missed, missed, unavailableFigure, { ...figure, target: null }];
+  expect(countTargets(figures)).toEqual({ met: 1, missed: 2, absent: 1 });
 });
