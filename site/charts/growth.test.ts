@@ -14,6 +14,7 @@ function createSeries(
   return {
     title,
     points: points.map(([at, value]) => ({ at, value: exactSpread(value) })),
+    exponent: 1,
   };
 }
 
