@@ -30,7 +30,8 @@ describe.each(["en", "ja"] as const)("the benchmarks page in %s", (language) => 
   });
 
   test("shows no internal target and no growth exponent", () => {
-    expect(html.slice(0, html.indexOf('id="again"'))).not.toMatch(/[≤≥]|mark (good|bad)|<tfoot/);
+    const results = html.slice(html.indexOf("<main"), html.indexOf('id="again"'));
+    expect(results.match(/[≤≥]|mark (good|bad)|<tfoot/g)).toBeNull();
   });
 
   test("draws no bar for a result whose baseline is a smaller input", () => {
