@@ -13,7 +13,7 @@ export const samplePagePaths: readonly string[] = [
   "ja/demos/races/",
   "en/demos/anomalies/",
   "en/docs/race/",
-  "en/notes/how-the-ledger-works/",
+  "en/notes/how-admission-decides/",
   "en/audit/",
   "en/runs/admission/escrow/",
   "en/search/",

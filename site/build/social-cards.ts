@@ -5,6 +5,7 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { ledgerSnapshotV1Schema } from "@receipts/formats/ledger/snapshot.ts";
 import { languages } from "@receipts/formats/site/languages.ts";
+import { movedPages } from "@receipts/formats/site/moved-pages.ts";
 import { admissionSchema } from "@receipts/formats/solver/admission.ts";
 import { decodeRace } from "@receipts/formats/solver/race.ts";
 import { renderAsync } from "@resvg/resvg-js";
@@ -48,11 +49,22 @@ export function socialCards(): AstroIntegration {
             if (card !== undefined && (card.isOwnCard || !cards.has(card.name)))
               cards.set(card.name, card.card);
           }
+          addMovedCards(cards, language);
         }
         await renderCards(cards, directory);
       },
     },
   };
+}
+
+/** Publishes the home page's card in place of each moved article's own, because link previews may still request it. */
+function addMovedCards(cards: Map<string, SocialCard>, language: string): void {
+  const homeCard = cards.get(`cards/${language}/home.png`);
+  if (homeCard === undefined) return;
+  for (const page of movedPages.keys()) {
+    if (/^(blog|demos|notes)\//.test(page))
+      cards.set(`cards/${language}/${page.replaceAll("/", "-")}.png`, homeCard);
+  }
 }
 
 /** Reads the recorded program outputs that the cards illustrate. */

@@ -58,9 +58,9 @@ export function buildScenes(
     lines: messages.admission(admittedCount, operations.length),
   };
   return {
-    home: {
+    "demos-races": {
       illustration: renderTicketRace(ticket, language),
-      lines: messages.home,
+      lines: messages.races,
     },
     "blog-why-the-watermark": {
       illustration: renderGrid(interleavings.length, {

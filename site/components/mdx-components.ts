@@ -8,6 +8,7 @@ import EscrowBands from "./escrow-bands.astro";
 import EscrowStep from "./escrow-step.astro";
 import Excerpt from "./excerpt.astro";
 import Fold from "./fold.astro";
+import Forgeries from "./forgeries.astro";
 import Inconclusive from "./inconclusive.astro";
 import InterleavingWidget from "./interleaving-widget.astro";
 import JournalTable from "./journal-table.astro";
@@ -52,6 +53,7 @@ export const mdxComponents = {
   Excerpt,
   Figure,
   Fold,
+  Forgeries,
   Formerly: LegacyAnchors,
   Inconclusive,
   InterleaveHere: InterleavingWidget,

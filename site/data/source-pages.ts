@@ -11,7 +11,11 @@ export type SourcePage = {
 };
 
 /** Files that an earlier release of the site quoted. Their pages are kept, so that links to them still work. */
-const formerlyQuoted = ["ledger/README.md", "ledger/migrations/0001_journals_and_postings.sql"];
+const formerlyQuoted = [
+  "ledger/README.md",
+  "ledger/migrations/0001_journals_and_postings.sql",
+  "lib/formats/ledger/ledger-values.ts",
+];
 
 /** Returns every file that has a page, by path. */
 export async function listSourcePages(): Promise<readonly SourcePage[]> {

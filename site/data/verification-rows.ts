@@ -1,7 +1,7 @@
 import type { LedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
 import type { Verification } from "@receipts/formats/ledger/verification.ts";
 import type { LedgerMessages } from "../i18n/messages/ledger.ts";
-import { formatLedgerAmount, getMemberName } from "../views/ledger-text.ts";
+import { formatLedgerAmount, getMemberName, shortenId } from "../views/ledger-text.ts";
 
 /** A table row for one check of the ledger verification, with the problems that the check found (its findings). */
 export type VerificationRow = {
@@ -15,9 +15,17 @@ type FindingFields = readonly { readonly name: string; readonly text: string }[]
 
 type Finding = Readonly<Record<string, unknown>>;
 
+type FieldContext = {
+  readonly finding: Finding;
+  readonly messages: LedgerMessages;
+  readonly snapshot: LedgerSnapshot | undefined;
+};
+
+const uuidPattern = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/;
+
 /**
- * Returns a row for each check, starting with the four main checks. If a snapshot is given, findings show member names
- * and decimal amounts.
+ * Returns a row for each check, starting with the four main checks. If a snapshot is given, findings show names,
+ * journal numbers and decimal amounts.
  */
 export function buildVerificationRows(
   verification: Verification,
@@ -49,19 +57,20 @@ function formatFields(
   snapshot: LedgerSnapshot | undefined,
 ): FindingFields {
   const labels: Readonly<Record<string, string>> = messages.fields;
-  return Object.entries(finding).map(([name, value]) => ({
-    name: labels[name] ?? name,
-    text: value === null ? messages.noRow : formatField(name, value, { finding, snapshot }),
-  }));
+  const [onlyGroup] = snapshot?.groups.length === 1 ? snapshot.groups : [];
+  return Object.entries(finding)
+    .filter(([name, value]) => name !== "group" || value !== onlyGroup?.group)
+    .map(([name, value]) => ({
+      name: labels[name] ?? name,
+      text:
+        value === null ? messages.noRow : formatField(name, value, { finding, messages, snapshot }),
+    }));
 }
 
 function formatField(
   name: string,
   value: unknown,
-  {
-    finding,
-    snapshot,
-  }: { readonly finding: Finding; readonly snapshot: LedgerSnapshot | undefined },
+  { finding, messages, snapshot }: FieldContext,
 ): string {
   if (typeof value === "bigint") {
     const currency = String(finding["currency"]);
@@ -71,8 +80,14 @@ function formatField(
       : value.toString().replace(/^-/, "\u2212");
   }
   if (typeof value !== "string") return Array.isArray(value) ? value.join(", ") : String(value);
+  const problems: Readonly<Record<string, string>> = messages.problems;
+  if (name === "problem") return problems[value] ?? value;
+  if (!uuidPattern.test(value)) return value;
   const group = snapshot?.groups.find((it) => it.group === finding["group"]);
-  if (group === undefined) return value;
-  if (name === "group") return group.name ?? value;
-  return name === "member" ? getMemberName(group, value) : value;
+  if (name === "group") return group?.name ?? shortenId(value);
+  if (name === "member" && group !== undefined) return getMemberName(group, value);
+  const journal = group?.journals.find((it) => it.journal === value);
+  return journal === undefined
+    ? shortenId(value)
+    : `#${journal.sequence} ${messages.journals[journal.kind]}`;
 }

@@ -16,6 +16,7 @@ test.each([
   ["docs/race/sql-files.md", "docs/race/sql-files"],
   ["content/notes/ja/language.mdx", "notes/language"],
   ["LICENSE", "docs/license"],
+  ["content/posts/ja/why-the-watermark.mdx", "blog/why-the-watermark"],
   ["site/README.md", undefined],
 ])("the file %s maps to the page path %s", (file, path) => {
   expect(getPagePath(file)).toBe(path);

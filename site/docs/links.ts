@@ -62,6 +62,14 @@ export function addDownloadCommands(text: string, programs: readonly string[]): 
   });
 }
 
+/** Links each table cell that contains only the name of a published archive. `programs` holds the archives' URLs. */
+export function linkArchiveNames(text: string, programs: readonly string[]): string {
+  return text.replaceAll(/(?<=\| )`([^`]+)`(?= \|)/g, (cell, name) => {
+    const url = programs.find((program) => program.endsWith(`/${name}`));
+    return url === undefined ? cell : `[${cell}](${url})`;
+  });
+}
+
 /**
  * Returns the URL for editing a file on GitHub. The editor needs a branch, so if `gitRef` is not one, returns the URL
  * for viewing the file.

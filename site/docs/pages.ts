@@ -8,7 +8,12 @@ import { memoize } from "../data/memoize.ts";
 import { readRepositoryFile } from "../data/repository.ts";
 import { getRepositoryUrl } from "../data/repository-url.ts";
 import { fileLink } from "../i18n/links.ts";
-import { addDownloadCommands, type LinkResolvers, rewriteLinks } from "./links.ts";
+import {
+  addDownloadCommands,
+  type LinkResolvers,
+  linkArchiveNames,
+  rewriteLinks,
+} from "./links.ts";
 import {
   getMarkdownVersionPath,
   getOriginalFile,
@@ -110,7 +115,8 @@ function prepareMarkdown(
     JSON.parse(readRepositoryFile("build/deploy/take-home.json") ?? "{}"),
   );
   const programs = downloads.filter((name) => name.startsWith("programs/"));
-  return addDownloadCommands(withLinks, programs.map(toAbsoluteUrl));
+  const withArchives = linkArchiveNames(withLinks, programs.map(urls.published));
+  return addDownloadCommands(withArchives, programs.map(toAbsoluteUrl));
 }
 
 /**

@@ -19,6 +19,8 @@ export const projectFiles: ReadonlyMap<string, string> = new Map([
 export function getPagePath(file: string): string | undefined {
   const concept = /^content\/notes\/[\w-]+\/([^/]+)\.mdx$/.exec(file)?.[1];
   if (concept !== undefined) return `notes/${concept}`;
+  const post = /^content\/posts\/[\w-]+\/([^/]+)\.mdx$/.exec(file)?.[1];
+  if (post !== undefined) return `blog/${post}`;
   if (!/^docs\/.*\.md$/.test(file)) return projectFiles.get(file);
   return getOriginalFile(file).replace(/(?:\/README|\/quick-start)?\.md$/, "");
 }

@@ -17,5 +17,10 @@ export function formatLedgerAmount(
 
 /** Returns a member's name, or the end of the id if the member is unknown. */
 export function getMemberName(group: SnapshotGroup, member: string): string {
-  return group.members.find((entry) => entry.member === member)?.name ?? `…${member.slice(-6)}`;
+  return group.members.find((entry) => entry.member === member)?.name ?? shortenId(member);
+}
+
+/** Returns the end of an id. The start of a UUIDv7 is a timestamp, which several ids can share. */
+export function shortenId(id: string): string {
+  return `…${id.slice(-6)}`;
 }

@@ -208,6 +208,12 @@ describe.each(globSync("content/{posts,notes}/*/*.mdx", { exclude: ["**/en/*"] }
   },
 );
 
+test.each(["en", "ja"])("the install page in %s links to every package's archive", (language) => {
+  const html = readBuiltText(`${language}/docs/install/index.html`);
+  for (const name of ["yichus", "evenly", "receipts", "receipts-astro"])
+    expect(html).toContain(`href="${base}programs/${name}-${project.version}.tgz"`);
+});
+
 describe("the documentation in a browser", () => {
   const site = setUpSite({ rendersFrames: false });
   const openFreshTab = createSharedTab(site);

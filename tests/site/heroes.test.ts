@@ -33,10 +33,11 @@ async function open(
  */
 const heroes = [
   ["blog/why-the-watermark/", "orders-here input[type=range]", ".lede"],
-  ...nightly<readonly [string, string, string]>(
-    ["blog/the-append-only-ledger/", "forgery-steps button.go", ".lede"],
-    ["blog/admission-without-locks/", "no-lock input", "no-lock .says"],
-  ),
+  ...nightly<readonly [string, string, string]>([
+    "blog/admission-without-locks/",
+    "no-lock input",
+    "no-lock .says",
+  ]),
   ["demos/admission/", ".workbench [name=hotShare]", ".workbench .counts"],
   ["audit/", "forge-file textarea", ".lede"],
 ] as const;
@@ -107,6 +108,46 @@ describe("the relay interleavings widget", () => {
     expect(await page.locator("orders-here input").first().isVisible()).toBe(false);
   });
 });
+
+test.each(["ja", "en"])(
+  "the ledger article opens with postings that sum to the stored and the rebuilt balances, in %s",
+  async (language) => {
+    const viewport = { width: 390, height: 844 };
+    const page = await open(`${language}/blog/the-append-only-ledger/`, { viewport });
+    const picture = page.locator(".lede + .rebuild-picture");
+    const readAmounts = async (selector: string) =>
+      (await picture.locator(selector).allTextContents()).map((text) =>
+        Number(text.replace("−", "-").replaceAll(",", "")),
+      );
+    for (const column of [2, 3, 4]) {
+      const postings = await readAmounts(`.postings td:nth-child(${column}) span`);
+      const sum = postings.reduce((total, amount) => total + amount);
+      expect(await readAmounts(`.projection td:nth-child(${column}) b`)).toEqual([sum, sum]);
+    }
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  },
+);
+
+test("the ledger article's findings show no raw UUID and no problem code", async () => {
+  const page = await open("en/blog/the-append-only-ledger/");
+  const values = await page.locator(".verification dd").allTextContents();
+  expect(values).toContain("its contents do not match its digest");
+  expect(values.filter((text) => /[\da-f]{8}-|^payload$/.test(text))).toEqual([]);
+});
+
+test.each(["ja", ...nightly("en")])(
+  "the home page's headline and first figure fit on a phone's first screen, and the figure shows its output, in %s",
+  async (language) => {
+    const page = await open(`${language}/`, { viewport: { width: 390, height: 844 } });
+    expect(await page.locator(".home > :first-child").evaluate((it) => it.localName)).toBe("h1");
+    const figure = page.locator(".receipts-figure").first();
+    expect((await figure.boundingBox())?.y).toBeLessThan(844);
+    await figure.press("Enter");
+    await page.locator(".said-line", { hasText: "admitted" }).waitFor();
+    const sections = await page.locator("h2[id]").evaluateAll((all) => all.map(({ id }) => id));
+    expect(sections.slice(0, 4)).toEqual(["admission", "ledger", "puzzle", "tools"]);
+  },
+);
 
 describe("the widget that demonstrates ledger tampering", () => {
   test("steps through the tampering attempts by keyboard, and shows the output of each", async () => {
@@ -193,6 +234,7 @@ const formerAnchors = {
     "first-the-lock-then-everything-else",
     "breaking-it",
     "throwing-the-balances-away",
+    "rebuilding-the-projection",
     "nobody-writes-the-balance",
     "three-guards-keep-the-sum-at-zero",
     "the-lock-comes-before-the-id",
@@ -229,7 +271,13 @@ const formerAnchors = {
   ],
   "en/demos/admission/": ["what-is-asked", "run-it-here", "the-batch-and-its-verdicts"],
   "en/demos/races/": ["both-doctors-go-home", "a-deposit-disappears", "what-counts-as-an-order"],
-  "en/demos/interleavings/": ["mended-in-one-step", "three-withdrawals-were-not-tried"],
+  "en/demos/interleavings/": [
+    "mended-in-one-step",
+    "three-withdrawals-were-not-tried",
+    "a-relay-that-reads-by-id-skips-an-event",
+    "fix-take-the-lock-before-the-id",
+  ],
+  "en/": ["tools", "your-code", "ledger", "admission", "demos"],
   "en/audit/": ["here", "runs", "since", "elsewhere", "proof"],
 };
 

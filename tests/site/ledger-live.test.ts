@@ -293,7 +293,7 @@ describe("the live ledger", () => {
     );
     await pressAndReadStatus(corruptSection, "Delete a journal from the middle");
     expect(await pressAndReadStatus(corruptSection, "Rebuild the balances")).toMatch(
-      /cannot repair.*problem sequence/,
+      /cannot repair.*#3 Expense, problem a journal before it is missing/,
     );
   });
 

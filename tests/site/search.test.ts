@@ -53,7 +53,7 @@ const japaneseCases: readonly SearchCase[] = [
   ["ウォーターマークより下", watermarkPost],
   ["チェックサム", "audit/", "docs/receipts/audit/"],
   ["円", ledgerPost],
-  ["勧告的ロック", "notes/how-the-ledger-works/#ロックはidより先に取ります"],
+  ["勧告的ロック", ledgerPost],
   ["検算", `${admissionPost}#独立したチェッカーが結果を検証します`],
   ["残高を捨てる", `${ledgerPost}#残高を削除して再構築します`],
   [

@@ -4,6 +4,7 @@
  */
 export const movedPages: ReadonlyMap<string, string> = new Map([
   ["hard-use", "bench#hard-use"],
+  ["notes/how-the-ledger-works", "docs/evenly/how-it-works"],
   ["docs/admit/batches", "docs/admit/tables"],
   ["docs/admit/commands", "docs/admit/tables"],
   ["docs/admit/guarantees", "docs/admit/limitations"],

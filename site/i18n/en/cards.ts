@@ -10,7 +10,7 @@ export const messages = {
     `${admitted} of these ${all} transfers`,
     "need no lock.",
   ],
-  home: ["The last ticket, sold twice.", "No error was raised."] as Caption,
+  races: ["The last ticket, sold twice.", "No error was raised."] as Caption,
   watermark: (failing: number, all: number): Caption => [
     "The usual outbox fix",
     `fails in ${failing} of ${all} interleavings.`,

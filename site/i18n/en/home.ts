@@ -6,46 +6,55 @@ export type LinkCard = {
 };
 
 export const messages = {
-  title: "race testing for PostgreSQL, a double-entry ledger, and reproducible docs",
+  title: "an engineering blog whose every result is rerun at deploy",
   description:
-    "Documentation and live demos for yichus, evenly and receipts. Every result on this site is computed at build time, and you can rerun it.",
-  intro: "Three programs, with results that you can rerun.",
-  // Each text follows the program's name.
-  programs: {
-    yichus: "finds race conditions on PostgreSQL, and commits safe writes in batches.",
-    evenly: "tracks shared expenses in an append-only, double-entry ledger.",
-    receipts: "reruns the commands behind published numbers, and fails if one changes.",
-  },
-  quickStart: "Quick start",
-  raceHeadline: ["Two people buy the last ticket.", "You choose who goes next."],
-  moreRaces: "More races, including one that no isolation level prevents",
+    "Articles and demos on batch admission, append-only ledgers and race conditions. Every result is rerun at deploy, and you can audit it.",
+  headline: "An engineering blog whose every result is rerun at deploy",
+  lede: "The results in these articles and demos come from programs, and `deploy-manifest.json` records how. If a result changes, the build fails. Anyone can audit what was published.",
+  // The page inserts a number between these parts.
+  example: [
+    "For example, the first article below says that ",
+    " of its transfers are safe in any order. Click that number to see the program’s output, or open its receipt for the command and its inputs.",
+  ],
   features: {
-    ledger: {
-      path: "blog/the-append-only-ledger",
-      title: "A ledger that exposes a forgery",
-      description:
-        "Every bill sums to zero, and mistakes are reversed instead of overwritten. Try to forge one, and meet each safeguard in turn.",
-      caption: "One share was edited in the database, and the verifier found it:",
-    },
     admission: {
-      path: "demos/admission",
+      path: "blog/admission-without-locks",
       title: "Transfers that need no lock",
       description:
-        "If a batch stays within its limits in every order, it can commit in one write. Change the amounts, and see which transfers have to wait.",
+        "If a batch of transfers stays within every account’s limits in any order, it can commit in one write. A solver finds those transfers, and defers the rest.",
       caption:
         "Each band covers every balance that the admitted transfers can reach. A dashed line is a deferred transfer.",
     },
+    ledger: {
+      path: "blog/the-append-only-ledger",
+      title: "Delete every balance, and lose nothing",
+      description:
+        "A balance is only the sum of an append-only history, so it can be discarded and rebuilt. The history is what needs protection, and you can try to forge it.",
+    },
   },
-  ownCode: {
-    title: "Run this on your own code",
-    text: "yichus runs your transactions in every interleaving on a real PostgreSQL, and prints one that fails. Write them as SQL, or call your own functions from a test. You need Node, and PostgreSQL 15 or newer.",
-    remoteFlag:
-      "This needs no root. npm 12 and newer need `--allow-remote=root` to take a package from a URL; “root” means the package that you name, not its dependencies.",
-    quickStart: "Race testing quick start",
-    install: "Installation",
+  puzzleTitle: "Puzzle: two people buy the last ticket",
+  puzzle:
+    "Ana and Ben each read the stock and then buy. You choose whose SQL statement runs next, and each choice adds a step to the diagram. One complete order of their steps is an interleaving.",
+  moreRaces: "More races, including one that no isolation level prevents",
+  programsTitle: "The programs",
+  programsIntro: "These programs produce and check the site’s results. Each also works alone.",
+  install: "How to install them",
+  // Each text follows the program's name.
+  programs: {
+    receipts: "reruns the commands behind published numbers, and fails the build if one changes.",
+    "yichus admit": "commits the operations of a batch that are safe in any order, in one write.",
+    "yichus race":
+      "finds race conditions on a real PostgreSQL. With `--scan` (experimental), it races the requests of your existing API tests.",
+    evenly: "tracks shared expenses in an append-only, double-entry ledger.",
   },
+  quickStart: "Quick start",
   demosTitle: "Try it in your browser",
   demos: [
+    {
+      path: "demos/admission",
+      title: "Admit a batch",
+      description: "Edit the transfers, the rules or the handlers, and see which transfers wait.",
+    },
     {
       path: "demos/ledger-live",
       title: "Break a ledger",
@@ -64,20 +73,17 @@ export const messages = {
         "A model checker explores every interleaving and shows the shortest one that fails.",
     },
     {
+      path: "blog/why-the-watermark",
+      title: "Lose an outbox event",
+      description: "See how a relay skips an event, and why the usual fix is not enough.",
+    },
+    {
       path: "audit",
       title: "Audit this site",
       description:
         "Your browser downloads every file, reruns the programs and compares the output.",
     },
   ] as readonly LinkCard[],
-  exampleTitle: "How an outbox loses an event",
-  // The page inserts a number between each two of these parts.
-  example: [
-    "Two transactions insert events into an outbox table, and a relay reads them in ID order. Of the ",
-    " possible interleavings, ",
-    " lose an event, with no error and nothing in the logs. Here is one, as PostgreSQL ran it.",
-  ],
-  exampleLink: "Why it happens, and how to fix it",
   allRuns: "List all runs",
   allReproduced:
     "Each run started in an empty directory with only its declared inputs, and reproduced the accepted output byte for byte. Any difference would have failed the build.",

@@ -8,7 +8,7 @@ export const messages: CardMessages = {
     `${all}件の振替のうち${admitted}件は、`,
     "ロックなしで実行できます。",
   ],
-  home: ["残り1枚が二重販売になりました。", "エラーは1件も出ていません。"],
+  races: ["残り1枚が二重販売になりました。", "エラーは1件も出ていません。"],
   watermark: (failing, all) => [
     "アウトボックスのよくある対策は、",
     `${all}通り中${failing}通りで失敗します。`,
