@@ -1,11 +1,14 @@
-import type { RerunPlan } from "../rerun/rerun-plan.ts";
+import type { PlannedFile, RerunPlan } from "../rerun/rerun-plan.ts";
 import { fetchText } from "../widget/load.ts";
 
 /** A scenario that a reader may run, with the command and files of its deployed run. */
 export type InterleavingDemo = {
   readonly id: string;
   readonly title: string;
-  readonly plan: RerunPlan;
+  /** The inputs have no digests. The lab does not compare them, and they would add a kilobyte to the page. */
+  readonly plan: Pick<RerunPlan, "args" | "outputs"> & {
+    readonly inputs: readonly Omit<PlannedFile, "sha256">[];
+  };
   /** The URL of the result of running this scenario's schedules on a PostgreSQL server, if there is one. */
   readonly serverResultUrl: string | undefined;
 };

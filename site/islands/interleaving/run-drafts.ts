@@ -1,8 +1,7 @@
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import type { RerunOptions } from "../rerun/rerun.ts";
-import type { RerunPlan } from "../rerun/rerun-plan.ts";
 import { runInWorker } from "../rerun/run-in-worker.ts";
-import { type DemoDrafts, getDraftText } from "./demo.ts";
+import { type DemoDrafts, getDraftText, type InterleavingDemo } from "./demo.ts";
 
 /** The model checker's result for the drafts, which are the demo's files with the reader's edits. */
 export type DraftsResult = {
@@ -16,7 +15,7 @@ export type DraftsResult = {
 
 /** Runs the plan's command on the drafts. Rejects with `WorkerCallError`. */
 export async function runDrafts(
-  { args, inputs, outputs }: RerunPlan,
+  { args, inputs, outputs }: InterleavingDemo["plan"],
   drafts: DemoDrafts,
   options: RerunOptions,
 ): Promise<DraftsResult> {
