@@ -128,6 +128,10 @@ test("checkSite finds no problem in a valid site", () => {
   expect(findProblems({})).toEqual([]);
 });
 
+test("checkSite accepts the redirect of a moved demo, which shows no run", () => {
+  expect(findProblems({ "en/demos/break-it/index.html": "moved" })).toEqual([]);
+});
+
 test.each(cases)("checkSite reports %s, and names the file", (_, changes, problem) => {
   expect(findProblems(changes)).toContain(problem);
 });

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { languages } from "@receipts/formats/site/languages.ts";
+import { movedPages } from "@receipts/formats/site/moved-pages.ts";
 import { type BuiltPage, listBuiltFiles, readBuiltPages } from "./built-pages.ts";
 
 /** A problem in a built site: the file that contains it, and a message. */
@@ -17,7 +18,7 @@ type Site = {
 
 const languagePattern = `(?:${languages.join("|")})`;
 const runPagePattern = new RegExp(`^${languagePattern}/runs/(.+)/index\\.html$`);
-const resultsPagePattern = new RegExp(`^${languagePattern}/(?:blog|demos)/[^/]+/index\\.html$`);
+const resultsPagePattern = new RegExp(`^${languagePattern}/((?:blog|demos)/[^/]+)/index\\.html$`);
 
 /**
  * Returns the problems of a built site, sorted by file: broken links, anchors and assets, duplicate ids, files loaded
@@ -217,7 +218,8 @@ function checkPageHasRun(
   if (id !== undefined && !ids.has(id)) {
     return [{ file, message: `is the page of ${id}, which is not in the manifest` }];
   }
-  const describesResults = resultsPagePattern.test(file);
+  const page = resultsPagePattern.exec(file)?.[1];
+  const describesResults = page !== undefined && !movedPages.has(page);
   if (!describesResults || linkedRuns.size > 0) return [];
   return [{ file, message: "describes results, but shows no run" }];
 }

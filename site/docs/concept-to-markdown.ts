@@ -7,6 +7,8 @@ import { digestLinePattern } from "./translation-status.ts";
 export type ConceptResolvers = {
   /** Returns the lines that an `<Excerpt>` shows. */
   readonly excerpt: (file: string, from: string, to: string) => string;
+  /** Returns the text that a `<Figure>` shows. */
+  readonly figure: (run: string, at: string, isCount: boolean) => string;
   /** Returns a Markdown link to a run's page. */
   readonly runLink: (run: string) => string;
   /** Returns the absolute URL of a link on the page. */
@@ -18,6 +20,12 @@ export function conceptToMarkdown(mdx: string, resolvers: ConceptResolvers): str
   const replaceComponent = (tag: string, name: string): string => {
     const getAttribute = (key: string) => new RegExp(` ${key}="([^"]*)"`).exec(tag)?.[1] ?? "";
     if (name === "Formerly") return "";
+    if (name === "Figure")
+      return resolvers.figure(
+        getAttribute("run"),
+        getAttribute("at"),
+        getAttribute("kind") === "count",
+      );
     if (name === "Excerpt") {
       const language = getAttribute("file").replace(/^.*\./, "");
       return `\`\`\`${language}\n${resolvers.excerpt(getAttribute("file"), getAttribute("from"), getAttribute("to"))}\n\`\`\`\n\n`;
@@ -36,6 +44,7 @@ export function conceptToMarkdown(mdx: string, resolvers: ConceptResolvers): str
         ? piece
         : piece
             .replaceAll(/(?<=\]\()\.{1,2}\/[^)]*/g, resolvers.resolve)
+            .replaceAll(/<(Figure) [^>]*\/>/g, replaceComponent)
             .replaceAll(/^<([A-Z]\w*) .*\/>\n*/gm, replaceComponent),
     );
   return pieces.join("").trim();

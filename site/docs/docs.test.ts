@@ -192,6 +192,7 @@ test.for([
 test("converting a concept page to Markdown replaces components outside code blocks, and throws for an unknown component", () => {
   const resolvers = {
     excerpt: (...args: readonly string[]) => args.join(" "),
+    figure: (...args: readonly unknown[]) => args.join(" "),
     runLink: (run: string) => `Run ${run}`,
     resolve: (url: string) => `https://x.example/${url.slice(3)}`,
   };
@@ -200,6 +201,9 @@ test("converting a concept page to Markdown replaces components outside code blo
   expect(
     conceptToMarkdown([...mdx, '<Excerpt file="c.ts" from="d" to="e" />'].join("\n\n"), resolvers),
   ).toBe(["[b](https://x.example/b/)", "Run a", code, "```ts\nc.ts d e\n```"].join("\n\n"));
+  expect(conceptToMarkdown('Of <Figure run="a" at="/b" kind="count" />, all.', resolvers)).toBe(
+    "Of a /b true, all.",
+  );
   expect(() => conceptToMarkdown("<Chart of={1} />", resolvers)).toThrow("has no Markdown form");
 });
 

@@ -1,4 +1,6 @@
 import { site } from "astro:config/server";
+import { loadFigure } from "@receipts/astro/context/figure.ts";
+import { getLanguageContext } from "@receipts/astro/context/page.ts";
 import { getRunTitle } from "@receipts/formats/engine/manifest.ts";
 import type { Language } from "@receipts/formats/site/languages.ts";
 import { getNotePath, listNotes, type Note } from "../data/articles.ts";
@@ -38,6 +40,13 @@ function convertConcept(note: Note, language: Language): MarkdownVersion {
   const resolve = (url: string) => new URL(url, new URL(pageLink(language, path), site)).href;
   const body = conceptToMarkdown(note.body ?? "", {
     resolve,
+    figure: (run, at, isCount) =>
+      loadFigure(
+        run,
+        { at, kind: isCount ? "count" : "number" },
+        getLanguageContext(language),
+        note.id,
+      ).text,
     runLink: (id) =>
       `${runMessages[language].receipt}: [${getRunTitle(getRun(id, note.id).run, language)}](${resolve(runLink(language, id))})`,
     excerpt: (file, from, to) => {

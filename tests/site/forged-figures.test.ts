@@ -7,7 +7,7 @@ import { dist, listContentPages, readSiteFile } from "../support/built-site.ts";
 const figurePattern = /(?:class="receipts-figure"|data-receipts-mark=)[^>]*>([^<]+)/g;
 
 const pages = ["en", "ja"].flatMap((language) =>
-  ["blog/the-append-only-ledger", "demos/admission"].map(
+  ["blog/the-append-only-ledger", "demos/admission", "notes/how-admission-decides"].map(
     (page) => `${language}/${page}/index.html`,
   ),
 );
@@ -40,7 +40,9 @@ test.each(pages)("every amount in the tables and escrow charts of %s has a mark"
     .toString()
     .replaceAll(/<tfoot.*?<\/tfoot>/gs, "");
   const amounts =
-    html.match(/<(?:td|dd|b|s|tspan|text class="value")(?: [^>]*)?>[-+\u2212]?\d[\d,.]* ?</g) ?? [];
+    html.match(
+      /<(?:td|dd|b|s|tspan|text class="(?:value|end)")(?: [^>]*)?>[-+\u2212]?\d[\d,.]* ?</g,
+    ) ?? [];
   expect(amounts.length).toBeGreaterThan(20);
   expect(amounts.filter((amount) => !amount.includes("data-receipts-mark="))).toEqual([]);
 });

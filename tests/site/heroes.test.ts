@@ -269,7 +269,13 @@ const formerAnchors = {
     "自分で検算する",
     "いくらかかるか",
   ],
-  "en/demos/admission/": ["what-is-asked", "run-it-here", "the-batch-and-its-verdicts"],
+  "en/demos/admission/": [
+    "what-is-asked",
+    "run-it-here",
+    "the-batch-and-its-verdicts",
+    "the-escrow-interval",
+    "soundness-rules",
+  ],
   "en/demos/races/": ["both-doctors-go-home", "a-deposit-disappears", "what-counts-as-an-order"],
   "en/demos/interleavings/": [
     "mended-in-one-step",

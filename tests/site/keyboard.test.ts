@@ -47,7 +47,6 @@ describe("with only a keyboard", () => {
       ["the audit", "en/audit/", "audit-here"],
     ),
     ["the rerun widget", "en/runs/admission/escrow/", "rerun-here"],
-    ...nightly(["the gallery of failure examples", "ja/demos/break-it/", "rerun-here"]),
   ] as const)(
     "%s: Tab reaches every control in order, with a visible focus",
     async (_, path, part) => {
@@ -61,8 +60,8 @@ describe("with only a keyboard", () => {
 
   // `rerun.test.ts` starts the same widget by keyboard.
   if (includesNightly) {
-    test("the gallery of failure examples: an example can be rerun", async () => {
-      await open("en/demos/break-it/");
+    test("a ledger run states its download, and can be rerun", async () => {
+      await open("en/runs/ledger/refusals/");
       expect(await page.locator("rerun-here button.go").last().textContent()).toMatch(
         /downloads PostgreSQL, \d+\.\d MB/,
       );

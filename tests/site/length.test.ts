@@ -16,8 +16,7 @@ const articles = listContentPages()
   .map(({ url }) => url.slice(base.length))
   .filter((path) => /^\w+\/(blog|demos)\/./.test(path));
 
-/** The page that explains a whole system may be longer. */
-const getHeightMax = (path: string) => (/\/demos\/admission\//.test(path) ? 10_000 : 9000);
+const heightMax = 9000;
 
 test("there are articles and demos in both languages", () => {
   expect(articles).toEqual(expect.arrayContaining(["en/demos/races/", "ja/demos/races/"]));
@@ -30,6 +29,6 @@ test.for(measuredArticles)(
   async (path) => {
     await page.goto(site.url(path));
     const height = await page.evaluate(() => document.documentElement.scrollHeight);
-    expect(height).toBeLessThanOrEqual(getHeightMax(path));
+    expect(height).toBeLessThanOrEqual(heightMax);
   },
 );

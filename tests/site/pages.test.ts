@@ -241,7 +241,6 @@ describe("every page", () => {
     expect(await page.locator(".workbench svg .holder:visible").count()).toBe(2);
     expect(await page.locator(".workbench .tile .mark.deferred:visible").count()).toBe(3);
     expect(await page.locator(".workbench input:visible").count()).toBe(0);
-    expect(await page.locator(".bands svg").first().isVisible()).toBe(true);
     expect(await page.locator("rerun-here").first().isVisible()).toBe(false);
     expect(await page.locator("button").count()).toBeGreaterThan(0);
     expect(await page.locator("button:visible").count()).toBe(0);

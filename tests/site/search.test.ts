@@ -31,7 +31,7 @@ const englishCases: readonly SearchCase[] = [
   ["install", "docs/install/"],
   ["advisory lock", ledgerPost],
   ["need no lock", admissionPost],
-  ["soundness rules", "demos/admission/#soundness-rules"],
+  ["soundness rules", "notes/how-admission-decides/#soundness-rules"],
   ["deferred constraint trigger", `${ledgerPost}#three-layers-enforce-the-zero-sum`],
   ["kuwaiti dinar", `${ledgerPost}#amounts-are-integers-of-minor-units`],
   // These words occur only in a former heading of that section.

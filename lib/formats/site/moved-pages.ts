@@ -5,6 +5,7 @@
 export const movedPages: ReadonlyMap<string, string> = new Map([
   ["hard-use", "bench#hard-use"],
   ["notes/how-the-ledger-works", "docs/evenly/how-it-works"],
+  ["demos/break-it", "notes/how-admission-decides#negative-tests"],
   ["docs/admit/batches", "docs/admit/tables"],
   ["docs/admit/commands", "docs/admit/tables"],
   ["docs/admit/guarantees", "docs/admit/limitations"],
