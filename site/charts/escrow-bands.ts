@@ -19,7 +19,17 @@ export type BandFrame = {
 };
 
 export const wideFrame: BandFrame = { width: 880, gutter: 44, nameWidth: 30, compact: false };
+/** The size of a chart that shares its width with a list of the operations. */
+export const columnFrame: BandFrame = { width: 520, gutter: 26, nameWidth: 24, compact: false };
 export const narrowFrame: BandFrame = { width: 340, gutter: 26, nameWidth: 26, compact: true };
+
+/** The fields of an admission result's key that the chart needs. */
+export type BandKey = Pick<AdmissionKey, "key" | "initial" | "interval" | "debits" | "credits"> & {
+  readonly bounds: readonly Pick<AdmissionKey["bounds"][number], "kind" | "limit">[];
+};
+
+/** The value at one end of a band, which is written beside that end. */
+type BandEnd = { readonly x: number; readonly text: string; readonly anchor: "start" | "end" };
 
 /** A segment of a band, which stands for one admitted operation that lowers or raises the balance. */
 type BandSegment = {
@@ -55,12 +65,13 @@ export type BandLimit = {
 };
 
 export type BandRow = {
-  readonly key: AdmissionKey;
+  readonly key: BandKey;
   /** The y coordinate of the top of the row. All other y coordinates in the row are relative to it. */
   readonly y: number;
   /** The position and label of the initial balance. */
   readonly start: { readonly x: number; readonly text: string };
   readonly segments: readonly BandSegment[];
+  readonly ends: readonly BandEnd[];
   readonly limits: readonly BandLimit[];
   readonly overshoots: readonly BandOvershoot[];
   /** The number of further deferrals that are not drawn, and the position of that note. */
@@ -80,6 +91,10 @@ export type BandLayout = {
 
 export const bandTop = 22;
 export const bandHeight = 20;
+/** The height of a row with exactly one line of notes, so that the bands stay in place when the result changes. */
+export const fixedRowHeight = 68;
+/** The y coordinate of that line of notes. */
+export const noteY = 54;
 export const listLineHeight = 17;
 const bandBottom = bandTop + bandHeight;
 const overshootHeight = 18;
@@ -92,9 +107,12 @@ const rowGap = 16;
  */
 const startLabelHalfWidth = 16;
 const limitLabelWidths = { wide: 62, compact: 40 };
+/** The approximate width of a digit, and the gap between a band and the value at its end. */
+const digitWidth = 8;
+const endGap = 4;
 
 /** The fields of a batch admission result that the chart needs. */
-type BandData = Pick<Admission, "keys" | "operations">;
+type BandData = Pick<Admission, "operations"> & { readonly keys: readonly BandKey[] };
 
 /** Lays out the chart. Its scale also covers `markedBalances`, which the caller draws itself. */
 export function layOutEscrowBands(
@@ -125,7 +143,12 @@ export function layOutEscrowBands(
 }
 
 /** A deferred operation, with the details of the bound that it would have violated. */
-type Deferral = { readonly id: string; readonly trace: BoundWhyTrace };
+export type Deferral = {
+  readonly id: string;
+  readonly trace: Pick<BoundWhyTrace, "key" | "limit" | "headroom" | "shortfall"> & {
+    readonly heldBy: Pick<BoundWhyTrace["heldBy"], "side">;
+  };
+};
 
 function groupDeferralsByKey(admission: BandData): ReadonlyMap<string, readonly Deferral[]> {
   const deferrals = admission.operations.flatMap((operation) =>
@@ -166,11 +189,7 @@ function listBalances(
 
 type RowContext = { readonly y: number; readonly scale: Scale; readonly frame: BandFrame };
 
-function layOutRow(
-  key: AdmissionKey,
-  deferrals: readonly Deferral[],
-  context: RowContext,
-): BandRow {
+function layOutRow(key: BandKey, deferrals: readonly Deferral[], context: RowContext): BandRow {
   const { y, scale, frame } = context;
   const start = { x: scale(BigInt(key.initial)), text: key.initial };
   const drawnDeferrals = deferrals.slice(0, overshootsMax);
@@ -184,6 +203,7 @@ function layOutRow(
       ...layOutSegments(key, "debits", context),
       ...layOutSegments(key, "credits", context),
     ],
+    ends: layOutEnds(key, context),
     limits: key.bounds.map(({ kind, limit }) => {
       const x = scale(BigInt(limit));
       return { kind, limit, x, labelSide: chooseLabelSide(x, start.x, frame) };
@@ -197,6 +217,22 @@ function layOutRow(
         : undefined,
     listY: bandBottom + lines * overshootHeight + (frame.compact ? listLineHeight : 0),
   };
+}
+
+/** Places the lowest and the highest balance. Omits a value that already has a label, or that has no room. */
+function layOutEnds(
+  { interval, initial, bounds }: BandKey,
+  { scale, frame }: RowContext,
+): readonly BandEnd[] {
+  const labelled = [initial, ...bounds.map(({ limit }) => limit)];
+  const ends: readonly BandEnd[] = [
+    { text: interval.low, x: scale(BigInt(interval.low)) - endGap, anchor: "end" },
+    { text: interval.high, x: scale(BigInt(interval.high)) + endGap, anchor: "start" },
+  ];
+  return ends.filter(({ text, x, anchor }) => {
+    const room = anchor === "end" ? x - frame.gutter / 2 : frame.width - x;
+    return !labelled.includes(text) && text.length * digitWidth <= room;
+  });
 }
 
 export function layOutOvershoot(deferral: Deferral, scale: Scale, y: number): BandOvershoot {
@@ -226,7 +262,7 @@ function chooseLabelSide(x: number, start: number, frame: BandFrame): "left" | "
  * right.
  */
 function layOutSegments(
-  key: AdmissionKey,
+  key: BandKey,
   side: "debits" | "credits",
   { scale, frame }: RowContext,
 ): readonly BandSegment[] {

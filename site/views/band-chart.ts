@@ -10,14 +10,12 @@ import {
   layOutEscrowBands,
   listLineHeight,
 } from "../charts/escrow-bands.ts";
-import type { AdmissionMessages } from "../i18n/messages/admission.ts";
+import type { EscrowChartMessages } from "../i18n/messages/escrow-chart.ts";
 import { element, type Markup, type MarkupElement, withSources } from "../markup/markup.ts";
-
-type BandMessages = AdmissionMessages["bands"];
 
 type ChartOptions = {
   readonly frame: BandFrame;
-  readonly messages: BandMessages;
+  readonly messages: EscrowChartMessages;
   /** The prefix of the chart's ids, unique on the page. */
   readonly name: string;
   /** Returns a further class for a segment that stands out. */
@@ -47,9 +45,6 @@ export function renderChartFrame(
   { messages, name }: ChartOptions,
   rows: Markup,
 ): MarkupElement {
-  const descriptions = layout.rows.map(({ key: { key, initial, interval } }) =>
-    messages.describe(key, interval.low, interval.high, initial),
-  );
   return element(
     "svg",
     {
@@ -59,9 +54,17 @@ export function renderChartFrame(
       "aria-labelledby": `${name}-title ${name}-description`,
     },
     element("title", { id: `${name}-title` }, messages.title),
-    element("desc", { id: `${name}-description` }, descriptions.join(" ")),
+    element("desc", { id: `${name}-description` }, describeBands(layout, messages)),
     rows,
   );
+}
+
+/** Describes each interval in words, for a screen reader. */
+export function describeBands({ rows }: BandLayout, messages: EscrowChartMessages): string {
+  const descriptions = rows.map(({ key: { key, initial, interval } }) =>
+    messages.describe(key, interval.low, interval.high, initial),
+  );
+  return descriptions.join(" ");
 }
 
 function renderBandRow(row: BandRow, layout: BandLayout, options: ChartOptions): MarkupElement {
@@ -85,11 +88,11 @@ function renderBandRow(row: BandRow, layout: BandLayout, options: ChartOptions):
   );
 }
 
-/** Draws a key's name, admitted operations, limits and initial balance. */
+/** Draws a key's name, admitted operations, limits, and its initial, lowest and highest balance. */
 export function renderBand(
-  { key, start, segments, limits }: BandRow,
+  { key, start, segments, ends, limits }: BandRow,
   { left, right }: BandLayout,
-  { frame, messages, getEmphasis }: ChartOptions,
+  { frame, messages, getEmphasis }: Omit<ChartOptions, "name">,
 ): Markup {
   const anchor = start.x > right - 20 ? "end" : "middle";
   return [
@@ -97,7 +100,7 @@ export function renderBand(
     element("line", { class: "base", x1: left, x2: right, y1: bandCenterY, y2: bandCenterY }),
     segments.map((piece) => [
       element("rect", {
-        class: `${piece.side} ${getEmphasis?.(piece) ?? ""}`.trim(),
+        class: `admitted ${getEmphasis?.(piece) ?? ""}`.trim(),
         x: piece.x,
         y: bandTop,
         width: piece.width,
@@ -115,6 +118,7 @@ export function renderBand(
       renderTick("limit", limit.x),
       renderLabel("soft", getLimitLabelPosition(limit), formatLimit(limit, frame, messages)),
     ]),
+    ends.map((end) => renderLabel("end", { ...end, y: bandCenterY + 4.5 }, end.text)),
     renderTick("start", start.x),
     renderLabel("value", { x: start.x, y: 12, anchor }, start.text),
   ];
@@ -138,7 +142,7 @@ export function renderExcess({ kind, from, to, limit, y }: BandOvershoot, label:
 function renderOperationLists(
   { key, listY }: BandRow,
   left: number,
-  messages: BandMessages,
+  messages: EscrowChartMessages,
 ): Markup {
   const formatOperations = (list: readonly { id: string; amount: string }[]) =>
     list.map(({ id, amount }) => `${id} ${amount}`);
@@ -157,7 +161,11 @@ function renderOperationLists(
   ];
 }
 
-function formatLimit({ kind, limit }: BandLimit, frame: BandFrame, messages: BandMessages): string {
+function formatLimit(
+  { kind, limit }: BandLimit,
+  frame: BandFrame,
+  messages: EscrowChartMessages,
+): string {
   if (frame.compact) return `${kind === "at_least" ? "≥" : "≤"} ${limit}`;
   return kind === "at_least" ? messages.floor(limit) : messages.cap(limit);
 }
@@ -176,8 +184,13 @@ export function renderLabel(
   return element("text", { class: name, x, y, "text-anchor": anchor }, text);
 }
 
+/** Draws a cross on a band, at a balance that is wrong. */
+export function renderCross(x: number): MarkupElement {
+  return element("path", { class: "cross", d: `M${x} ${bandCenterY}m-6 -6l12 12m0 -12l-12 12` });
+}
+
 /** Draws a line across a band. */
 function renderTick(name: string, x: number): MarkupElement {
-  const y2 = bandTop + bandHeight + 6;
+  const y2 = bandTop + bandHeight + 3;
   return element("line", { class: name, x1: x, x2: x, y1: bandTop - 6, y2 });
 }

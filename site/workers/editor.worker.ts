@@ -44,7 +44,9 @@ async function runAdmission(
   onStage: (stage: SolverStage) => void,
 ): Promise<AdmitResponse> {
   const startTime = performance.now();
-  const result = await admit({ sources, batch, searchBound, onStage, explain: false });
+  // Deleting a line often leaves a name unused, which must not stop the run.
+  const options = { searchBound, onStage, explain: false, lints: "warn" } as const;
+  const result = await admit({ sources, batch, ...options });
   const milliseconds = performance.now() - startTime;
   const diagnostics = toDiagnostics(result);
   if (!result.ok) {

@@ -2,6 +2,7 @@ import type { Locator, Page } from "playwright-core";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { encodeFragment } from "../../site/islands/workbench/fragment.ts";
+import { readSiteFile } from "../support/built-site.ts";
 import { includesNightly, nightly } from "../support/nightly.ts";
 import { tabThroughElement } from "./support/keyboard-walk.ts";
 import { recordRequests } from "./support/requests.ts";
@@ -123,6 +124,7 @@ describe("the admission workbench", () => {
     await expect
       .poll(() => readText(".explanation p"))
       .toContain("search bound exhausted. t1 is inconclusive: 24");
+    await expect.poll(() => readText(".lessons")).toContain("The search bound is exceeded.");
     const mark = workbench().locator(".tile .mark").first();
     expect(await mark.textContent()).toBe("inconclusive");
     const style = await mark.evaluate((element) => [
@@ -137,6 +139,7 @@ describe("the admission workbench", () => {
     await button("parity").press("Enter");
     await expect.poll(() => waitForStatus("good")).toContain("admission-parity.json");
     expect(await chartRow("D").textContent()).toContain("t5: no safe order");
+    expect(await readText(".lessons")).toContain("To exceed the bound, drag the hot-account share");
 
     await button("break").press("Enter");
     expect(await waitForStatus("edited")).toContain("the handlers");
@@ -227,6 +230,46 @@ describe("the admission workbench", () => {
     await button("delete-the-guard").press("Enter");
     expect(await waitForStatus("edited")).toContain("only the input digests differ");
     expect(await readText(".counts")).toContain("5 admitted, 3 deferred, 0 inconclusive");
+  });
+
+  test("handlers that are edited by hand run although they leave names unused, and the result says why the guard was not needed", async () => {
+    await openDemo();
+    await button("editor").press("Enter");
+    await workbench().locator("[role=tab][data-tab=handlers]").click();
+    await editorContent().getByText("permits").first().waitFor();
+    const handlers = readSiteFile("sources/content/demos/admission/ledger_handlers.bosatsu");
+    const replaceHandlers = async (from: RegExp, to: string) => {
+      await editorContent().press("Control+a");
+      await page.keyboard.press("Backspace");
+      await page.keyboard.insertText(handlers.toString().replace(from, to));
+    };
+    await replaceHandlers(/now\.permits\(request\)/, "True");
+    expect(await waitForStatus("edited")).toContain("only the input digests differ");
+    expect(await readText(".lessons")).toContain("The guard was not needed.");
+    await expectInWindow(".lessons");
+    await replaceHandlers(/debited = .*/, "debited = now");
+    await expect.poll(() => readText(".explanation p")).toContain("A should be 170 and is 200");
+    expect(await readText(".lessons")).toBe("");
+  });
+
+  test("an admitted transfer never has the colour of a deferred one, even if it holds the headroom", async () => {
+    await openDemo();
+    const readStyles = (selector: string, property: string) =>
+      workbench()
+        .locator(selector)
+        .evaluateAll(
+          (parts, name) => [
+            ...new Set(parts.map((it) => getComputedStyle(it).getPropertyValue(name))),
+          ],
+          property,
+        );
+    const admitted = await readStyles(".mark.admitted", "color");
+    expect(admitted).toHaveLength(1);
+    expect(await readStyles("rect.holder", "fill")).toEqual(admitted);
+    expect(await readStyles("rect:not(.holder)", "fill")).toHaveLength(1);
+    expect(await readStyles(".excess.within", "stroke")).toEqual(
+      await readStyles(".mark.deferred", "color"),
+    );
   });
 
   test("decides a batch of 8190 operations", async () => {
@@ -390,9 +433,7 @@ describe("a share link of the admission demo", () => {
     const link = await page.evaluate(() => navigator.clipboard.readText());
     await page.goto(site.url("icon.svg"));
     await page.goto(link);
-    expect(await waitForStatus("edited")).toContain(
-      "the handlers, a generated batch, the search bound",
-    );
+    expect(await waitForStatus("edited")).toContain("the handlers, the batch, the search bound");
     expect(await control("seed").inputValue()).toBe("5");
     expect(await control("hotShare").inputValue()).toBe("80");
     expect(await control("parity").isChecked()).toBe(true);

@@ -1,6 +1,7 @@
 import type { Admission, AdmissionOperation } from "@receipts/formats/solver/admission.ts";
 import { withoutRepeatedRange } from "@receipts/formats/solver/repeated-range.ts";
 import { describeIndependence, describeReplay, explainVerdict } from "./admission-explanations.ts";
+import { messages as chartMessages } from "./escrow-chart.ts";
 
 export const messages = {
   /** Translates a name that appears in the solver's result. English names need no translation. */
@@ -21,20 +22,9 @@ export const messages = {
   independence: describeIndependence,
   replay: describeReplay,
   bands: {
-    title: "Escrow intervals",
-    describe: (key: string, low: string, high: string, initial: string) =>
-      `${key} starts at ${initial} and stays between ${low} and ${high} in every order.`,
-    floor: (limit: string) => `floor ${limit}`,
-    cap: (limit: string) => `cap ${limit}`,
-    // The labels of a deferred operation that would fall below the lower bound (`short`) or exceed the upper bound
-    // (`over`).
-    short: (id: string, shortfall: string) => `${id}: ${shortfall} short`,
-    over: (id: string, shortfall: string) => `${id}: ${shortfall} over`,
-    more: (count: number) => `and ${count} more deferred`,
-    debits: (items: readonly string[]) => `debits: ${items.join(", ")}`,
-    credits: (items: readonly string[]) => `credits: ${items.join(", ")}`,
+    ...chartMessages,
     caption:
-      "Each bar is an account’s escrow interval: the range that its balance can reach in any order of the admitted transfers. The thick line marks the initial balance. Dashed bars are deferred transfers, and show how far each would overshoot the bound.",
+      "Each band is an account’s escrow interval: the range that its balance can reach in any order of the admitted transfers. The thick line marks the initial balance, with debits to its left and credits to its right. A dashed line is a deferred transfer, and its red end is the headroom that the transfer lacks.",
     asTable: "View as a table",
     key: "account",
     initial: "initial",

@@ -7,9 +7,6 @@ export const messages = {
   force: "force it",
   forceLabel: (id: string) => `${id}: force it`,
   undo: "undo",
-  chartLabel: "Each account’s lowest, highest and current balance",
-  floorLabel: "0",
-  capLabel: (limit: number) => `max ${limit}`,
   summary: (admitted: number, all: number) =>
     admitted === all ? `All ${all} need no lock.` : `${admitted} of ${all} need no lock.`,
   // Explains a deferral because a balance could become negative.

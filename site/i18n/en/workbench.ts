@@ -1,3 +1,4 @@
+import type { Lesson } from "../../islands/workbench/lesson.ts";
 import type { InputChange } from "../../islands/workbench/texts.ts";
 
 /** The number of operations with each verdict. The page mentions refused operations only if there are any. */
@@ -9,7 +10,7 @@ const changeLabels: Readonly<Record<InputChange, string>> = {
   policy: "the spec",
   handlers: "the handlers",
   ledger: "the ledger",
-  generated: "a generated batch",
+  generated: "the batch",
   "search bound": "the search bound",
 };
 
@@ -28,14 +29,11 @@ export const messages = {
   amount: (id: string) => `Amount of ${id}`,
   sampleBatch: "drag to generate a batch",
   editedBatch: "drag to replace your batch",
-  chartTitle: "Bands show how far each balance can move.",
+  chartTitle: "Bands show how far each balance can move from its initial value.",
   legend: {
-    start: "initial balance",
-    limit: "bound",
-    debits: "admitted debit",
-    credits: "admitted credit",
-    excess: "deferred transfer",
-    holder: "took its headroom",
+    admitted: "admitted",
+    holder: "admitted, in the way",
+    excess: "deferred",
     expected: "the spec’s balance",
     actual: "the handler’s balance",
   },
@@ -62,8 +60,23 @@ export const messages = {
   holderCount: (count: number) => `${count} admitted transfers`,
   violates: (invariant: string) =>
     ` With the admitted transfers, it would violate ${invariant} in every order.`,
+  // A headline, and its explanation.
+  lessons: {
+    "guard not needed": [
+      "The guard was not needed.",
+      " The solver admits only transfers that stay within the bounds in every order, so the guard would have passed each of them. Deferred transfers never reach the handler. Code that calls the handler without the solver still needs the guard.",
+    ],
+    "within search bound": [
+      "This search is within its bound.",
+      " The search doubles with each transfer that affects the invariant. To exceed the bound, drag the hot-account share to the right, or lower the search bound in Settings.",
+    ],
+    "beyond search bound": [
+      "The search bound is exceeded.",
+      " Too many transfers affect the invariant, and the solver does not guess. To get verdicts, drag the hot-account share to the left, or raise the search bound in Settings.",
+    ],
+  } satisfies Record<Lesson, readonly [string, string]>,
   recorded: "The solver computed this result when the site was built.",
-  settings: "Settings: batch size, seed, traffic and search bound",
+  settings: "Settings: batch, parity rule and search bound",
   details: "Details: verdicts, intervals and certificate",
   batch: "Batch",
   sample: "sample",
@@ -73,7 +86,7 @@ export const messages = {
   seed: "seed",
   traffic: "traffic",
   trafficPatterns: { payments: "payments to D", random: "both directions" },
-  parity: "parity policy: D stays even",
+  parity: "parity rule: D stays even",
   searchBound: "search bound",
   edits: "Handler edits",
   edit: {
@@ -113,7 +126,7 @@ export const messages = {
   outdatedText: { running: "Deciding your change…", failed: "The current inputs have no result." },
   edited: "edited",
   changedInputs: (changes: readonly InputChange[]) =>
-    `You changed: ${[...new Set(changes.map((it) => changeLabels[it]))].join(", ")}.`,
+    `You changed ${[...new Set(changes.map((it) => changeLabels[it]))].join(", ")}.`,
   onlyDigestsDiffer:
     "Every verdict, interval and count matches the published result; only the input digests differ.",
   firstDifference: (pointer: string, before: string, after: string) =>

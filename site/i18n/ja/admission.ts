@@ -1,6 +1,7 @@
 import { withoutRepeatedRange } from "@receipts/formats/solver/repeated-range.ts";
 import type { AdmissionMessages } from "../en/admission.ts";
 import { describeIndependence, describeReplay, explainVerdict } from "./admission-explanations.ts";
+import { messages as chartMessages } from "./escrow-chart.ts";
 import { toJapaneseName } from "./model-names.ts";
 
 export const messages: AdmissionMessages = {
@@ -15,18 +16,9 @@ export const messages: AdmissionMessages = {
   independence: describeIndependence,
   replay: describeReplay,
   bands: {
-    title: "エスクロー区間",
-    describe: (key, low, high, initial) =>
-      `${key}の初期残高は${initial}で、どの順序でも${low}から${high}の間に収まります。`,
-    floor: (limit) => `下限 ${limit}`,
-    cap: (limit) => `上限 ${limit}`,
-    short: (id, shortfall) => `${id}：${shortfall}不足`,
-    over: (id, shortfall) => `${id}：${shortfall}超過`,
-    more: (count) => `ほかに${count}件を見送り`,
-    debits: (items) => `出金：${items.join("、")}`,
-    credits: (items) => `入金：${items.join("、")}`,
+    ...chartMessages,
     caption:
-      "口座ごとのエスクロー区間です。太い縦線が初期残高です。受理した操作をどの順序で実行しても、残高は区間の外に出ません。下の破線は見送った操作で、境界を超える金額を示します。",
+      "口座ごとのエスクロー区間です。太い縦線が初期残高で、左が出金、右が入金です。受理した操作をどの順序で実行しても、残高は区間の外に出ません。下の破線は見送った操作で、赤い部分が境界を超える金額です。",
     asTable: "表で表示",
     key: "口座",
     initial: "初期残高",

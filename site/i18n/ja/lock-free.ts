@@ -9,9 +9,6 @@ export const messages: LockFreeMessages = {
   force: "強制実行",
   forceLabel: (id) => `${id}：強制実行`,
   undo: "取り消す",
-  chartLabel: "各口座の最小の残高、最大の残高、現在の残高",
-  floorLabel: "0",
-  capLabel: (limit) => `上限${limit}`,
   summary: (fit, all) =>
     fit === all ? `${all}件ともロックは不要です。` : `${all}件のうち${fit}件はロックが不要です。`,
   low: (id, account, shortfall, maxAmount) =>

@@ -7,7 +7,7 @@ const changeLabels: Readonly<Record<InputChange, string>> = {
   policy: "仕様",
   handlers: "ハンドラー",
   ledger: "台帳",
-  generated: "生成したバッチ",
+  generated: "バッチ",
   "search bound": "探索の上限",
 };
 
@@ -25,14 +25,11 @@ export const messages: WorkbenchMessages = {
   amount: (id) => `${id}の金額`,
   sampleBatch: "動かすとバッチを生成",
   editedBatch: "動かすとバッチを置換",
-  chartTitle: "帯は、各口座の残高が動きうる範囲です。",
+  chartTitle: "帯は、残高が初期値から動きうる範囲です。",
   legend: {
-    start: "初期残高",
-    limit: "境界",
-    debits: "受理した出金",
-    credits: "受理した入金",
-    excess: "見送った振替",
-    holder: "その余裕を使った振替",
+    admitted: "受理",
+    holder: "受理（見送りの原因）",
+    excess: "見送り",
     expected: "仕様の残高",
     actual: "ハンドラーの残高",
   },
@@ -56,8 +53,22 @@ export const messages: WorkbenchMessages = {
   takenBy: (holders, total) => `${holders}が、すでに${total}を使っています。`,
   holderCount: (count) => `受理済みの振替${count}件`,
   violates: (invariant) => `受理済みの振替と合わせると、どの順序でも「${invariant}」に違反します。`,
+  lessons: {
+    "guard not needed": [
+      "ガードは不要でした。",
+      "ソルバーは、どの順序でも境界に収まる振替だけを受理するため、ガードがあってもすべて通過します。見送った振替は、ハンドラーに届きません。ソルバーを通さずにハンドラーを呼ぶコードには、ガードが必要です。",
+    ],
+    "within search bound": [
+      "探索は上限に収まっています。",
+      "不変条件に影響する振替が1件増えるごとに、探索の量は倍になります。上限を超えるには、ホット口座の割合を右に動かすか、設定で探索の上限を下げてください。",
+    ],
+    "beyond search bound": [
+      "探索の上限を超えました。",
+      "不変条件に影響する振替が多すぎるため、ソルバーは判定しません。判定を得るには、ホット口座の割合を左に動かすか、設定で探索の上限を上げてください。",
+    ],
+  },
   recorded: "サイトのビルド時に、ソルバーが計算した結果です。",
-  settings: "設定：操作の数、シード、振替の向き、探索の上限",
+  settings: "設定：バッチ、偶数ルール、探索の上限",
   details: "詳細：判定、区間、証明書",
   batch: "バッチ",
   sample: "サンプル",
@@ -67,7 +78,7 @@ export const messages: WorkbenchMessages = {
   seed: "シード",
   traffic: "振替の向き",
   trafficPatterns: { payments: "Dへの支払い", random: "双方向" },
-  parity: "偶数ポリシー：Dは偶数のまま",
+  parity: "偶数ルール：Dは偶数のまま",
   searchBound: "探索の上限",
   edits: "ハンドラーの編集",
   edit: {

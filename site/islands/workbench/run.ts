@@ -14,6 +14,7 @@ import { formatFailure, toTaskFailure } from "../widget/failure.ts";
 import { renderComparison } from "./comparison.ts";
 import { drawPicture } from "./draw.ts";
 import type { RunTicket } from "./latest-run.ts";
+import { type Lesson, listLessons } from "./lesson.ts";
 import { renderCertificate, renderResult } from "./result-view.ts";
 import type { WorkbenchState } from "./state.ts";
 import { buildInputs } from "./texts.ts";
@@ -57,10 +58,21 @@ export async function runAdmission(state: WorkbenchState, ticket: RunTicket): Pr
     drawPicture(state);
     if (!ticket.isLatest()) return;
     showStatus(status, comparison);
+    showLessons(host, listLessons(decision.view.admission, state.getText("handlers"), changes));
     await showDetails(state, decision, milliseconds);
   } catch (error) {
     fail([createVerdictBadge("unknown", ""), formatFailure(toTaskFailure(error), messages)]);
   }
+}
+
+function showLessons(host: HTMLElement, lessons: readonly Lesson[]): void {
+  const lines = lessons.map((lesson) => {
+    const [headline, explanation] = messages.lessons[lesson];
+    return line([element("b", "", headline), explanation]);
+  });
+  const area = queryRequired(host, ".lessons");
+  // A screen reader announces every replacement, even with the same text.
+  if (area.textContent !== lines.map((it) => it.textContent).join("")) setContent(area, lines);
 }
 
 /** Shows the folded details of a result, and then the check of its certificate. */

@@ -3,7 +3,10 @@ import { languages } from "@receipts/formats/site/languages.ts";
 import { admissionSchema } from "@receipts/formats/solver/admission.ts";
 import { describe, expect, test } from "vitest";
 import { admit } from "yichus";
+import { admissionMessages } from "../../i18n/messages/admission.ts";
 import { renderHtml } from "../../markup/html.ts";
+import type { Markup } from "../../markup/markup.ts";
+import { renderBands } from "../bands.ts";
 import { decideTransfers, extractBatch, findViolatingOrder, type Transfer } from "./decide.ts";
 import {
   renderEscrowChart,
@@ -75,6 +78,16 @@ describe.each(languages)("the lock-free admission figure in %s", (language) => {
     expect(renderHtml(renderTransferVerdict(batch, deferredId))).toContain("data-force");
     const forced = { ...batch, forced: deferredId };
     expect(renderHtml(renderEscrowStatus(forced))).toContain("mark bad");
-    expect(renderHtml(renderEscrowChart(forced))).toContain("now bad");
+    expect(renderHtml(renderEscrowChart(forced))).toMatch(/class="violation"[^>]*>\u221210</);
+    expect(renderHtml(renderEscrowChart(batch))).not.toContain("violation");
+  });
+
+  test("labels the bands and deferrals as the chart of the solver's result does", () => {
+    const listLabels = (view: Markup) =>
+      new Set(renderHtml(view).match(/(?<=class="(?:value|end|refusal)"[^>]*>)[^<]+/g));
+    const labels = listLabels(renderBands(admission, admissionMessages[language], "solver"));
+    expect([...labels]).toEqual(expect.arrayContaining(["200", "70", "180"]));
+    const figure = renderEscrowChart({ language, accounts, transfers, forced: undefined });
+    expect(listLabels(figure)).toEqual(labels);
   });
 });

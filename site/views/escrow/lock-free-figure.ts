@@ -1,5 +1,6 @@
 import type { Language } from "@receipts/formats/site/languages.ts";
-import { type LockFreeMessages, lockFreeMessages } from "../../i18n/messages/lock-free.ts";
+import { escrowChartMessages } from "../../i18n/messages/escrow-chart.ts";
+import { lockFreeMessages } from "../../i18n/messages/lock-free.ts";
 import { createVerdictBadge, element, type Markup } from "../../markup/markup.ts";
 import {
   decideTransfers,
@@ -8,6 +9,7 @@ import {
   type Transfer,
   type TransferDecision,
 } from "./decide.ts";
+import { renderDecisionChart } from "./decision-chart.ts";
 
 /**
  * The state of the figure that illustrates lock-free batch admission. The transfers have the amounts that the reader
@@ -40,118 +42,11 @@ export function renderTransferVerdict(figureState: EscrowFigureState, id: string
   );
 }
 
-const [width, rowHeight, left] = [560, 52, 26];
-const [axisMin, axisMax] = [-40, 240];
-
-/**
- * Renders a row for each account. The range from its worst-case to its best-case balance is shaded, and a dot marks
- * its current balance.
- */
+/** Renders the escrow chart of the transfers. If one is forced in, a cross marks the balance that violates a bound. */
 export function renderEscrowChart(figureState: EscrowFigureState): Markup {
-  const messages = lockFreeMessages[figureState.language];
-  const decisions = decideTransfers(figureState.accounts, figureState.transfers);
-  const balances = computeBalances(figureState, decisions);
-  return element(
-    "svg",
-    {
-      viewBox: `0 0 ${width} ${rowHeight * figureState.accounts.length}`,
-      role: "img",
-      "aria-label": messages.chartLabel,
-    },
-    figureState.accounts.map((account, row) =>
-      renderAccountRow(account, {
-        decisions,
-        balance: balances.get(account.name) ?? account.initial,
-        row,
-        messages,
-      }),
-    ),
-  );
-}
-
-type AccountRowOptions = {
-  readonly decisions: readonly TransferDecision[];
-  readonly balance: number;
-  readonly row: number;
-  readonly messages: LockFreeMessages;
-};
-
-function renderAccountRow(
-  account: EscrowAccount,
-  { decisions, balance, row, messages }: AccountRowOptions,
-): Markup {
-  const { name, initial, maxBalance } = account;
-  const admitted = decisions.filter(({ violation }) => violation === undefined);
-  const sumTransfers = (side: "from" | "to") =>
-    admitted
-      .filter((transfer) => transfer[side] === name)
-      .reduce((total, { amount }) => total + amount, 0);
-  const [low, high] = [initial - sumTransfers("from"), initial + sumTransfers("to")];
-  const y = row * rowHeight + 32;
-  const isLimitViolated = balance < account.minBalance || balance > (maxBalance ?? axisMax * 9);
-  const deferredTransfer = decisions.find(({ violation }) => violation?.account === name);
-  const overrun = deferredTransfer?.violation;
-  return element(
-    "g",
-    {},
-    element("text", { class: "name", x: 0, y: y + 5 }, name),
-    element("path", { class: "base", d: `M${left} ${y}H${width}` }),
-    element("rect", {
-      class: "band",
-      x: toX(low),
-      y: y - 9,
-      width: toX(high) - toX(low),
-      height: 18,
-    }),
-    overrun === undefined
-      ? undefined
-      : element("path", {
-          class: "beyond",
-          d:
-            overrun.side === "low"
-              ? `M${toX(low)} ${y}H${toX(account.minBalance - overrun.overshoot)}`
-              : `M${toX(high)} ${y}H${toX((maxBalance ?? 0) + overrun.overshoot)}`,
-        }),
-    renderLimit(account.minBalance, messages.floorLabel, { y, balance }),
-    maxBalance === undefined
-      ? undefined
-      : renderLimit(maxBalance, messages.capLabel(maxBalance), { y, balance }),
-    element("circle", {
-      class: isLimitViolated ? "now bad" : "now",
-      cx: toX(balance),
-      cy: y,
-      r: 7,
-    }),
-    element(
-      "text",
-      {
-        class: isLimitViolated ? "value bad" : "value",
-        x: toX(balance),
-        y: y - 12,
-        "text-anchor": "middle",
-      },
-      String(balance).replace("-", "\u2212"),
-    ),
-  );
-}
-
-/** Renders a limit's line. Omits its label if the balance's label is so close that the two would read as one number. */
-function renderLimit(
-  limit: number,
-  label: string,
-  { y, balance }: { readonly y: number; readonly balance: number },
-): Markup {
-  return [
-    element("path", { class: "limit", d: `M${toX(limit)} ${y - 15}v30` }),
-    Math.abs(balance - limit) < 20
-      ? undefined
-      : element("text", { class: "soft", x: toX(limit) + 4, y: y - 12 }, label),
-  ];
-}
-
-function toX(value: number): number {
-  const clamped = Math.max(axisMin, Math.min(axisMax, value));
-  return Math.round(left + ((clamped - axisMin) / (axisMax - axisMin)) * (width - left - 10));
+  const { language, accounts, transfers, forced } = figureState;
+  const decisions = decideTransfers(accounts, transfers);
+  return renderDecisionChart({ accounts, decisions, forced }, escrowChartMessages[language]);
 }
 
 /**

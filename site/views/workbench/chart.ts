@@ -3,9 +3,11 @@ import {
   type BandFrame,
   type BandLayout,
   type BandRow,
+  fixedRowHeight,
   getExtent,
   layOutEscrowBands,
   layOutOvershoot,
+  noteY,
 } from "../../charts/escrow-bands.ts";
 import type { AdmissionMessages } from "../../i18n/en/admission.ts";
 import type { WorkbenchMessages } from "../../i18n/en/workbench.ts";
@@ -15,6 +17,7 @@ import {
   bandCenterY,
   renderBand,
   renderChartFrame,
+  renderCross,
   renderExcess,
   renderLabel,
 } from "../band-chart.ts";
@@ -27,10 +30,6 @@ export type Scene = {
   readonly messages: WorkbenchMessages;
   readonly admissionText: AdmissionMessages;
 };
-
-/** Each row has exactly one line of notes below its band, so that the bands stay in place when the result changes. */
-const rowHeight = 68;
-const noteY = 54;
 
 /** Renders the escrow bands, with the selected operation, the holders of its headroom, and any model drift. */
 export function renderWorkbenchChart(scene: Scene, frame: BandFrame, name: string): Markup {
@@ -49,7 +48,7 @@ export function renderWorkbenchChart(scene: Scene, frame: BandFrame, name: strin
     };
     const band = element(
       "g",
-      { transform: `translate(0 ${index * rowHeight})`, "data-key": row.key.key },
+      { transform: `translate(0 ${index * fixedRowHeight})`, "data-key": row.key.key },
       renderBand(row, layout, { ...options, getEmphasis }),
       admission.replay.drift?.key === row.key.key
         ? renderDrift(admission.replay.drift, layout, scene)
@@ -57,7 +56,7 @@ export function renderWorkbenchChart(scene: Scene, frame: BandFrame, name: strin
     );
     return withSources(band, `/keys/${index}`);
   });
-  return renderChartFrame({ ...layout, height: rows.length * rowHeight }, options, rows);
+  return renderChartFrame({ ...layout, height: rows.length * fixedRowHeight }, options, rows);
 }
 
 /** Lists the balances that any selection may draw, so that selecting another operation does not change the scale. */
@@ -101,7 +100,6 @@ function renderDrift(drift: ModelDrift, layout: BandLayout, { messages }: Scene)
     balance === null ? undefined : layout.scale(BigInt(balance)),
   );
   const label = messages.driftLabel(drift.id, drift.expected, drift.got);
-  const cross = `M${actual} ${bandCenterY}m-6 -6l12 12m0 -12l-12 12`;
   return element(
     "g",
     { class: "drift" },
@@ -109,12 +107,12 @@ function renderDrift(drift: ModelDrift, layout: BandLayout, { messages }: Scene)
       ? undefined
       : element("line", { x1: expected, x2: actual, y1: bandCenterY, y2: bandCenterY }),
     expected === undefined ? undefined : element("circle", { cx: expected, cy: bandCenterY, r: 6 }),
-    actual === undefined ? undefined : element("path", { d: cross }),
+    actual === undefined ? undefined : renderCross(actual),
     renderNote("", actual ?? expected ?? layout.left, layout, label),
   );
 }
 
 /** Writes a note below a band. It starts or ends at `x`, and runs towards the middle of the chart. */
 function renderNote(name: string, x: number, { width }: BandLayout, text: string): Markup {
-  return renderLabel(name, { x, y: noteY + 6, anchor: x > width / 2 ? "end" : "start" }, text);
+  return renderLabel(name, { x, y: noteY + 5, anchor: x > width / 2 ? "end" : "start" }, text);
 }

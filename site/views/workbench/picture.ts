@@ -1,5 +1,5 @@
 import type { AdmissionOperation } from "@receipts/formats/solver/admission.ts";
-import { narrowFrame, wideFrame } from "../../charts/escrow-bands.ts";
+import { columnFrame, narrowFrame } from "../../charts/escrow-bands.ts";
 import { createVerdictBadge, element, type Markup } from "../../markup/markup.ts";
 import { renderRichText } from "../rich-text.ts";
 import { renderWorkbenchChart, type Scene } from "./chart.ts";
@@ -11,8 +11,6 @@ import { listObstacles, type Obstacle } from "./selection.ts";
 /** An operation's entry in the list beside the chart. */
 export type Tile = { readonly id: string; readonly content: Markup };
 
-/** The chart takes the right-hand column of the workbench. */
-const columnFrame = { ...wideFrame, width: 520, gutter: 26, nameWidth: 24 };
 /** The maximum number of holders that an explanation names. */
 const namedHoldersMax = 8;
 
@@ -20,8 +18,8 @@ const namedHoldersMax = 8;
 export function renderChartWithLegend(scene: Scene): Markup {
   const entries =
     scene.view.admission.replay.drift === null
-      ? (["start", "limit", "debits", "credits", "excess", "holder"] as const)
-      : (["start", "limit", "expected", "actual"] as const);
+      ? (["admitted", "holder", "excess"] as const)
+      : (["expected", "actual"] as const);
   const renderSize = (frame: typeof columnFrame, size: string) =>
     element("div", { class: `only-${size}` }, renderWorkbenchChart(scene, frame, `live-${size}`));
   return [

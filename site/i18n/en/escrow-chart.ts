@@ -1,0 +1,16 @@
+export const messages = {
+  title: "Escrow intervals",
+  describe: (key: string, low: string, high: string, initial: string) =>
+    `${key} starts at ${initial} and stays between ${low} and ${high} in every order.`,
+  floor: (limit: string) => `floor ${limit}`,
+  cap: (limit: string) => `cap ${limit}`,
+  // The labels of a deferred operation that would fall below the lower bound (`short`) or exceed the upper bound
+  // (`over`). The solver's messages say "short" for both, because the operation is short of headroom.
+  short: (id: string, shortfall: string) => `${id}: ${shortfall} short`,
+  over: (id: string, shortfall: string) => `${id}: ${shortfall} short`,
+  more: (count: number) => `and ${count} more deferred`,
+  debits: (items: readonly string[]) => `debits: ${items.join(", ")}`,
+  credits: (items: readonly string[]) => `credits: ${items.join(", ")}`,
+};
+
+export type EscrowChartMessages = typeof messages;
