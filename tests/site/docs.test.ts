@@ -152,6 +152,13 @@ describe("the built documentation", () => {
     expect(html.match(/<pre.*?<\/pre>/gs)?.join("")).toContain(`href="#${type}"`);
   });
 
+  test.for(["race/expect-no-race", "admit/services", "evenly/library"])(
+    "links from the guide %s to its entry in the API reference",
+    (page) => {
+      expect(readBuiltText(`en/docs/${page}.md`)).toMatch(/\/docs\/reference\/[\w-]+-api\.md#\w/);
+    },
+  );
+
   test("links every published JSON Schema from a format reference", () => {
     const linkedNames = ["yichus", "evenly", "receipts"].flatMap((program) =>
       listLinkedFiles(readBuiltText(`en/docs/reference/${program}-formats.md`)),
