@@ -2,7 +2,7 @@ import { toReadKey } from "../../sql/literals.ts";
 import { hasSafeMethod } from "../applications/http.ts";
 import { getWrittenTables, readAccesses } from "./effects.ts";
 import type { RecordedRequest } from "./record.ts";
-import { findRoutes, type Routes } from "./routes.ts";
+import { findRoutes, fitsRoute, type Routes } from "./routes.ts";
 import {
   getTouchedRows,
   type RowChange,
@@ -82,15 +82,6 @@ export function findRejectionCauses(
 /** A rejection may write an audit row, or have the status 200. */
 export function isAcceptedWrite({ hasWritten, status, errors }: ScannedRequest): boolean {
   return hasWritten && status < 400 && errors === undefined;
-}
-
-/** Returns whether a path fits a route. A request may be rejected before its statements show which segments are ids. */
-export function fitsRoute(path: string, route: string): boolean {
-  const [segments, pattern] = [path.split("/"), route.split("/")];
-  return (
-    segments.length === pattern.length &&
-    pattern.every((segment, index) => [":id", segments[index]].includes(segment))
-  );
 }
 
 /** Rates a change between 0 and 1. One that nearly every route makes, such as that of `last_seen`, is close to 0. */

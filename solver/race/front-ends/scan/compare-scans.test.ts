@@ -67,6 +67,16 @@ test.for([
   ["good a, good b", "good a", "fails", "fails"],
   ["good a, undecided b", "good a", "fails", "fails"],
   ["good a, good a", "good a", "fails", "fails"],
+  ["broken /14.xml 0.5.0, broken /15.xml 0.5.0", "broken /:id.xml", "warns", "warns"],
+  ["good /14.xml 0.5.0, broken /alpha.xml 0.5.0", "broken /:id.xml", "warns", "warns"],
+  ["good /a+/14.xml 0.5.0", "good /a+/:id.xml", "warns", "warns"],
+  ["good /14-post 0.5.0, good /1-2 0.5.0", "good /:id", "warns", "warns"],
+  ["good /14.xml 0.5.0, good /15.xml 0.5.0", "broken /:id.xml", "fails", "fails"],
+  ["good /14.xml 0.5.0", "undecided /:id.xml", "fails", "fails"],
+  ["good /14.xml 0.5.0, good /14.json 0.5.0", "good /:id.xml", "fails", "fails"],
+  ["broken /import 0.5.0", "broken /:id", "fails", "fails"],
+  ["broken /import.xml", "broken /:id.xml", "fails", "fails"],
+  ["broken /new.xml 0.5.0, good /1.xml 0.5.0", "good /new.xml, broken /:id.xml", "fails", "fails"],
 ] as const)(
   "expecting `%s`, a scan with `%s` %s, and with --strict %s",
   ([earlier, now, ...ends]) => {
@@ -102,4 +112,13 @@ test.for([
     JSON.parse(JSON.stringify(createScan("broken ROUTE", 1)).replaceAll("ROUTE", name));
   const differences = compareScans(create(route), create("POST /graphql (pay)"), false);
   expect(differences.some((difference) => difference.fails)).toBe(fails);
+});
+
+test("a request that version 0.5.0 left out under a route with an id is still expected", () => {
+  const create = (route: string): Scan => ({
+    ...createScan("good a 0.5.0", 1),
+    leftOut: [{ number: 2, route, reason: "it changed the schema", mayHaveWritten: true }],
+  });
+  const isNew = (route: string) => isIncomplete(create(route), create("PUT /groups/14.xml"));
+  expect(["PUT /groups/:id.xml", "PUT /groups/:id.json"].map(isNew)).toEqual([false, true]);
 });

@@ -1,6 +1,7 @@
 import type { Scan, ScanEntry } from "@receipts/formats/solver/scan.ts";
 import { harmLabels } from "../../common/violation.ts";
 import { omitOperation } from "./operation.ts";
+import { toRoute, upgradeRoute } from "./routes.ts";
 import { formatRoutes } from "./scan-document.ts";
 import { verdictLabels } from "./scan-text.ts";
 
@@ -22,24 +23,37 @@ export function compareScans(
   current: Scan,
   isStrict: boolean,
 ): readonly ScanDifference[] {
-  const toKey = chooseKey(earlier);
+  const toKey = chooseKey(earlier, current.races);
+  const toSavedKey = chooseKey(earlier, earlier.races);
   const all = [...current.races, ...earlier.races];
   return [...new Set(all.map(toKey))].flatMap((key) => {
     const select = (races: readonly ScanEntry[]) =>
       races.filter((race) => toKey(race) === key).sort(compareSeverity);
-    return compareRaces(select(earlier.races), select(current.races), isStrict).map(
-      ({ message, fails }) => ({
-        message: `${fails ? "" : "warning: "}${key}: ${message}`,
-        fails,
-      }),
-    );
+    const [expected, found] = [select(earlier.races), select(current.races)];
+    const renamed = [...new Set(expected.map(toSavedKey))].filter((saved) => saved !== key);
+    const differences = [
+      ...compareRaces(expected, found, { isStrict, isMerged: renamed.length > 0 }),
+      ...renamed.map(createRenameWarning),
+    ];
+    return differences.map(({ message, fails }) => ({
+      message: `${fails ? "" : "warning: "}${key}: ${message}`,
+      fails,
+    }));
   });
+}
+
+function createRenameWarning(savedKey: string): ScanDifference {
+  const message = `compared with ${savedKey}, which has an id in its route. Save a new result with --result`;
+  return { message, fails: false };
 }
 
 /** Returns whether a scan missed requests or writes in a way that the `earlier` one did not. That fails a strict scan. */
 export function isIncomplete(current: Scan, earlier?: Scan): boolean {
   const isExpected = (route: string) =>
-    earlier?.leftOut.some((other) => other.route === route && other.mayHaveWritten !== false);
+    earlier?.leftOut.some(
+      (other) =>
+        [other.route, toRoute(other.route)].includes(route) && other.mayHaveWritten !== false,
+    );
   if (current.leftOut.some(({ route, mayHaveWritten }) => mayHaveWritten && !isExpected(route)))
     return true;
   return (["commandFailed", "wroteBetweenRequests"] as const).some(
@@ -51,20 +65,23 @@ type RacedPair = Pick<ScanEntry, "requests">;
 
 /** Returns whether the `earlier` scan has more races of a pair's routes than `races`. */
 export function lacksRace(earlier: Scan, pair: RacedPair, races: readonly RacedPair[]): boolean {
-  const toKey = chooseKey(earlier);
+  const toKey = chooseKey(earlier, [pair, ...races]);
   const count = (list: readonly RacedPair[]) =>
     list.filter((race) => toKey(race) === toKey(pair)).length;
   return count(races) < count(earlier.races);
 }
 
-/** Returns the function that identifies a race. The routes of version 0.5.0 have no operations. */
-function chooseKey(earlier: Scan): (pair: RacedPair) => string {
+/** Returns the function that identifies a race. The routes of version 0.5.0 have no operations, and may contain ids. */
+function chooseKey(earlier: Scan, current: readonly RacedPair[]): (pair: RacedPair) => string {
   const hasOperations = earlier.races.some(({ requests }) =>
     requests.some(({ route }) => route !== omitOperation(route)),
   );
+  const mayContainIds = earlier.races.some(({ acceptedTwice }) => acceptedTwice === undefined);
+  const toName = (route: string) => (hasOperations ? route : omitOperation(route));
+  const routes = current.flatMap(({ requests }) => requests.map(({ route }) => toName(route)));
   const adapt = ({ number, route }: RacedPair["requests"][0]) => ({
     number,
-    route: hasOperations ? route : omitOperation(route),
+    route: mayContainIds ? upgradeRoute(toName(route), routes) : toName(route),
   });
   return ({ requests }) => {
     const [first, second] = [adapt(requests[0]), adapt(requests[1])];
@@ -81,11 +98,14 @@ function getSeverity({ verdict, failure }: ScanEntry): number {
   return severities[verdict] + failureSeverities[failure ?? "response"];
 }
 
-/** Compares the races of the same routes. There are several if the requests sent different statements. */
+/**
+ * Compares the races of the same routes. There are several if the requests sent different statements.
+ * If `isMerged`, the earlier scan repeated the races for each id, so the current one may have fewer.
+ */
 function compareRaces(
   earlier: readonly ScanEntry[],
   current: readonly ScanEntry[],
-  isStrict: boolean,
+  { isStrict, isMerged }: { readonly isStrict: boolean; readonly isMerged: boolean },
 ): readonly ScanDifference[] {
   const isDecided = ({ verdict }: ScanEntry) => verdict !== "undecided";
   const [expected, found] = [earlier.filter(isDecided), current.filter(isDecided)];
@@ -93,7 +113,8 @@ function compareRaces(
   const differences = found.flatMap((race, index) => compareRace(expected[index], race, isStrict));
   if (open > expectedOpen)
     return [...differences, { message: `not decided. ${acceptHint}`, fails: true }];
-  if (found.length < expected.length || current.length === 0) {
+  const requiredCount = isMerged ? Math.min(expected.length, 1) : expected.length;
+  if (found.length < requiredCount || current.length === 0) {
     const message = `an expected race was not run. Check that the scan command still sends its requests. ${acceptHint}`;
     return [...differences, { message, fails: true }];
   }

@@ -5,7 +5,6 @@ import {
   findFirstWrites,
   findPartners,
   findRejectionCauses,
-  fitsRoute,
   isSameRequest,
   lookaheadMax,
   partnersMax,
@@ -15,6 +14,7 @@ import {
 } from "./choose-races.ts";
 import type { RequestPair } from "./race-requests.ts";
 import type { LeftOutRequest } from "./record.ts";
+import { fitsRoute } from "./routes.ts";
 import {
   formatNumbers,
   type ScanCounts,

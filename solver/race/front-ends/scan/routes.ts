@@ -15,8 +15,11 @@ export type Routes = {
   readonly shownRoute: string;
 };
 
-/** A number, or a long word with a digit, such as a UUID or a token. */
-const idPattern = /^\d+$|^(?=.*\d).{16,}$/;
+/** A number, a date, a list of numbers, or a long word with a digit, such as a UUID or a token. */
+const idPattern = /^\d[\d,-]*$|^(?=.*\d).{16,}$/;
+
+/** A format or a verb at the end of a segment, as in `14.xml` and `14:cancel`. */
+const suffixPattern = /(?<=.)[.:][a-z]\w*$/i;
 
 /** A part of a name such as `signInWithOAuth2` or `verify-2fa`. */
 const wordPattern = /^(?:(?=.*[aeiouyAEIOU])(?:OA|[A-Za-z])[a-z]{1,14}\d?|2(?:fa|FA)|v\d)$/;
@@ -64,8 +67,45 @@ function hasValue(row: readonly unknown[] | undefined, value: string): boolean {
 /** Replaces each segment of a path that looks like an id or a token, or for which `isData` holds. */
 export function toRoute(label: string, isData = (_: string) => false): string {
   return replaceUrlTokens(label, () => ":id").replace(/(?<=\/)[^/]+/g, (segment) =>
-    idPattern.test(segment) || isData(querystring.unescape(segment)) ? ":id" : segment,
+    replaceId(segment, isData),
   );
+}
+
+function replaceId(segment: string, isData: (value: string) => boolean): string {
+  const value = querystring.unescape(segment);
+  // A title may follow the number, as in `14-first-post`.
+  const number = /^\d+(?=-[\w-]*$)/.exec(value)?.[0];
+  if (idPattern.test(segment) || isData(value) || (number && isData(number))) return ":id";
+  const suffix = suffixPattern.exec(segment);
+  return suffix ? `${replaceId(segment.slice(0, suffix.index), isData)}${suffix[0]}` : segment;
+}
+
+/** Returns whether a path fits a route. A request may be rejected before its statements show which segments are ids. */
+export function fitsRoute(path: string, route: string): boolean {
+  const [segments, pattern] = [path.split("/"), route.split("/")];
+  const fits = (segment: string, expected = "") =>
+    expected.startsWith(":id")
+      ? segment.endsWith(expected.slice(":id".length))
+      : segment === expected;
+  return (
+    segments.length === pattern.length &&
+    segments.every((segment, index) => fits(segment, pattern[index]))
+  );
+}
+
+/**
+ * Returns the one of `routes` that replaces a route of version 0.5.0, which kept an id that was not a whole segment.
+ * A saved route does not show whether the word in `alpha.xml` was data, so it matches `:id.xml` if nothing else does.
+ */
+export function upgradeRoute(saved: string, routes: readonly string[]): string {
+  if (routes.includes(saved)) return saved;
+  const route = toRoute(saved, (value) => /^\d+$/.test(value));
+  if (routes.includes(route)) return route;
+  const listIds = (each: string) => each.split("/").map((segment) => segment === ":id");
+  const similar = routes.find(
+    (other) => fitsRoute(route, other) && listIds(other).join() === listIds(route).join(),
+  );
+  return similar ?? saved;
 }
 
 /** Works like `toRoute`, but keeps each word that is not data, and the provider in `/auth/google/callback`. */
@@ -75,7 +115,8 @@ export function toShownRoute(label: string, isData = (_: string) => false): stri
     .split("/")
     .map((segment, index, all) => {
       const isProvider = /^o?auth2?$/i.test(all[index - 1] ?? "") && Boolean(all[index + 1]);
-      return isWord(segment) && (isProvider || !isData(segment)) ? segment : route[index];
+      const hasData = [segment, segment.replace(suffixPattern, "")].some(isData);
+      return isWord(segment) && (isProvider || !hasData) ? segment : route[index];
     })
     .join("/");
 }
