@@ -65,10 +65,12 @@ async function confirm(
   await judge(check, first, before);
   const second = await check.finish(await repeat());
   // A token that is signed with the time looks like a constant until the next second.
-  if (found.violation.hasConstantToken) await sleep(roundingMs);
+  if (found.violation.hasConstantToken || found.violation.harm === "accepted")
+    await sleep(roundingMs);
   await judge(check, second, after);
   check.baseline = after;
   learnBetween(check, before, after);
+  check.learnResponses(first, second);
   const recurring = await judge(check, second, after);
   if (isSameSort(found, recurring)) return recurring;
   learnBetween(check, earlier, after);

@@ -7,14 +7,12 @@ import type { SchemaTable } from "../database/schema.ts";
 import { getChangedColumns, isEqual, listRowChanges } from "../result/diagnosis/row-changes.ts";
 import { hasWrittenInStep } from "../scheduler/executed-step.ts";
 import { maskComparedValue } from "../scheduler/varying.ts";
+import { findLostToken, longTokenLengthMin } from "./lost-tokens.ts";
 import { listTimes, roundingMs, timePattern } from "./masked-times.ts";
 import { getRedirectTarget } from "./redirect-target.ts";
-import type { Comparison } from "./serial-comparison.ts";
-import type { Reply, Token } from "./serial-options.ts";
+import type { Reply, Token } from "./reply.ts";
+import { type Comparison, findResponseDifference } from "./serial-comparison.ts";
 import type { FinishedRun, SerialRun } from "./serial-runs.ts";
-
-/** A shorter token may be an ordinary word. */
-const longTokenLengthMin = 16;
 
 /** With the harm `response`, only the user can tell whether the second acceptance matters. */
 type Acceptance = Pick<Violation, "harm" | "hasConstantToken"> & {
@@ -22,8 +20,8 @@ type Acceptance = Pick<Violation, "harm" | "hasConstantToken"> & {
 };
 
 /**
- * Describes the harm, if both of two requests were accepted and each serial order refuses the second: by its status, or
- * by leaving out the credential.
+ * Describes the harm, if both of two requests were accepted and each serial order refuses the second: by its status, by
+ * the structure of its response, or by leaving out the credential.
  */
 export function findDoubleAcceptance(
   finished: FinishedRun,
@@ -37,15 +35,12 @@ export function findDoubleAcceptance(
   const replies = serialRuns.map((run) =>
     [finished, run, run === one ? other : one].map((source) => read(source, run.order[0])),
   );
-  const isRedirectedAway = serialRuns.map((run) => {
-    const [raced, first, second] = [finished, run, run === one ? other : one].map((source) =>
-      getRedirectTarget(source, run.order[0] ?? -1, comparison),
-    );
-    return raced === first && second !== first;
-  });
+  const isRefusedByContent = serialRuns.map((run) =>
+    hasRefusingContent([finished, run, run === one ? other : one], run.order[0] ?? -1, comparison),
+  );
   const isExclusive = replies.every(
     ([raced, first, second], index) =>
-      isAcceptedLike(raced, first) && (!isAcceptedLike(second, first) || isRedirectedAway[index]),
+      isAcceptedLike(raced, first) && (!isAcceptedLike(second, first) || isRefusedByContent[index]),
   );
   const describe = (harm: Violation["harm"], text: string) => ({
     harm,
@@ -71,6 +66,9 @@ export function findDoubleAcceptance(
   );
   if (credential && otherCredential)
     return describe("accepted", `and each gets a new credential (${credential.name})`);
+  const lostToken = hasEachWritten(finished) && findLostToken(finished, serialRuns, comparison);
+  if (lostToken)
+    return describe("accepted", `but one gets a value that is not stored (${lostToken})`);
   if (!isExclusive) return undefined;
   const [loss] = comparison.dbState.schema.tables.flatMap((table) =>
     listLostValues(table, [one, other], hasEachWritten(finished), comparison),
@@ -80,6 +78,20 @@ export function findDoubleAcceptance(
     ...describe("response", "which does harm if their responses grant something"),
     hasConstantToken: tokens.some(({ value }) => value.length >= longTokenLengthMin),
   };
+}
+
+/** Returns whether a call is answered in the race as when it runs first, and otherwise when it runs second. */
+function hasRefusingContent(
+  [raced, first, second]: readonly [FinishedRun, FinishedRun, FinishedRun],
+  call: number,
+  comparison: Comparison,
+): boolean {
+  const getTarget = (run: FinishedRun) => getRedirectTarget(run, call, comparison);
+  if (getTarget(raced) !== getTarget(first)) return false;
+  if (getTarget(second) !== getTarget(first)) return true;
+  const differs = (run: FinishedRun) => findResponseDifference(run, first, call, comparison);
+  // A flag such as `created` is no acceptance if the request has then written nothing.
+  return !differs(raced) && differs(second) !== undefined && hasEachWritten(raced);
 }
 
 /** The class of the status counts too, because a form is accepted with a redirect, and refused with the status 200. */

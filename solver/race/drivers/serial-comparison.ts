@@ -1,6 +1,7 @@
 // Compares an interleaving with one serial order.
 
 import { shortenMiddle } from "../common/abridge.ts";
+import { listStructureDifferences } from "../common/response-structure.ts";
 import { diffRows } from "../common/row-diff.ts";
 import type { Difference, SerialDifference } from "../common/violation.ts";
 import { findIdPatterns, nameEmbeddedIds } from "../result/embedded-ids.ts";
@@ -11,11 +12,18 @@ import { findPolledResponses } from "../scheduler/polling.ts";
 import { isMasked } from "../scheduler/varying.ts";
 import { type Fact, isEqualUpToRenaming } from "../search/renaming.ts";
 import { formatCallEnd, isSameFailure } from "./call-failures.ts";
+import { listLostAppends } from "./lost-appends.ts";
 import { jitterMs, listShiftedColumns } from "./masked-times.ts";
 import { getReferenceFacts } from "./random-ids.ts";
 import { getRedirectTarget } from "./redirect-target.ts";
 import type { SerialOptions } from "./serial-options.ts";
-import type { Baseline, FinishedRun, SerialRun, SerialRunner } from "./serial-runs.ts";
+import {
+  type Baseline,
+  type FinishedRun,
+  type SerialRun,
+  type SerialRunner,
+  toResponseKey,
+} from "./serial-runs.ts";
 
 export type Comparison = SerialOptions &
   Pick<SerialRunner, "masked" | "maskedReturns" | "erratic"> & {
@@ -58,8 +66,24 @@ export function isEqual(
   };
   return (
     isEqualUpToRenaming(getFacts(finished), getFacts(serial)) &&
-    listTimeDifferences(finished, serial, comparison).length === 0
+    callIndexes.every((index) => !findResponseDifference(finished, serial, index, comparison)) &&
+    listMaskedDifferences(finished, serial, comparison).length === 0
   );
+}
+
+/** Describes how the structure of a call's response differs from that in another run, apart from the parts that vary. */
+export function findResponseDifference(
+  finished: FinishedRun,
+  other: FinishedRun,
+  call: number,
+  { readReply, maskedReturns }: Comparison,
+): string | undefined {
+  const [actual, expected] = [finished, other].map(({ executed }) =>
+    readReply?.(executed.ended[call]),
+  );
+  return listStructureDifferences(actual?.structure, expected?.structure).find(
+    ({ path }) => !maskedReturns.has(toResponseKey(call, path)),
+  )?.text;
 }
 
 /** Lists the differences from one serial run. `rowCount` is the number of tables with too many or too few rows. */
@@ -85,25 +109,33 @@ export function describeDifference(
       : [{ subject: `the response to ${name}`, text: `${name} ${text}` }];
   });
   const order = serial.order.map((index) => calls[index]?.name ?? "");
-  const times = listTimeDifferences(finished, serial, comparison);
+  const masked = listMaskedDifferences(finished, serial, comparison);
   return {
     order,
-    differences: [...rows, ...values, ...times, ...responses],
+    differences: [...rows, ...values, ...masked, ...responses],
     rowCount: rows.length,
   };
 }
 
-function listTimeDifferences(
+/** Lists the differences in masked columns that neither the clock nor randomness explains. */
+function listMaskedDifferences(
   finished: FinishedRun,
   serial: SerialRun,
   { dbState, masked, erratic, ignoredOids }: Comparison,
 ): readonly Difference[] {
-  return listShiftedColumns(
+  const times = listShiftedColumns(
     [finished, serial],
     dbState.schema.tables,
     (key, { oid }) => isMasked(masked.columns, key) && !erratic.has(key) && !ignoredOids.has(oid),
     jitterMs,
   ).map(({ key: _, ...difference }) => difference);
+  const appends = listLostAppends(
+    finished.executed.steps,
+    serial.executed.steps,
+    dbState.schema.tables,
+    (key, { oid }) => masked.columns.has(key) && !ignoredOids.has(oid),
+  );
+  return [...times, ...appends];
 }
 
 /** Returns whether a function returns the same in every serial order, so that its value may hide a stale read. */
@@ -128,7 +160,7 @@ function describeCallDifference(
 ): string | undefined {
   const runs = [finished, serial];
   const actual = formatCallEnd(finished.executed, index, comparison);
-  if (!serial.order.includes(index)) return `ends with ${actual} instead of not running`;
+  if (!serial.order.includes(index)) return `ends with ${actual}, and is left out of that order`;
   const expected = formatCallEnd(serial.executed, index, comparison);
   if (isSameFailure(finished.executed.ended[index], serial.executed.ended[index])) return undefined;
   if (actual !== expected) return `ends with ${actual} instead of ${expected}`;
@@ -136,6 +168,8 @@ function describeCallDifference(
     (run) => getRedirectTarget(run, index, comparison) ?? "no page",
   );
   if (target !== serialTarget) return `is redirected to ${target} instead of ${serialTarget}`;
+  const responseDifference = findResponseDifference(finished, serial, index, comparison);
+  if (responseDifference !== undefined) return responseDifference;
   if (comparison.comparesReturns) {
     const [rows, serialRows] = runs.map((run) => getReturned(run, index, serial, comparison).rows);
     const { added, removed } = diffRows(serialRows, rows);

@@ -1,5 +1,6 @@
 import { listPermutations } from "../common/permutations.ts";
 import { UndecidedError } from "../common/problem.ts";
+import { listStructureDifferences } from "../common/response-structure.ts";
 import { subtractRows } from "../common/row-diff.ts";
 import { createIdNamerReader, type IdNamer } from "../database/generated-ids.ts";
 import { noIdRanges } from "../database/id-ranges.ts";
@@ -10,7 +11,7 @@ import {
   type VaryingReturns,
 } from "../result/returned-values.ts";
 import type { RaceDatabaseState, TableSnapshot } from "../scheduler/database-state.ts";
-import type { RaceCall } from "../scheduler/participant.ts";
+import type { CallOutcome, RaceCall } from "../scheduler/participant.ts";
 import {
   type ExecutedInterleaving,
   type InterleavingOptions,
@@ -19,6 +20,7 @@ import {
 import { compareRuns, isMasked, type VaryingValues } from "../scheduler/varying.ts";
 import { listShiftedColumns, roundingMs } from "./masked-times.ts";
 import { listRandomChoices } from "./random-ids.ts";
+import type { Reply } from "./reply.ts";
 
 export type SerialRunOptions = Pick<InterleavingOptions, "level" | "connectionsMax" | "before"> & {
   readonly dbState: RaceDatabaseState;
@@ -27,6 +29,8 @@ export type SerialRunOptions = Pick<InterleavingOptions, "level" | "connectionsM
   readonly varying: VaryingValues;
   /** Whether the calls are functions, whose return values are compared instead of their query results. */
   readonly comparesReturns?: boolean;
+  /** Returns the reply to a request or command that did not fail. If given, it is compared instead of query results. */
+  readonly readReply?: (outcome: CallOutcome | undefined) => Reply | undefined;
   /** Whether no values are compared, so that ids need not be recognized. */
   readonly comparesOnlyErrors?: boolean;
 };
@@ -64,6 +68,8 @@ export type SerialRunner = {
   readonly erratic: ReadonlySet<string>;
   /** Masks the values that differ between two runs of one serial order. */
   readonly learn: (one: FinishedRun, other: FinishedRun) => void;
+  /** Masks the parts of responses that differ between two runs of any one interleaving. */
+  readonly learnResponses: (one: FinishedRun, other: FinishedRun) => void;
   /** Reads the final state of the interleaving that has just ended. */
   readonly finish: (executed: ExecutedInterleaving) => Promise<FinishedRun>;
   readonly createBaseline: () => Baseline;
@@ -86,7 +92,15 @@ export function createSerialRunner(
     lastEnd = period[1];
     return { executed, period, tables: await readTables(), nameId: await readIdNamer() };
   };
+  const learnResponses: SerialRunner["learnResponses"] = (...runs) => {
+    for (const call of options.calls.keys()) {
+      const [one, other] = runs.map(({ executed }) => options.readReply?.(executed.ended[call]));
+      for (const { path } of listStructureDifferences(one?.structure, other?.structure))
+        maskedReturns.add(toResponseKey(call, path));
+    }
+  };
   const learn: SerialRunner["learn"] = (one, other) => {
+    learnResponses(one, other);
     for (const varying of [masked, options.varying])
       compareRuns(one.executed.steps, other.executed.steps, varying, schema.tables);
     if (options.comparesReturns) learnVaryingReturns(one.executed, other.executed, maskedReturns);
@@ -124,7 +138,12 @@ export function createSerialRunner(
     };
     return { run, cache };
   };
-  return { masked, maskedReturns, erratic, learn, finish, createBaseline };
+  return { masked, maskedReturns, erratic, learn, learnResponses, finish, createBaseline };
+}
+
+/** Returns the key in `maskedReturns` of a path in a call's response. */
+export function toResponseKey(call: number, path: string): string {
+  return `response ${call} ${path}`;
 }
 
 /** Runs a serial order with unusual ids, which shows where the calls store or return them. */

@@ -1,5 +1,5 @@
 import { CallFailure } from "../../common/problem.ts";
-import type { Reply } from "../../drivers/serial-options.ts";
+import type { Reply } from "../../drivers/reply.ts";
 import type { CallOutcome } from "../../scheduler/participant.ts";
 import type { ColumnValues } from "../../sql/placeholders.ts";
 import type { ProxiedWork, WorkContext } from "../proxy/proxied-call.ts";
@@ -78,14 +78,22 @@ export function readReply(outcome: CallOutcome | undefined): Reply | undefined {
  * transaction has read. Throws if the response is a failure.
  */
 export function toCallResult(
-  { status, errors, location, tokens }: Omit<HttpResponse, "excerpt">,
+  { status, errors, location, structure, tokens }: Omit<HttpResponse, "excerpt">,
   context: WorkContext,
 ): ColumnValues {
   const needsRetry = errors !== undefined && context.lastError()?.code === "40001";
   if (status === undefined || status >= 500 || needsRetry)
     throw createCallFailure(formatStatus(status), context);
   const result = { status: { text: String(status), type: "integer" } };
-  replies.set(result, { status, errors, location, tokens });
+  // A lost conflict may be refused in other words than a failed check.
+  const isRefused = status >= 400 || errors !== undefined;
+  replies.set(result, {
+    status,
+    errors,
+    location,
+    tokens,
+    structure: isRefused ? undefined : structure,
+  });
   return result;
 }
 

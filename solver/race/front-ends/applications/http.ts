@@ -1,6 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import zlib from "node:zlib";
-import type { Reply } from "../../drivers/serial-options.ts";
+import type { Reply } from "../../drivers/reply.ts";
 import { openRequest } from "./open-request.ts";
 import type { RequestSettings } from "./parse-call.ts";
 import type { LoopbackAddress } from "./ports.ts";

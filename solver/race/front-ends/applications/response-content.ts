@@ -1,8 +1,9 @@
-// Reads the two things in a response that a verdict needs apart from the status: GraphQL errors and credentials.
+// Reads what a verdict needs from a response apart from the status: errors, structure and credentials.
 
 import type { IncomingHttpHeaders } from "node:http";
+import { readStructure } from "../../common/response-structure.ts";
 import { maskVaryingWords } from "../../drivers/call-failures.ts";
-import type { Reply, Token } from "../../drivers/serial-options.ts";
+import type { Reply, Token } from "../../drivers/reply.ts";
 
 type Field = readonly [name: string, value: string];
 
@@ -31,7 +32,7 @@ export function readResponseContent(
   body: string,
   headers: IncomingHttpHeaders,
   sent: Readonly<Record<string, unknown>>,
-): Pick<Reply, "errors" | "tokens"> {
+): Pick<Reply, "errors" | "structure" | "tokens"> {
   const type = headers["content-type"];
   const texts = type?.startsWith("text/event-stream") ? listEventData(body) : [body];
   const parts = texts.map((text) => parseBody(text, type));
@@ -47,9 +48,13 @@ export function readResponseContent(
       .filter((name) => /^location$|token|authorization/.test(name))
       .map((name): Field => [name, String(headers[name])]),
   ].filter(([name]) => !sentNames.includes(name));
-  const errors = new Set(parts.flatMap(({ document }) => document).flatMap(listGraphqlErrors));
+  const documents = parts.map(({ document }) => document);
+  const errors = new Set(
+    documents.flat().flatMap((one) => [...listGraphqlErrors(one), ...listJsonRpcErrors(one)]),
+  );
   return {
     errors: errors.size === 0 ? undefined : [...errors].sort().join(", "),
+    structure: readStructure(documents),
     tokens: [...parts.flatMap(({ fields }) => fields), ...headerFields].flatMap(listTokens),
   };
 }
@@ -125,6 +130,12 @@ function listGraphqlErrors(document: unknown): readonly string[] {
     const isSpecific = typeof code === "string" && code !== "INTERNAL_SERVER_ERROR";
     return isSpecific ? code : maskVaryingWords(error.message);
   });
+}
+
+function listJsonRpcErrors(document: unknown): readonly string[] {
+  const { jsonrpc, error } = Object(document);
+  if (jsonrpc !== "2.0" || !Number.isInteger(error?.code)) return [];
+  return [`${error.code} ${maskVaryingWords(String(error.message))}`];
 }
 
 function listTokens([name, text]: Field): readonly Token[] {

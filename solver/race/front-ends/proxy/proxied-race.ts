@@ -49,6 +49,10 @@ export async function raceThroughProxy<Result>(
     proxy.wrapping = dbState.mode.interceptor?.wrapping;
     proxy.isShared = false;
     proxy.pendingError = undefined;
+    // The level of an earlier transaction does not concern this race, but the default of an open session does.
+    proxy.clientLevels.clear();
+    for (const { channel } of proxy.links)
+      if (channel.sessionLevel !== undefined) proxy.clientLevels.add(channel.sessionLevel);
     // The first statements may have belonged to the application's startup, so watch again.
     const idleStatements = hasBackgroundTraffic
       ? await watchIdle(proxy, 2 * watchMs)
@@ -62,7 +66,7 @@ export async function raceThroughProxy<Result>(
     proxy.wrapping = undefined;
     proxy.onStatementOutsideCalls = () => undefined;
     await endInterleaving(proxy, watchMs);
-    for (const collected of [proxy.pollingShapes, proxy.clientLevels]) collected.clear();
+    proxy.pollingShapes.clear();
     await dbState.close();
   }
 }

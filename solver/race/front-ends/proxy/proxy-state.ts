@@ -100,6 +100,8 @@ export type ProxyChannel = {
   transaction: TransactionState;
   /** The default isolation level that the proxy has set, or `client-defined` if the client has chosen one itself. */
   level: RaceLevel["level"] | "client-defined" | undefined;
+  /** The default isolation level that the client, its role or its database has chosen. */
+  sessionLevel?: string | undefined;
   /** Whether the connection has run a visible statement (one that other calls can notice) since the last reset. */
   isUsed: boolean;
   // Whether it has run such a statement as a scheduled step since the last reset.

@@ -18,7 +18,10 @@ export async function applyLevel(channel: ProxyChannel): Promise<void> {
   channel.level = clientLevel === undefined ? level : "client-defined";
   if (clientLevel === undefined)
     await upstream.run(`set default_transaction_isolation = '${level}'`);
-  else proxy.clientLevels.add(normalizeLevel(clientLevel));
+  else {
+    channel.sessionLevel = normalizeLevel(clientLevel);
+    proxy.clientLevels.add(channel.sessionLevel);
+  }
 }
 
 /** Records the settings that a statement or a startup parameter may have changed. */
@@ -32,6 +35,8 @@ export function recordSettings(
   for (const timeout of timeouts) channel.session.timeouts.add(timeout);
   if (defaultLevel === "reset") channel.level = undefined;
   if (defaultLevel === "set") channel.level = "client-defined";
+  if (defaultLevel !== undefined)
+    channel.sessionLevel = defaultLevel === "set" ? namedLevel : undefined;
 }
 
 /** Records a statement that changes a setting, so that a copy of the connection can repeat it. */

@@ -13,6 +13,7 @@ import type { ApplicationSettings } from "../applications/settings.ts";
 import type { ScannedRequest } from "./choose-races.ts";
 import { type Copies, enterState, stopCopies, tryAlone } from "./copies.ts";
 import { type RequestEffect, readAccesses } from "./effects.ts";
+import { formatOperation } from "./operation.ts";
 import { postponeExpiry, restoreAges } from "./postpone-expiry.ts";
 import type { SavedState } from "./saved-states.ts";
 import { findUnfinishedPass, judgeRace, type ScannedRace } from "./scan-result.ts";
@@ -174,7 +175,8 @@ async function runRequests(
 
 /** Names the requests of a race, as in `3 POST /cart and 4 POST /checkout`. */
 export function formatRequests([first, second]: ScannedRace["requests"]): string {
-  const format = ({ number, label }: typeof first) => `#${number} ${label}`;
+  const format = (request: typeof first) =>
+    `#${request.number} ${request.label}${formatOperation(request)}`;
   return `${format(first)} ${first === second ? "twice" : `and ${format(second)}`}`;
 }
 

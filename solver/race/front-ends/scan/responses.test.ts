@@ -102,6 +102,48 @@ test("a credential is recognized under any name, in a sentence, signed with the 
   expect(out).toContain("both requests are accepted, which does harm if their responses grant");
 });
 
+test("a refusal with the status 200 is recognized by the structure of its JSON", async () => {
+  const { races, out } = await scan("/flag /pay/kim /pay/lee /rpc");
+  expect([...new Set(races)].sort()).toEqual([
+    "BROKEN #2 GET /pay/kim and #3 GET /pay/lee",
+    "differs #1 GET /flag twice",
+    "differs #2 GET /pay/kim twice",
+    "differs #4 GET /rpc twice",
+  ]);
+  expect(out).toContain("gets true instead of false in the member ok");
+  expect(out).toContain('instead of HTTP 200 (errors: "-32000 used")');
+});
+
+test("another structure is not BROKEN if no accepted value is lost, and one that varies is not compared", async () => {
+  const { races } = await scan("/rename/kim /rename/lee /ensure/kim /ensure/lee /labels");
+  expect(races).toEqual(
+    expect.arrayContaining([
+      "differs #1 GET /rename/kim and #2 GET /rename/lee",
+      "differs #3 GET /ensure/kim and #4 GET /ensure/lee",
+      expect.stringMatching(/^(bounded|good) #5/),
+    ]),
+  );
+});
+
+test("a lost append or key in a masked column is BROKEN, but an atomic append and a replacement are not", async () => {
+  const { races, out } = await scan("/append /concatenate /rotate /lazy");
+  expect(races.map((race) => race.replace("good", "bounded"))).toEqual([
+    "BROKEN #1 GET /append twice",
+    "bounded #2 GET /concatenate twice",
+    "bounded #3 GET /rotate twice",
+    "BROKEN #4 GET /lazy twice",
+  ]);
+  expect(out).toContain("slots.holder loses an appended value");
+  expect(out).toContain("one gets a value that is not stored (key)");
+});
+
+test("a report attributes an isolation level only to its race, and calls no data wrong that is right", async () => {
+  const { out } = await scan("/flag /isolated /revise");
+  expect(out).toMatch(/^Note: (#2: )?The application sets its own isolation level/m);
+  expect(out).not.toContain("Every serial order gives");
+  expect(out).toContain("ends with HTTP 409, and is left out of that order");
+});
+
 test("a password that only a row contains is hidden by a scan, its saved finding and a replay", async () => {
   const directory = mkdtempSync(join(tmpdir(), "stored-password-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));

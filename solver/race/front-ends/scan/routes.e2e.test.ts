@@ -24,6 +24,7 @@ test("each GraphQL mutation is a route, and an action that is stored in JSON kee
     "POST /graphql (like) twice: wrong data (#1)",
     "POST /graphql (vote) twice: wrong data (#2)",
   ]);
+  expect(out).toMatch(/^BROKEN +#1 POST \/graphql \(like\) twice, /m);
 });
 
 test("a strict scan says why a bounded race fails it", async () => {

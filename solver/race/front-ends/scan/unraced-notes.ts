@@ -44,7 +44,7 @@ export function getRejectionNote(unexplained: readonly ScannedRequest[]): readon
 export function getSkippedNote(pairs: readonly string[]): readonly string[] {
   if (pairs.length === 0) return [];
   return [
-    `These pairs were skipped: ${formatList(pairs)}. To race one, create what the later request needs before the earlier one.`,
+    `These pairs were skipped: ${formatList(pairs)}. If the later request can work without the earlier one, create what it needs before both.`,
   ];
 }
 

@@ -1,4 +1,5 @@
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
+import { getFailureKind } from "../../common/violation.ts";
 import { describeStatement } from "../../sql/describe.ts";
 import type { RaceResult } from "../race-result.ts";
 import { findFirstFailure, hasError } from "../verdict.ts";
@@ -55,9 +56,11 @@ export function diagnose(analysis: FailureAnalysis): Diagnosis {
     key: finding.key ?? [],
     statements: statements.sort((one, other) => one.step - other.step),
     staleReads: (finding.staleReads ?? []).map(trace),
-    // A transaction that an error rolls back changes the final state for that reason alone.
+    // A transaction that an error rolls back changes the final state for that reason alone, and so does a refused request.
     difference:
-      sameFailure || hasError(outcome) ? undefined : findStateDifference(analysis, finding),
+      sameFailure || hasError(outcome) || getFailureKind(outcome) === "response"
+        ? undefined
+        : findStateDifference(analysis, finding),
     window: window && {
       call: getName(window.call),
       others: window.others.map(getName),

@@ -1,0 +1,61 @@
+// Many APIs refuse a request with the status 200, and say so only in the body, as in `{"ok": false}`. Strings and
+// numbers may differ between correct responses, so only the structure of a JSON body is compared.
+
+import { shortenMiddle } from "./abridge.ts";
+
+/** What a body has at each path, such as `false` or `the member error`. The items of a list share one path. */
+export type ResponseStructure = ReadonlyMap<string, ReadonlySet<string>>;
+
+type StructureDifference = { readonly path: string; readonly text: string };
+
+const partCharactersMax = 60;
+
+export function readStructure(documents: readonly unknown[]): ResponseStructure {
+  const structure = new Map<string, Set<string>>();
+  const pending = documents.map((value) => ({ path: "", value }));
+  for (const { path, value } of pending) {
+    const parts = structure.get(path) ?? new Set();
+    structure.set(path, parts.add(describeValue(value)));
+    for (const [name, member] of listMembers(value)) {
+      if (name !== "[]") parts.add(`the member ${name.slice(1)}`);
+      pending.push({ path: `${path}${name}`, value: member });
+    }
+  }
+  return structure;
+}
+
+/** Lists the paths that both responses have, and at which they differ. Any other path shows in its parent. */
+export function listStructureDifferences(
+  actual: ResponseStructure | undefined,
+  expected: ResponseStructure | undefined,
+): readonly StructureDifference[] {
+  return [...(actual ?? [])].flatMap(([path, parts]) => {
+    const expectedParts = expected?.get(path) ?? parts;
+    const added = [...parts].filter((part) => !expectedParts.has(part));
+    const removed = [...expectedParts].filter((part) => !parts.has(part));
+    if (added.length + removed.length === 0) return [];
+    const place = path === "" ? "its response" : `the member ${path.replace(/^\./, "")}`;
+    const change = `${formatParts(added)} instead of ${formatParts(removed)}`;
+    return { path, text: `gets ${change} in ${place}` };
+  });
+}
+
+/** Returns each member or item with its segment of a path. A name with a digit may be an id. */
+function listMembers(value: unknown): readonly (readonly [string, unknown])[] {
+  if (Array.isArray(value)) return value.map((item) => ["[]", item]);
+  if (typeof value !== "object" || value === null) return [];
+  return Object.entries(value).map(([name, member]) => [
+    /\d/.test(name) ? ".#" : `.${name}`,
+    member,
+  ]);
+}
+
+function describeValue(value: unknown): string {
+  if (value === null || typeof value === "boolean") return String(value);
+  if (Array.isArray(value)) return value.length === 0 ? "an empty list" : "a list with items";
+  return typeof value === "object" ? "an object" : "a value";
+}
+
+function formatParts(parts: readonly string[]): string {
+  return shortenMiddle(parts.toSorted().join(", ") || "nothing", partCharactersMax);
+}
