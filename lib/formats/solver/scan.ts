@@ -11,9 +11,14 @@ const requestSchema = z.strictObject({
   route: z.string(),
 });
 
+const racedRequestSchema = z.extend(requestSchema, {
+  /** A short digest of the words that `:id` replaced. Present if requests on this route with other words sent other statements. */
+  variant: z.optional(z.string()),
+});
+
 const scannedRaceSchema = z.strictObject({
   /** The two calls. They are equal if a request was raced against a copy of itself. */
-  requests: z.readonly(z.tuple([requestSchema, requestSchema])),
+  requests: z.readonly(z.tuple([racedRequestSchema, racedRequestSchema])),
   verdict: z.enum(["broken", "differs", "bounded", "good", "undecided"]),
   /** The worst failure: wrong data or a failed rule, a server error, or another status. */
   failure: z.nullable(z.enum(["data", "error", "response"])),

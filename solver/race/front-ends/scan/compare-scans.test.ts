@@ -10,7 +10,11 @@ function createScan(text: string, first: number): Scan {
     const acceptedTwice = details.includes("twice");
     const otherFailure = details.includes("500") ? "error" : "data";
     const failure = acceptedTwice ? "response" : otherFailure;
-    const request = { number: first + 2 * index, route: one };
+    const request = {
+      number: first + 2 * index,
+      route: one,
+      variant: details.find((word) => word.startsWith("/")),
+    };
     return {
       requests: [request, other === undefined ? request : { number: 99, route: other }],
       verdict: verdict as ScanEntry["verdict"],
@@ -40,6 +44,10 @@ test.for([
   ["broken a, good b", "good b, broken a", "passes", "passes"],
   ["broken a+b", "broken b+a", "passes", "passes"],
   ["broken a, good a", "good a, broken a", "passes", "passes"],
+  ["broken a /x, good a /y", "good a /x, broken a /y", "fails", "fails"],
+  ["broken a /x, good a /y", "good a /y, broken a /x", "passes", "passes"],
+  ["broken a /x, good a /y", "broken a /z, good a /w", "passes", "passes"],
+  ["broken a, good a", "broken a /x, good a /y", "passes", "passes"],
   ["good a", "good a, good b", "passes", "passes"],
   ["bounded a", "good a", "passes", "passes"],
   ["undecided a", "good a", "passes", "passes"],

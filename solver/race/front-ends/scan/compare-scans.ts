@@ -32,7 +32,9 @@ export function compareScans(
     const [expected, found] = [select(earlier.races), select(current.races)];
     const renamed = [...new Set(expected.map(toSavedKey))].filter((saved) => saved !== key);
     const differences = [
-      ...compareRaces(expected, found, { isStrict, isMerged: renamed.length > 0 }),
+      ...pairVariants(expected, found).flatMap((sides) =>
+        compareRaces(...sides, { isStrict, isMerged: renamed.length > 0 }),
+      ),
       ...renamed.map(createRenameWarning),
     ];
     return differences.map(({ message, fails }) => ({
@@ -40,6 +42,24 @@ export function compareScans(
       fails,
     }));
   });
+}
+
+type Races = readonly ScanEntry[];
+
+/** Separates the races of the variants that both scans have, so that a fix in one cannot hide a new bug in another. */
+function pairVariants(earlier: Races, current: Races): readonly (readonly [Races, Races])[] {
+  const toVariant = ({ requests }: ScanEntry) =>
+    requests
+      .map(({ variant }) => variant ?? "")
+      .sort()
+      .join();
+  const [before, now] = [new Set(earlier.map(toVariant)), new Set(current.map(toVariant))];
+  const toGroup = (race: ScanEntry) =>
+    before.has(toVariant(race)) && now.has(toVariant(race)) ? toVariant(race) : undefined;
+  return [...new Set([...current, ...earlier].map(toGroup))].map((group) => [
+    earlier.filter((race) => toGroup(race) === group),
+    current.filter((race) => toGroup(race) === group),
+  ]);
 }
 
 function createRenameWarning(savedKey: string): ScanDifference {

@@ -108,6 +108,14 @@ export function upgradeRoute(saved: string, routes: readonly string[]): string {
   return similar ?? saved;
 }
 
+/** Returns the plain words of a path that its route has replaced. They may be names of actions that are also stored keys. */
+export function listReplacedWords(label: string, route: string): readonly string[] {
+  const pattern = route.split("/");
+  return label
+    .split("/")
+    .filter((segment, index) => pattern[index]?.startsWith(":id") && isWord(segment));
+}
+
 /** Works like `toRoute`, but keeps each word that is not data, and the provider in `/auth/google/callback`. */
 export function toShownRoute(label: string, isData = (_: string) => false): string {
   const route = toRoute(label, isData).split("/");

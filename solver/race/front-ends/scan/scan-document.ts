@@ -1,9 +1,10 @@
+import { createHash } from "node:crypto";
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import type { Scan, ScanEntry } from "@receipts/formats/solver/scan.ts";
 import { getRaceNotes } from "../../result/text/notes.ts";
 import { countErrors, getWorstKind } from "../../result/verdict.ts";
 import { createRedactor, listStoredSecrets } from "./redact.ts";
-import { toRoute } from "./routes.ts";
+import { listReplacedWords, toRoute } from "./routes.ts";
 import type { RacedRequest, ScannedRace, ScanResult } from "./scan-result.ts";
 
 /** Returns the document `yichus.scan/1`. */
@@ -14,7 +15,7 @@ export function toScanDocument(scan: ScanResult): Scan {
   return {
     schema: "yichus.scan/1",
     ...(scan.isInterrupted && { interrupted: true }),
-    races: scan.races.map((race) => toEntry(race, toText)),
+    races: scan.races.map((race) => toEntry(race, listRequests(scan), toText)),
     leftOut: scan.leftOut.map(({ number, label, reason, mayHaveWritten }) => ({
       number,
       route: toRoute(label),
@@ -39,6 +40,7 @@ export function formatRoutes([first, second]: ScanEntry["requests"]): string {
 
 function toEntry(
   { requests: [first, second], verdict, reason, runs, result, notes }: ScannedRace,
+  all: readonly RacedRequest[],
   toText: (text: string) => string,
 ): ScanEntry {
   const outcomes = result?.levels.flatMap(getPasses).flatMap((pass) => pass.outcomes) ?? [];
@@ -47,10 +49,7 @@ function toEntry(
   );
   const kind = result && getWorstKind(result);
   return {
-    requests: [
-      { number: first.number, route: first.route },
-      { number: second.number, route: second.route },
-    ],
+    requests: [toEntryRequest(first, all), toEntryRequest(second, all)],
     verdict,
     failure: kind === "accepted" ? "response" : (kind ?? null),
     acceptedTwice: kind === "accepted",
@@ -60,5 +59,26 @@ function toEntry(
     reason: reason === undefined ? null : toText(reason),
     runs,
     notes: [...notes, ...(result === undefined ? [] : getRaceNotes(result))].map(toText),
+  };
+}
+
+/** The digest is too short to identify a word that is a secret. */
+const variantLength = 4;
+
+function toEntryRequest(
+  request: RacedRequest,
+  all: readonly RacedRequest[],
+): ScanEntry["requests"][0] {
+  const { number, route, kind } = request;
+  const getWords = ({ label }: RacedRequest) => listReplacedWords(label, route).join("/");
+  const words = getWords(request);
+  const isAmbiguous = all.some(
+    (other) => other.route === route && other.kind !== kind && getWords(other) !== words,
+  );
+  if (!isAmbiguous) return { number, route };
+  return {
+    number,
+    route,
+    variant: createHash("sha256").update(words).digest("hex").slice(0, variantLength),
   };
 }

@@ -61,6 +61,7 @@ export type ScannedRace = {
 
 export type RacedRequest = SentRequest &
   Routes & {
+    readonly kind: string;
     readonly status: number;
     readonly recordedAt: number;
     readonly ownTables: readonly string[];
