@@ -1,6 +1,7 @@
 import type { Scan, ScanEntry } from "@receipts/formats/solver/scan.ts";
 import { harmLabels } from "../../common/violation.ts";
 import { omitOperation } from "./operation.ts";
+import { toRoute, upgradeRoute } from "./routes.ts";
 import { formatRoutes } from "./scan-document.ts";
 import { verdictLabels } from "./scan-text.ts";
 
@@ -22,24 +23,57 @@ export function compareScans(
   current: Scan,
   isStrict: boolean,
 ): readonly ScanDifference[] {
-  const toKey = chooseKey(earlier);
+  const toKey = chooseKey(earlier, current.races);
+  const toSavedKey = chooseKey(earlier, earlier.races);
   const all = [...current.races, ...earlier.races];
   return [...new Set(all.map(toKey))].flatMap((key) => {
     const select = (races: readonly ScanEntry[]) =>
       races.filter((race) => toKey(race) === key).sort(compareSeverity);
-    return compareRaces(select(earlier.races), select(current.races), isStrict).map(
-      ({ message, fails }) => ({
-        message: `${fails ? "" : "warning: "}${key}: ${message}`,
-        fails,
-      }),
-    );
+    const [expected, found] = [select(earlier.races), select(current.races)];
+    const renamed = [...new Set(expected.map(toSavedKey))].filter((saved) => saved !== key);
+    const differences = [
+      ...pairVariants(expected, found).flatMap((sides) =>
+        compareRaces(...sides, { isStrict, isMerged: renamed.length > 0 }),
+      ),
+      ...renamed.map(createRenameWarning),
+    ];
+    return differences.map(({ message, fails }) => ({
+      message: `${fails ? "" : "warning: "}${key}: ${message}`,
+      fails,
+    }));
   });
+}
+
+type Races = readonly ScanEntry[];
+
+/** Separates the races of the variants that both scans have, so that a fix in one cannot hide a new bug in another. */
+function pairVariants(earlier: Races, current: Races): readonly (readonly [Races, Races])[] {
+  const toVariant = ({ requests }: ScanEntry) =>
+    requests
+      .map(({ variant }) => variant ?? "")
+      .sort()
+      .join();
+  const [before, now] = [new Set(earlier.map(toVariant)), new Set(current.map(toVariant))];
+  const toGroup = (race: ScanEntry) =>
+    before.has(toVariant(race)) && now.has(toVariant(race)) ? toVariant(race) : undefined;
+  return [...new Set([...current, ...earlier].map(toGroup))].map((group) => [
+    earlier.filter((race) => toGroup(race) === group),
+    current.filter((race) => toGroup(race) === group),
+  ]);
+}
+
+function createRenameWarning(savedKey: string): ScanDifference {
+  const message = `compared with ${savedKey}, which has an id in its route. Save a new result with --result`;
+  return { message, fails: false };
 }
 
 /** Returns whether a scan missed requests or writes in a way that the `earlier` one did not. That fails a strict scan. */
 export function isIncomplete(current: Scan, earlier?: Scan): boolean {
   const isExpected = (route: string) =>
-    earlier?.leftOut.some((other) => other.route === route && other.mayHaveWritten !== false);
+    earlier?.leftOut.some(
+      (other) =>
+        [other.route, toRoute(other.route)].includes(route) && other.mayHaveWritten !== false,
+    );
   if (current.leftOut.some(({ route, mayHaveWritten }) => mayHaveWritten && !isExpected(route)))
     return true;
   return (["commandFailed", "wroteBetweenRequests"] as const).some(
@@ -51,20 +85,23 @@ type RacedPair = Pick<ScanEntry, "requests">;
 
 /** Returns whether the `earlier` scan has more races of a pair's routes than `races`. */
 export function lacksRace(earlier: Scan, pair: RacedPair, races: readonly RacedPair[]): boolean {
-  const toKey = chooseKey(earlier);
+  const toKey = chooseKey(earlier, [pair, ...races]);
   const count = (list: readonly RacedPair[]) =>
     list.filter((race) => toKey(race) === toKey(pair)).length;
   return count(races) < count(earlier.races);
 }
 
-/** Returns the function that identifies a race. The routes of version 0.5.0 have no operations. */
-function chooseKey(earlier: Scan): (pair: RacedPair) => string {
+/** Returns the function that identifies a race. The routes of version 0.5.0 have no operations, and may contain ids. */
+function chooseKey(earlier: Scan, current: readonly RacedPair[]): (pair: RacedPair) => string {
   const hasOperations = earlier.races.some(({ requests }) =>
     requests.some(({ route }) => route !== omitOperation(route)),
   );
+  const mayContainIds = earlier.races.some(({ acceptedTwice }) => acceptedTwice === undefined);
+  const toName = (route: string) => (hasOperations ? route : omitOperation(route));
+  const routes = current.flatMap(({ requests }) => requests.map(({ route }) => toName(route)));
   const adapt = ({ number, route }: RacedPair["requests"][0]) => ({
     number,
-    route: hasOperations ? route : omitOperation(route),
+    route: mayContainIds ? upgradeRoute(toName(route), routes) : toName(route),
   });
   return ({ requests }) => {
     const [first, second] = [adapt(requests[0]), adapt(requests[1])];
@@ -81,11 +118,14 @@ function getSeverity({ verdict, failure }: ScanEntry): number {
   return severities[verdict] + failureSeverities[failure ?? "response"];
 }
 
-/** Compares the races of the same routes. There are several if the requests sent different statements. */
+/**
+ * Compares the races of the same routes. There are several if the requests sent different statements.
+ * If `isMerged`, the earlier scan repeated the races for each id, so the current one may have fewer.
+ */
 function compareRaces(
   earlier: readonly ScanEntry[],
   current: readonly ScanEntry[],
-  isStrict: boolean,
+  { isStrict, isMerged }: { readonly isStrict: boolean; readonly isMerged: boolean },
 ): readonly ScanDifference[] {
   const isDecided = ({ verdict }: ScanEntry) => verdict !== "undecided";
   const [expected, found] = [earlier.filter(isDecided), current.filter(isDecided)];
@@ -93,7 +133,8 @@ function compareRaces(
   const differences = found.flatMap((race, index) => compareRace(expected[index], race, isStrict));
   if (open > expectedOpen)
     return [...differences, { message: `not decided. ${acceptHint}`, fails: true }];
-  if (found.length < expected.length || current.length === 0) {
+  const requiredCount = isMerged ? Math.min(expected.length, 1) : expected.length;
+  if (found.length < requiredCount || current.length === 0) {
     const message = `an expected race was not run. Check that the scan command still sends its requests. ${acceptHint}`;
     return [...differences, { message, fails: true }];
   }
