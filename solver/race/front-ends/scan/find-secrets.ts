@@ -95,8 +95,8 @@ function findUrlSecrets({ path, shownRoute }: Pick<SecretSource, "path" | "shown
   const words = omitOperation(shownRoute)
     .split("/")
     .flatMap((segment, index, all) =>
-      segment === ":id" && credentialPattern.test(all[index - 1] ?? "")
-        ? (segments[index] ?? [])
+      segment.startsWith(":id") && credentialPattern.test(all[index - 1] ?? "")
+        ? (segments[index]?.slice(0, ":id".length - segment.length || undefined) ?? [])
         : [],
     );
   return [...tokens, ...words]

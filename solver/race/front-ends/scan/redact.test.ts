@@ -17,6 +17,7 @@ const headers = [
 const requests = [
   { headers, path: "/verify?user=lena&otp=482913&token=a%2Bb%2Fc", shownRoute: "GET /verify" },
   { headers: [], path: "/teams/blue/invites/qwhzkx", shownRoute: "POST /teams/:id/invites/:id" },
+  { headers: [], path: "/invites/mvbnrt.json", shownRoute: "POST /invites/:id.json" },
   {
     headers: [],
     path: "/auth/resetPassword",
@@ -30,6 +31,7 @@ test.for<[string, string?]>([
   ["opensesame, s:plain, a2V5cw==, opensesame", "(hidden 1), (hidden 2), (hidden 3), (hidden 1)"],
   ["lena tulips 771204 red roses", "lena (hidden 1) (hidden 2) (hidden 3)"],
   ["POST /auth/resetPassword"],
+  ["code = 'mvbnrt'", "code = '(hidden 1)'"],
   ["signed, admin, hunter2", "(hidden 1), admin, (hidden 2)"],
   ["'9b1deb4d-3b7d-4bad-9bdd-2b0d7b3dcb6d'", "'(hidden 1)'"],
   ["2031-02-03 04:05:06.789+00 2031-02-03T04:05:06Z", "(time) (time)"],
