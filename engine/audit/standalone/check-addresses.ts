@@ -6,6 +6,9 @@ import { type AuditReport, addProblem } from "./report.ts";
 /** A host of single-page applications answers this address, like any unknown one, with a fallback page. */
 const unknownAddress = "receipts-audit-no-such-page";
 
+/** An error page has no address of its own. */
+const errorPage = /(?:^|\/)404\.html$/;
+
 /**
  * Compares each intact page with the response at the address that readers open, such as `a/` for `a/index.html` and `a`
  * for `a.html`. A cache or a rewrite rule can serve other content there.
@@ -25,7 +28,7 @@ export async function checkPageAddresses(
   const reported = new Set(report.problems.map(({ name }) => name));
   let fallback: Promise<string | undefined> | undefined;
   await readEach(
-    pages.filter((name) => !reported.has(name)),
+    pages.filter((name) => !reported.has(name) && !errorPage.test(name)),
     async (name) => {
       const address = name.replace(/(?<=^|\/)index\.html$|\.html$/, "");
       const isTaken =
