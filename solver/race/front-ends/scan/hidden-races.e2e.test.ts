@@ -60,6 +60,6 @@ test("each bug is explained once and named in the last lines, with its route's w
   ]);
   const explanations = out.match(/(?<=^-+\n).*?(?=\n\n)/gms) ?? [];
   expect(explanations.map((text) => text.split("\n").length <= 15)).toEqual([true, true]);
-  expect(out).toMatch(/values \('accept', 'sid=\(hidden \d\)'\)/);
+  expect(out).toMatch(/values \('accept', '\(hidden \d\)'\)/);
   expect(out).not.toMatch(/tok[\da-f]{8}/);
 });
