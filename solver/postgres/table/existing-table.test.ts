@@ -57,7 +57,10 @@ describe("triggers and constraints", () => {
     expect((await db.admit(rent)).stderr).toContain('each operation: constraint "cap". ');
     await db.sql(afterSql);
     expect((await db.admit(rent)).stderr).toContain('each operation: trigger "fee". ');
-    expect((await db.admit(rent)).stderr).toBe("");
+    // Only the warning about its unchecked write is repeated.
+    expect((await db.admit(rent)).stderr).toMatch(
+      /^Warning: the function "fee" may change a balance.*\n$/,
+    );
   });
 
   test.for([

@@ -1,4 +1,5 @@
 import { fileURLToPath } from "node:url";
+import { scanSchema } from "@receipts/formats/solver/scan.ts";
 import { expect, test } from "vitest";
 import { createCommandRunner } from "../../drivers/replay/command.testing.ts";
 
@@ -30,11 +31,11 @@ test("each GraphQL mutation is a route, and an action that is stored in JSON kee
 test("two actions that share a route, because their names are keys, are saved as variants", async () => {
   const scan = `${post("/visit", "reset")} && ${post("/topup", "a")}`;
   const { out } = await runCommand(undefined, { ...application, scan, format: "json" });
-  const requests = JSON.parse(out).races.flatMap(({ requests }) => requests);
+  const requests = scanSchema.parse(JSON.parse(out)).races.flatMap(({ requests }) => requests);
   const [visit, topup] = [1, 2].map((wanted) => requests.find(({ number }) => number === wanted));
   const expected = { route: "POST /:id", variant: expect.stringMatching(/^[\da-f]{4}$/) };
   expect([visit, topup]).toMatchObject([expected, expected]);
-  expect(visit.variant).not.toBe(topup.variant);
+  expect(visit?.variant).not.toBe(topup?.variant);
 });
 
 test("a strict scan says why a bounded race fails it", async () => {
