@@ -21,8 +21,10 @@ test.each([
   expect(result).toMatchObject({ status: 2, stdout: "", stderr });
 });
 
-// `test` forwards its arguments, and `check` takes none.
-const scriptsWithOptions = ownScripts.filter(({ name }) => name !== "test" && name !== "check");
+// `test` and `test:e2e` forward their arguments, and `check` takes none.
+const scriptsWithOptions = ownScripts.filter(
+  ({ name }) => !["test", "test:e2e", "check"].includes(name),
+);
 
 test("package.json has scripts that take options, including build", () => {
   expect(scriptsWithOptions.map(({ name }) => name)).toContain("build");
