@@ -16,6 +16,7 @@ import {
   parityLedger as parity,
   replaceInFile,
   specFileName,
+  staleReadEdit,
   withFile,
 } from "./cases/demo.testing.ts";
 
@@ -198,7 +199,7 @@ describe("a bound on a sum of keys", () => {
 });
 
 describe("a handler that deviates from its specification (model drift) makes the whole batch inconclusive", () => {
-  const creditExpression = "debited.with_balance(target, balance_of(debited, target).add(amount))";
+  const creditExpression = "now.with_balance(target, balance_of(now, target).add(amount))";
   const cases: readonly (readonly [string, (files: DemoFiles) => DemoFiles, string])[] = [
     [
       "when the handler applies a credit twice",
@@ -218,12 +219,7 @@ describe("a handler that deviates from its specification (model drift) makes the
       "when a stale read breaks a transfer from an account to itself",
       (files) =>
         withFile(
-          replaceInFile(
-            files,
-            handlersFileName,
-            "balance_of(debited, target)",
-            "balance_of(now, target)",
-          ),
+          replaceInFile(files, handlersFileName, ...staleReadEdit),
           batchFileName,
           '[{"id": "s", "operation": "transfer", "input": {"source": "C", "target": "C", "amount": 7}}]',
         ),
@@ -275,7 +271,7 @@ describe("a handler that deviates from its specification (model drift) makes the
       createFileEdit(
         handlersFileName,
         "    pure(True)",
-        "    _ <- accounts.write(now).bind()\n    pure(True)",
+        "    _ <- accounts.write(opening).bind()\n    pure(True)",
       ),
       "Model drift at step 1 of the witness order, t1 (transfer): A should be 170 and is 200. See ledger_handlers.bosatsu:20:10.",
     ],
@@ -512,7 +508,7 @@ describe("static detection of handlers that write the state cell", () => {
   const replaceWrite = (step: string, definitions = ""): ((files: DemoFiles) => DemoFiles) => {
     return (files) =>
       replaceInFile(
-        replaceInFile(files, handlersFileName, "_ <- accounts.write(credited).bind()", step),
+        replaceInFile(files, handlersFileName, "_ <- accounts.write(now).bind()", step),
         handlersFileName,
         "# Moves the amount",
         `${definitions}# Moves the amount`,
@@ -520,25 +516,19 @@ describe("static detection of handlers that write the state cell", () => {
   };
   const logCellDefinition = 'log = cell("log", opening)\n\n';
   const nonWritingHandlerCases: readonly (readonly [string, (files: DemoFiles) => DemoFiles])[] = [
-    ["does nothing", replaceWrite("_ = credited")],
+    ["does nothing", replaceWrite("_ = now")],
     [
       "has a helper that writes another cell",
-      replaceWrite(
-        "_ <- put(credited).bind()",
-        `${logCellDefinition}def put(now): log.write(now)\n\n`,
-      ),
+      replaceWrite("_ <- put(now).bind()", `${logCellDefinition}def put(now): log.write(now)\n\n`),
     ],
     [
       "has a lambda that writes another cell",
-      replaceWrite(
-        "put = after -> log.write(after)\n    _ <- put(credited).bind()",
-        logCellDefinition,
-      ),
+      replaceWrite("put = after -> log.write(after)\n    _ <- put(now).bind()", logCellDefinition),
     ],
     [
       "passes the cell to an imported package that only reads it",
       (files) =>
-        replaceWrite("_ = credited\n    _ <- put(accounts).bind()")(
+        replaceWrite("_ = now\n    _ <- put(accounts).bind()")(
           withImportedHelper(
             files,
             "put",

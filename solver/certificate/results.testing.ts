@@ -47,7 +47,7 @@ function withBatch(files: DemoFiles, text: string): DemoFiles {
 const specImports = "AtLeast, AtMost, AllKeys, Key,";
 const boundsListStart = "bounds: [\n";
 const evenPropertySource = 'KeyProperty("d-stays-even", ["D"], is_even)';
-const writeExpression = "accounts.write(credited)";
+const writeExpression = "accounts.write(now)";
 const guardExpression = "now.permits(request)";
 const addGuard = (condition: string): Edit => [
   handlersFileName,
@@ -168,7 +168,7 @@ const withState = (files: DemoFiles): DemoFiles =>
 const creditsUndeclaredKey = withEdits(boundsOnlyLedger, [
   handlersFileName,
   writeExpression,
-  writeExpression.replace("credited", 'credited.add_key("X", 1)'),
+  writeExpression.replace("now", 'now.add_key("X", 1)'),
 ]);
 
 type Options = Parameters<typeof admitFiles>[2];
@@ -240,11 +240,7 @@ const fixtures: Readonly<Record<string, readonly [DemoFiles, Options?]>> = {
   ],
   "drift in the witness": [
     withBatch(
-      withEdits(evenBalanceLedger, [
-        handlersFileName,
-        writeExpression,
-        `${writeExpression.replace("credited", "debited")}`,
-      ]),
+      withEdits(evenBalanceLedger, [handlersFileName, ".add(amount))", ")"]),
       "B>B:4 A>D:2 A>B:3 D>C:1",
     ),
   ],

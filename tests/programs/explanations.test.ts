@@ -73,7 +73,7 @@ const demos = [
     replaceInFile(files, handlersFile, ".add(amount))", ".add(amount).add(amount))"),
   ),
   createDemoCase("a declared effect without a write", sampleBatch, limitsSpec, (files) =>
-    replaceInFile(files, handlersFile, "_ <- accounts.write(credited).bind()", "_ = credited"),
+    replaceInFile(files, handlersFile, "_ <- accounts.write(now).bind()", "_ = now"),
   ),
   createDemoCase("a write without a declared effect", sampleBatch, limitsSpec, (files) => {
     const reset = "def reset(_: Int) -> IO[Unit]: accounts.write(opening)";

@@ -149,7 +149,7 @@ describe("the admission workbench", () => {
     await expectInWindow(".presets", ".stage");
     await button("show-line").press("Enter");
     await expect.poll(() => editorContent().evaluate(hasFocusInShadow)).toBe(true);
-    expect(await readText(".marked-line")).toContain("accounts.write(credited)");
+    expect(await readText(".marked-line")).toContain("accounts.write(now)");
     await expectInWindow(".picture", ".cm-editor");
     // The cursor is at the write, so typed text appears there.
     await page.keyboard.type("§");
@@ -225,7 +225,7 @@ describe("the admission workbench", () => {
     await button("editor").press("Enter");
     await editorContent().waitFor();
     await button("drop-the-debit").press("Enter");
-    expect(await readText(".marked-line")).toContain("accounts.write(credited)");
+    expect(await readText(".marked-line")).toContain("accounts.write(now)");
     expect(await chartRow("A").locator(".drift").textContent()).toBe("t1: 200, not 170");
     await button("delete-the-guard").press("Enter");
     expect(await waitForStatus("edited")).toContain("only the input digests differ");
@@ -247,7 +247,7 @@ describe("the admission workbench", () => {
     expect(await waitForStatus("edited")).toContain("only the input digests differ");
     expect(await readText(".lessons")).toContain("The guard was not needed.");
     await expectInWindow(".lessons");
-    await replaceHandlers(/debited = .*/, "debited = now");
+    await replaceHandlers(/ +now = .*sub\(amount\).*\n/, "");
     await expect.poll(() => readText(".explanation p")).toContain("A should be 170 and is 200");
     expect(await readText(".lessons")).toBe("");
   });

@@ -19,6 +19,12 @@ export const specFileName = "ledger.spec.bosatsu";
 export const handlersFileName = "ledger_handlers.bosatsu";
 export const batchFileName = "batch-sample.json";
 
+/** A replacement in the handlers that reads the target's balance from the state before the debit. */
+export const staleReadEdit = [
+  "now = now.with_balance(source, balance_of(now, source).sub(amount))\n    now = now.with_balance(target,",
+  "debited = now.with_balance(source, balance_of(now, source).sub(amount))\n    now = debited.with_balance(target,",
+] as const;
+
 export function readDemoFile(path: string): Source {
   const url = new URL(`../../../content/demos/admission/${path}`, import.meta.url);
   return { path, text: readFileSync(url, "utf8") };

@@ -9,6 +9,7 @@ import {
   handlersFileName,
   miniLedger,
   replaceInFile,
+  staleReadEdit,
   withoutPositiveAmountRule,
 } from "../cases/demo.testing.ts";
 import { type HuntResult, huntForDrift } from "./hunt.ts";
@@ -50,7 +51,7 @@ const cases: readonly (readonly [string, DemoFiles, string])[] = [
   ],
   [
     "a stale read that breaks a transfer from an account to itself",
-    editHandlers("balance_of(debited, target)", "balance_of(now, target)"),
+    editHandlers(...staleReadEdit),
     "transfer A A 1",
   ],
   [
@@ -92,8 +93,8 @@ const cases: readonly (readonly [string, DemoFiles, string])[] = [
   [
     "an undeclared fee on large amounts",
     editHandlers(
-      "    _ <- accounts.write(credited).bind()",
-      '    large = cmp_Int(amount, 25) matches GT\n    fee = 1 if large else 0\n    credited = credited.with_balance("B", balance_of(credited, "B").sub(fee))\n    _ <- accounts.write(credited).bind()',
+      "    _ <- accounts.write(now).bind()",
+      '    large = cmp_Int(amount, 25) matches GT\n    fee = 1 if large else 0\n    now = now.with_balance("B", balance_of(now, "B").sub(fee))\n    _ <- accounts.write(now).bind()',
     ),
     "transfer A A 26",
   ],
