@@ -1,5 +1,7 @@
-import { ELEMENT_NODE, type ElementNode, type Node, parse, renderSync, walkSync } from "ultrahtml";
+import { ELEMENT_NODE, type ElementNode, type Node, renderSync, walkSync } from "ultrahtml";
 import { querySelector, querySelectorAll } from "ultrahtml/selector";
+import { decodeEntities } from "./entities.ts";
+import { parseHtml } from "./parse-html.ts";
 
 /** A post as it appears in a feed, extracted from its built page. */
 export type FeedArticle = {
@@ -44,7 +46,7 @@ const svgElements = new Set([
 
 /** Parses a post's built page. Throws if an expected element is missing, since this site controls the markup. */
 export function parseArticle(page: string): FeedArticle {
-  const document: Node = parse(page);
+  const document = parseHtml(page);
   const url = requireAttribute(document, 'link[rel="canonical"]', "href");
   const article = requireElement(document, "article");
   const date = requireAttribute(article, "time", "datetime");
@@ -94,5 +96,5 @@ function requireElement(root: Node, selector: string): ElementNode {
 function requireAttribute(root: Node, selector: string, name: string): string {
   const value = requireElement(root, selector).attributes[name];
   if (value === undefined) throw new Error(`${selector} without ${name}`);
-  return value;
+  return decodeEntities(value);
 }

@@ -25,6 +25,7 @@ test.each([
     "<pre><span>pg_snapshot</span><span>_xmin</span>(&#x3C;a&gt;)</pre>",
     "pg_snapshot_xmin(<a>)",
   ],
+  ["an element with > in an attribute", '<p data-sql="id > 1" title="a > b">c</p>', "c"],
   ["a whole source file", '<p>a</p><pre class="numbered">b</pre>', "a"],
 ])(
   "the search text extracted from %s has spaces between words, but not inside them",

@@ -1,8 +1,9 @@
 import { defaultLanguage } from "@receipts/formats/site/languages.ts";
-import { ELEMENT_NODE, type ElementNode, type Node, parse, TEXT_NODE } from "ultrahtml";
+import { ELEMENT_NODE, type ElementNode, type Node, TEXT_NODE } from "ultrahtml";
 import { querySelector, querySelectorAll } from "ultrahtml/selector";
 import type { SearchSection } from "../search/search.ts";
 import { decodeEntities } from "./entities.ts";
+import { parseHtml } from "./parse-html.ts";
 
 /**
  * Controls, navigation, transcripts and whole source files are not indexed, because they would overwhelm the prose in search
@@ -74,7 +75,7 @@ export function extractSections(page: string, url: string): readonly SearchSecti
   // Start at `<main>`, so that the header and the sidebar are not parsed.
   const start = page.indexOf("<main");
   if (start < 0) return [];
-  const main: Node = querySelector(parse(page.slice(start)), "main");
+  const main: Node = querySelector(parseHtml(page.slice(start)), "main");
   const title: Node | null = querySelector(main, "h1");
   if (title === null) return [];
   // The URL's slug is a useful search term, because it often contains the page's subject or original title.
