@@ -132,11 +132,17 @@ export type Batch = EvaluationOptions & {
   readonly acceptState?: boolean;
   /** The layout of the batch and state files. Each field corresponds to the `yichus admit` flag of the same name. */
   readonly layout?: {
+    /** The column that contains the keys of the balances. */
     readonly keyColumn?: string;
+    /** The column that contains the balances. */
     readonly balanceColumn?: string;
+    /** The CSV columns that are not read. `*` stands for every unknown column of the batch. */
     readonly ignoreColumn?: readonly string[];
+    /** The decimal places of amounts and balances. With 2, `12.50` is 1250 units. */
     readonly scale?: number;
+    /** The fields that `scale` applies to, if an input has several numbers. */
     readonly amountField?: readonly string[];
+    /** The decimal mark of CSV files, for ambiguous numbers such as `12.000`. */
     readonly decimalMark?: "." | ",";
   };
   /** Whether to admit operations in arrival order (`greedy`, the default), or to admit as many as possible (`maximum`). */

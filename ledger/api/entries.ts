@@ -145,7 +145,10 @@ export function edit(
 /** Deletes an entry, selected by its number or title. */
 export function remove(
   ledger: Ledger,
-  selector: EntrySelector & { readonly entry: string },
+  selector: EntrySelector & {
+    /** The entry's number in the log, or the title of an expense. */
+    readonly entry: string;
+  },
   options: WriteOptions,
 ): Promise<Result<WriteResult>> {
   return write(ledger, deleteEntry, { name: "remove", input: selector }, options);

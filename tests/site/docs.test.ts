@@ -152,6 +152,14 @@ describe("the built documentation", () => {
     expect(html.match(/<pre.*?<\/pre>/gs)?.join("")).toContain(`href="#${type}"`);
   });
 
+  test("describes every option in the API references", () => {
+    const rows = [...files]
+      .filter((name) => /^en\/docs\/reference\/.*-api\.md$/.test(name))
+      .flatMap((name) => readBuiltText(name).match(/^\| `.*/gm) ?? []);
+    expect(rows.length).toBeGreaterThan(100);
+    expect(rows.filter((row) => /\|\s+\|$/.test(row))).toEqual([]);
+  });
+
   test.for(["race/expect-no-race", "admit/services", "evenly/library"])(
     "links from the guide %s to its entry in the API reference",
     (page) => {
