@@ -105,7 +105,11 @@ describe("an output that git does not track", () => {
     const output = await acceptWith();
     expect(output).toContain("ignored/b, which was kept because it is withheld");
     expect([read("new/a"), exists("ignored/b")]).toEqual(["old\n", true]);
-    expect(await rerunReport()).toContain("receipts does not write it, because it is withheld");
+    const report = await rerunReport();
+    expect(report).toMatch(/does not write it, because it is withheld.*Delete it/);
+    expect(report).not.toContain("receipts accept");
+    runInProject("rm new/a");
+    expect(await rerunReport()).not.toContain("bad");
   });
 
   if (includesNightly) {

@@ -1,4 +1,5 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { withoutCarriageReturns } from "../../audit/standalone/index.ts";
 import { isText } from "../../bytes.ts";
@@ -24,6 +25,8 @@ export type DifferingCopy = Place & {
   /** Why receipts does not write it. */
   readonly ban: string | undefined;
 };
+
+const banPrefix = "receipts does not write it, because";
 
 type Outputs = Pick<Execution, "products" | "rawProducts">;
 
@@ -95,10 +98,13 @@ export function checkCopies(
 
 export function describeStaleCopy({ file, bytes, state, ban }: DifferingCopy): string {
   const copy = state === "tracked" ? "the copy that git tracks" : "the copy in its place";
-  const advice = ban
-    ? `. receipts does not write it, because ${ban}. Delete it, or run the command yourself`
-    : "";
+  const advice = ban ? `. ${banPrefix} ${ban}. Delete it, or run the command yourself` : "";
   return `${copy}, ${file}, ${bytes === undefined ? "is missing" : "differs from it"}${advice}`;
+}
+
+/** Returns whether a finding is about a stale copy that `accept` would leave as it is. */
+export function isAboutUnwritableCopy({ message }: RerunFinding): boolean {
+  return message.includes(banPrefix);
 }
 
 /** Reads the file in an output's place. Reading a named pipe there would never end. */

@@ -5,6 +5,7 @@ import { escapeHtml } from "@receipts/formats/text/escape-html.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { getProjectPathInRepository } from "../../git/git.ts";
 import { isAboutLineEndings, type RunComparison } from "../comparison/compare.ts";
+import { isAboutUnwritableCopy } from "../comparison/output-copies.ts";
 import { findToolChanges } from "../programs/tools.ts";
 import { formatCommand } from "./format-command.ts";
 
@@ -75,7 +76,7 @@ export function formatExplanation(comparison: RunComparison): string {
   const { run, verdict, findings } = comparison;
   const lines = [formatFindings(comparison)];
   const needsOtherFix = findings.some(
-    (each) => each.part === "requires" || isAboutLineEndings(each),
+    (each) => each.part === "requires" || isAboutLineEndings(each) || isAboutUnwritableCopy(each),
   );
   if (verdict === "bad" && !needsOtherFix) {
     lines.push(`  To accept this change: npx --no -- receipts accept ${run.id}`);
