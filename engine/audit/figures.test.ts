@@ -95,6 +95,21 @@ test.for([
   expect(check(html)).toEqual([expect.stringContaining(expected)]);
 });
 
+// biome-ignore format: one case per line
+test.for([
+  ["a changed number", "We sold **306** [items](a/1.md).", "<p>We sold <b>345</b> <a>items</a>.", "has 306; the page says 345"],
+  ["a changed list item", "1. Oslo: 70\n2. Rome: 28", "<ol><li>Oslo: 71<li>Rome: 28</ol>", "has 70; the page says 71"],
+  ["changed cells", "|a|b|c|\n|-|-|-|\n|Oslo|7|8|", "<tr><th>a<th>b<th>c<tr><td>Oslo<td>7<td>9", "has 7 8; the page says 7 9"],
+  ["the same numbers", "We sold **306** items.", "<p>We sold <b>306</b> items.", "not compared"],
+  ["a renumbered footnote", "We sold[^7] items.", "<p>We sold<sup>1</sup> items.", "not compared"],
+  ["numbered headings", "## Sales\n![Plot 3](a.png)", "<h2>1.1 Sales</h2><img>", "not compared"],
+  ["an escaped date", "On 2024\\-01\\-02 only", "<p>On 2024-01-02 only", "not compared"],
+  ["highlighted code", "```js\nx = -5 * y\n```", "<pre>x = <i>-</i><i>5</i> * y</pre>", "not compared"],
+  ["a number that the theme adds", "Step 7 of it. Step of it.", "Step 7 of it. Step <i>2</i> of it.", "not compared"],
+] as const)("the comparison of inserted Markdown that shows %s", ([, output, html, expected]) => {
+  expect(check(marker("a.md as markdown", html), { "a.md": output })).toEqual([expect.stringContaining(expected)]);
+});
+
 test("a table differs from an output that has since gained a row", () => {
   expect(check(table, { "a.csv": `${outputs["a.csv"]}Riga,2\n` })).toEqual([
     "a/b a.csv has 5 rows; the page was built from 4",

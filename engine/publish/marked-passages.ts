@@ -1,4 +1,4 @@
-import { decodeReferences } from "../audit/standalone/html.ts";
+import { isNumber, splitSource } from "../audit/standalone/words.ts";
 import { findMarkers } from "../markdown/find-markers.ts";
 import type { PageFormat } from "../markdown/marker-syntax.ts";
 import type { CommentPair } from "../markdown/pair-comments.ts";
@@ -14,29 +14,6 @@ type Word = { readonly text: string; readonly marker?: Origin };
 
 /** A line with figures, or a marked block. `marker` is its first marker. */
 export type Passage = { readonly marker: Origin; readonly words: readonly Word[] };
-
-/** Further lines of a generated page are not compared. */
-const outputPassagesMax = 200;
-
-/** Japanese and Chinese have no spaces, so each of their characters counts as a word. */
-const wordPattern = /(?:(?<![\p{L}\d-])-)?\d+(?:[.,]\d+)*|\p{Lo}|[\p{Ll}\p{Lu}]+/gu;
-
-/** Tags, link targets, footnote references, list numbers, fences and reStructuredText directives. */
-const hiddenSyntax =
-  /<[a-z/!][^<>]*>|\]\([^()]*\)|\[\^[^[\]]*\]|^[ >]*(?:\d+[.)] |(?:```|~~~|\.\. (?!.*replace::)|:[\w-]+: ).*)|\.\. \|.*replace::/gim;
-
-export function splitWords(text: string): readonly string[] {
-  return text.match(wordPattern) ?? [];
-}
-
-export function isNumber(word: string): boolean {
-  return /\d/.test(word);
-}
-
-/** Returns the words that a piece of a source page shows. */
-export function splitSource(text: string): readonly string[] {
-  return splitWords(decodeReferences(text.replaceAll(hiddenSyntax, " ")));
-}
 
 export function listPassages(page: string, format: PageFormat): readonly Passage[] {
   const markers: readonly CommentPair[] = (
@@ -70,7 +47,5 @@ export function listOutputPassages(
       words: splitSource(line).map((text) => (isNumber(text) ? { text, marker } : { text })),
     };
   });
-  return passages
-    .filter(({ words }) => words.some(({ text }) => isNumber(text)))
-    .slice(0, outputPassagesMax);
+  return passages.filter(({ words }) => words.some(({ text }) => isNumber(text)));
 }

@@ -18,3 +18,20 @@ test.for([
   fs.utimesSync(age === "older" ? `site/${name}` : "docs/report.md", 1, 1);
   expect(await runReceipts(".", ["publish", "site"])).toMatchObject({ status, output: expect.stringMatching(message) });
 });
+
+const lines = Array.from({ length: 5000 }, (_, at) => `Shop ${at + 1} sold ${at + 10_001} items.`);
+const report = lines.join("\n");
+
+// biome-ignore format: one case per line
+test.for([
+  ["no old number", report, 0, /^(?!.*warning)/s],
+  ["an old number in its last line", report.replace("15000", "99999"), 1, /has 15000 \(docs.report.md:5000\); the page says 99999/],
+  ["an old number in every line", report.replaceAll("sold 1", "sold 2"), 1, /has 10001 \(docs.report.md:1\); the page says 20001\nBuild/],
+] as const)("publishing a site with a long generated page that has %s", async ([, html, status, message]) => {
+  newProject({ "docs/index.md": "", "draft.txt": report });
+  await added("a", "cp draft.txt docs/report.md");
+  await acceptAll();
+  write("site/report.html", html);
+  fs.utimesSync("docs/report.md", 1, 1);
+  expect(await runReceipts(".", ["publish", "site"])).toMatchObject({ status, output: expect.stringMatching(message) });
+});

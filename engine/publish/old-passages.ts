@@ -1,8 +1,9 @@
 import { readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { getAttribute, getText, type HtmlToken, tokenizeHtml } from "../audit/standalone/html.ts";
+import { isNumber, splitSource, splitWords } from "../audit/standalone/words.ts";
 import { inRoot } from "../project.ts";
-import { isNumber, type Origin, type Passage, splitSource, splitWords } from "./marked-passages.ts";
+import type { Origin, Passage } from "./marked-passages.ts";
 
 // Some generators drop the comments of markers. The sources are known to be current, so this looks for their text in
 // the built pages.
@@ -22,6 +23,14 @@ type Page = {
   readonly time: number;
 };
 
+/** The index keeps the comparison of a long page from scanning it once per line. */
+type IndexedPage = Page & {
+  readonly words: readonly string[];
+  readonly positions: ReadonlyMap<string, readonly number[]>;
+  /** The passages, without their figures, that the page is known to lack. */
+  readonly absentPatterns: Set<string>;
+};
+
 /** A source page. An output need not be part of the site, so only a page that is built from it is compared. */
 type SourceText = {
   readonly name: string;
@@ -31,7 +40,11 @@ type SourceText = {
 };
 
 /** `own` are the pages that appear to be built from the source. */
-type Source = { readonly name: string; readonly time: number; readonly own: readonly Page[] };
+type Source = {
+  readonly name: string;
+  readonly time: number;
+  readonly own: readonly IndexedPage[];
+};
 
 /** With fewer words around its figures, a passage could match other text by chance. */
 const contextWordsMin = 3;
@@ -55,7 +68,8 @@ export function findOldPassages(
       (passage) => checkPassage(passage, source, own.length > 0 ? own : pages) ?? [],
     );
     const certain = found.filter(({ isCertain }) => isCertain);
-    return certain.length > 0 ? certain : found.slice(0, 1);
+    if (certain.length === 0) return found.slice(0, 1);
+    return isOutput ? certain.slice(0, 1) : certain;
   });
 }
 
@@ -87,19 +101,35 @@ function toRoute(name: string): string {
   return `/${name}`.toLowerCase().replace(/(?:\/(?:_?index|readme))?\.\w+$/, "");
 }
 
-function findOwnPages(name: string, source: string, pages: readonly Page[]): readonly Page[] {
+function findOwnPages(
+  name: string,
+  source: string,
+  pages: readonly Page[],
+): readonly IndexedPage[] {
   const words = splitSource(source.replaceAll(/\{\/\*.*?\*\/\}/g, " "));
   const isIndex = /^(?:_?index|readme)\./i.test(path.basename(name));
   return pages
     .filter(({ route }) => (route === "" ? isIndex : toRoute(name).endsWith(route)))
+    .map(indexPage)
     .filter((page) => hasMostWords(page, words))
     .toSorted((one, other) => other.route.length - one.route.length)
     .slice(0, 1);
 }
 
-function hasMostWords({ text }: Page, all: readonly string[]): boolean {
+function indexPage(page: Page): IndexedPage {
+  const words = page.text.trim().split(" ");
+  const positions = new Map<string, number[]>();
+  for (const [at, word] of words.entries()) {
+    const list = positions.get(word) ?? [];
+    positions.set(word, list);
+    list.push(at);
+  }
+  return { ...page, words, positions, absentPatterns: new Set() };
+}
+
+function hasMostWords({ positions }: IndexedPage, all: readonly string[]): boolean {
   const words = all.filter((word) => !isNumber(word));
-  return words.filter((word) => text.includes(` ${word} `)).length >= words.length * sharedWordsMin;
+  return words.filter((word) => positions.has(word)).length >= words.length * sharedWordsMin;
 }
 
 function checkPassage(
@@ -108,18 +138,23 @@ function checkPassage(
   pages: readonly Page[],
 ): OldPassage | undefined {
   const { marker, words } = passage;
-  const current = ` ${words.map(({ text }) => text).join(" ")} `;
-  const isShown = pages.some(({ text }) => text.includes(current));
-  const hasContext = words.filter((word) => word.marker === undefined).length >= contextWordsMin;
+  const context = words.filter((word) => word.marker === undefined);
+  const searched = context.length < contextWordsMin ? [] : selectPages(context, source, pages);
+  const isShown = searched.some(
+    (page) => findPassage(words, page, { isExact: true }) !== undefined,
+  );
   // A block that lost its last rows is still part of the old one.
-  if (isShown && hasContext && marker.pointer !== undefined) return undefined;
-  const changed = isShown || !hasContext ? undefined : findChangedWord(passage, source, pages);
+  if (isShown && marker.pointer !== undefined) return undefined;
+  const changed = isShown ? undefined : findChangedWord(passage, source, searched);
   if (changed !== undefined) return changed;
   const isOlder = pages.every(({ time }) => time < source.time);
-  const page = source.own.find((each) => hasMostWords(each, splitWords(current)));
-  const absent = words.find(
-    (word) => word.marker !== undefined && !page?.text.includes(` ${word.text} `),
+  const page = source.own.find((each) =>
+    hasMostWords(
+      each,
+      words.map(({ text }) => text),
+    ),
   );
+  const absent = words.find((word) => word.marker !== undefined && !page?.positions.has(word.text));
   if (page !== undefined && absent?.marker !== undefined) {
     const message = `${describeWord(absent.text, absent.marker, source)}; the page ${isOlder ? "is older and " : ""}lacks it`;
     return { id: absent.marker.id, file: page.file, message, isCertain: isOlder };
@@ -129,28 +164,68 @@ function checkPassage(
   return { id: marker.id, file: inRoot(source.name), message, isCertain: false };
 }
 
+/** Returns the pages that may have a passage with these words. */
+function selectPages(
+  context: Passage["words"],
+  { own }: Source,
+  pages: readonly Page[],
+): readonly IndexedPage[] {
+  if (own.length > 0) return own;
+  return pages
+    .filter(({ text }) => context.every((word) => text.includes(` ${word.text} `)))
+    .map(indexPage);
+}
+
+/**
+ * Returns where a page has a passage, with any figures unless `isExact`. The search starts from the rarest word, which
+ * distinguishes lines that differ only in their figures.
+ */
+function findPassage(
+  words: Passage["words"],
+  page: IndexedPage,
+  { isExact }: { readonly isExact: boolean },
+): number | undefined {
+  const fitsAt = (start: number) =>
+    words.every(({ text, marker }, at) => {
+      const other = page.words[start + at];
+      if (isExact || other === undefined || marker === undefined) return other === text;
+      return isNumber(other) === isNumber(text);
+    });
+  const anchors = words
+    .map(({ text, marker }, at) => ({ at, marker, positions: page.positions.get(text) ?? [] }))
+    .toSorted((one, other) => one.positions.length - other.positions.length);
+  for (const { at, marker, positions } of anchors) {
+    const position = positions.find((each) => fitsAt(each - at));
+    if (position !== undefined) return position - at;
+    // Every match has this word.
+    if (isExact || marker === undefined) break;
+  }
+  return undefined;
+}
+
 /** Finds a page that has the passage with another figure. */
 function findChangedWord(
   { words }: Passage,
   source: Source,
-  pages: readonly Page[],
+  pages: readonly IndexedPage[],
 ): OldPassage | undefined {
-  for (const { file, text, time } of pages) {
-    const shown = text.trim().split(" ");
-    const start = shown.findIndex((_, from) =>
-      words.every((word, at) => {
-        const other = shown[from + at];
-        if (other === undefined || word.marker === undefined) return other === word.text;
-        return isNumber(other) === isNumber(word.text);
-      }),
-    );
+  const pattern = words
+    .map(({ text, marker }) => (marker ? `<${isNumber(text)}>` : text))
+    .join(" ");
+  for (const page of pages.filter(({ absentPatterns }) => !absentPatterns.has(pattern))) {
+    const { file, time, words: shown } = page;
+    const start = findPassage(words, page, { isExact: false });
+    if (start === undefined) {
+      page.absentPatterns.add(pattern);
+      continue;
+    }
     const at = words.findIndex((word, offset) => word.text !== shown[start + offset]);
-    const word = start === -1 ? undefined : words[at];
+    const word = words[at];
     if (word?.marker === undefined) continue;
     const message = `${describeWord(word.text, word.marker, source)}; the page says ${shown[start + at]}`;
     // A newer page may have the same sentence from another source, if this one is a draft.
     const isCertain =
-      time < source.time || (source.own.length > 0 && !text.includes(` ${word.text} `));
+      time < source.time || (source.own.length > 0 && !page.positions.has(word.text));
     return { id: word.marker.id, file, message, isCertain };
   }
   return undefined;

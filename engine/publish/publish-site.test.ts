@@ -65,10 +65,14 @@ function forge(executionFile: string, file = "dist/index.html"): void {
   write(executionFile, read(executionFile).replace(before, digest()));
 }
 
-/** Serves the project as hosts of single-page applications do: a missing file gets a page. */
-async function serve(overrides: Readonly<Record<string, string>> = {}): Promise<string> {
+/**
+ * Serves the project as hosts of single-page applications do: a missing file gets a page. An override is a status, the
+ * target of a redirect, or a page.
+ */
+async function serve(overrides: Readonly<Record<string, string | number>> = {}): Promise<string> {
   const server = createServer(({ url = "" }, response) => {
     const override = overrides[url];
+    if (typeof override === "number") return response.writeHead(override).end();
     if (override?.startsWith("/")) return response.writeHead(302, { location: override }).end();
     const file = inRoot(`.${decodeURIComponent(url).replace(/\/$/, "/index.html")}`);
     return fs.readFile(file, (error, bytes) =>
@@ -128,6 +132,29 @@ describe("a site with its copy in a subdirectory", () => {
     await publishNested({ "guide.html": `<h1>Guide</h1>${page}` });
     const { problems } = await auditAt(`${await serve({ [address]: response })}dist`);
     expect(problems).toMatchObject(name === undefined ? [] : [{ kind: "changed", name }]);
+  });
+
+  // biome-ignore format: one case per line
+  test.for([
+    ["a redirect to another page", "/dist/", "the host redirects elsewhere"],
+    ["HTTP 403", 403, "the host returns HTTP 403"],
+    ["HTTP 404", 404, "the host returns HTTP 404"],
+    ["the fallback page", "<p>Home", "the host serves its fallback page"],
+    ["a redirect to the page's file", "/dist/guide/index.html", undefined],
+  ] as const)("passes, and names an address that was not compared, given %s", async ([, response, reason]) => {
+    await publishNested({ "guide/index.html": `<h1>Guide</h1>${page}` });
+    const { status, notChecked } = await auditAt(`${await serve({ "/dist/guide/": response })}dist`);
+    expect([status, notChecked.filter(({ gap }) => gap === "addresses")]).toEqual([
+      0,
+      reason ? [{ gap: "addresses", sentence: expect.stringContaining(`${reason}: /guide/.`) }] : [],
+    ]);
+  });
+
+  test("has one line for all addresses that the host does not serve", async () => {
+    await publishNested(Object.fromEntries([..."abcdefghijkl"].map((it) => [`${it}.html`, it])));
+    expect(auditText(await auditAt(`${await serve()}dist`)).match(/.*fallback page.*/g)).toEqual([
+      expect.stringContaining(": /a, /b, /c, /d, /e, /f, /g, /h, /i, /j and 2 more."),
+    ]);
   });
 
   test("is rerun and saved through the site's address", async () => {
@@ -212,6 +239,9 @@ test.for([
   ["a.csv.gz", () => gzipSync(secret)],
   ["a.csv.br", () => brotliCompressSync(secret)],
   ["a.zip", () => zipSync({ "data/a.csv": Buffer.from(secret) })],
+  ["nested.zip", () => zipSync({ "0.gz": Buffer.from("damaged"), "a.csv.gz": gzipSync(secret) })],
+  ["a.bin", () => zipSync({ b: gzipSync(secret) })],
+  ["a.tar.gz", () => spawnSync("tar", ["-cz", "t.csv", "staff.csv"]).stdout],
   ["a.html", () => `<a href="data:text/csv;base64,${btoa(secret)}">`],
   ["deploy-manifest.json", () => read("deploy-manifest.json")],
 ] as const)("a site whose %s discloses a withheld file is refused", async ([name, getContent]) => {
@@ -220,6 +250,38 @@ test.for([
   fs.writeFileSync(`dist/x/${name}`, getContent());
   await expect(publishDist({})).rejects.toThrow(new RegExp(`${name}: .* the withheld staff.csv`));
 });
+
+/** Returns a ZIP file whose directory gives its entry a size above the limit. */
+function createLargeZip(): Buffer {
+  const zip = Buffer.from(zipSync({ a: Buffer.alloc(2 ** 20) }, { level: 0 }));
+  zip.writeUInt32LE(2 ** 28 + 1, zip.lastIndexOf("PK\x01\x02") + 24);
+  return zip;
+}
+
+// biome-ignore format: one case per line
+const unsearchable: readonly (readonly [string, () => Uint8Array | string, string])[] = [
+  ["cut.gz", () => gzipSync(secret).subarray(0, -4), "damaged"],
+  ["cut.br", () => brotliCompressSync(secret).subarray(0, -4), "damaged"],
+  ["cut.zip", () => zipSync({ a: Buffer.from(secret) }).subarray(0, -30), "damaged"],
+  ["nested.zip", () => zipSync({ "a.gz": Buffer.from("text") }), "damaged"],
+  ["a.tar.xz", () => "\0", "unsupported"],
+  ["large.gz", () => gzipSync(Buffer.alloc(2 ** 28 + 1), { level: 1 }), "256 MiB"],
+  ["large.zip", createLargeZip, "256 MiB"],
+  ["large.txt", () => Buffer.alloc(2 ** 28 + 1, " "), "256 MiB"],
+];
+
+test.for(unsearchable)(
+  "publishing warns that %s was not searched for withheld files",
+  async ([name, getContent, reason]) => {
+    await prepare();
+    write("dist/index.html", "");
+    fs.writeFileSync(`dist/${name}`, getContent());
+    const warnings = await publishDist({}).finally(() => fs.rmSync(`dist/${name}`));
+    expect(warnings).toEqual([
+      expect.stringMatching(`${name}: warning: not fully searched.*${reason}`),
+    ]);
+  },
+);
 
 test("a compressed version of a file that is no longer published stops publishing", async () => {
   await prepare();

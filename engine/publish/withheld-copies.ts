@@ -1,25 +1,23 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
-import { brotliDecompressSync, gunzipSync } from "node:zlib";
-import { unzipSync } from "fflate";
-import { manifestName } from "../audit/standalone/names.ts";
+import { formatNames, manifestName } from "../audit/standalone/names.ts";
 import { sha256 } from "../bytes.ts";
 import { formatPath } from "../ownership/owned-directory.ts";
 import { listReplacedFiles } from "../ownership/publish-target.ts";
 import { findWithheldDigests } from "../privacy/withheld-files.ts";
 import { root } from "../project.ts";
 import { getOutputFiles } from "../runs/execution/execution.ts";
-import { getComparableBytes, getContentDigest } from "../runs/inputs/content.ts";
+import { getContentDigest, getFirstBytes } from "../runs/inputs/content.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
 import { UnusableFileError } from "../unusable-file.ts";
+import { decodedBytesMax, listContents, mayHaveText, type SkipReason } from "./packed-files.ts";
 import { createTextFinder } from "./withheld-text.ts";
 
-const decodedBytesMax = 256 * 1024 * 1024;
 const emptyDigest = sha256(Buffer.alloc(0));
 
 /**
  * Throws if a file of the site, which publishing the files `published` into `copy` leaves in place, discloses a withheld
- * file. Returns a warning for each file that may.
+ * file. Returns a warning for each file that may, and for the files that could not be searched.
  */
 export function checkWithheldCopies(
   top: string,
@@ -39,11 +37,13 @@ export function checkWithheldCopies(
     ),
   );
   const warnings: string[] = [];
+  const unsearched: Record<SkipReason, string[]> = { "too large": [], unreadable: [] };
   for (const name of readdirSync(top, { recursive: true, encoding: "utf8" }).sort()) {
     const file = path.join(top, name);
     if (replaced.has(file) || !existsSync(file) || !statSync(file).isFile()) continue;
     const bytes = readFileSync(file);
-    const contents = listContents(name, bytes);
+    const { contents, skipped } = listContents([name, bytes]);
+    for (const reason of skipped) unsearched[reason].push(formatPath(top, name));
     const refuse = (problem: string) =>
       new UnusableFileError(
         `${formatPath(top, name)}: ${problem}. Nothing was published. Delete it and exclude it from the site's build, or make the original public with accept --publish.`,
@@ -66,10 +66,27 @@ export function checkWithheldCopies(
       ),
     );
   }
-  return [...new Set(warnings)];
+  return [
+    ...new Set(warnings),
+    ...formatUnsearched(
+      unsearched["too large"],
+      `the content exceeds ${decodedBytesMax / 2 ** 20} MiB`,
+    ),
+    ...formatUnsearched(
+      unsearched.unreadable,
+      "an archive is damaged or has an unsupported format",
+    ),
+  ];
 }
 
-/** Returns the content of the withheld files by name, except for very large ones. `withheld` has their names by digest. */
+function formatUnsearched(files: readonly string[], reason: string): readonly string[] {
+  if (files.length === 0) return [];
+  return [
+    `${formatNames(files)}: warning: not fully searched for withheld files, because ${reason}. Check the content before you upload the site.`,
+  ];
+}
+
+/** Returns the content of the withheld files by name, or the start of a large one. `withheld` has their names by digest. */
 function readWithheldFiles(
   executions: RerunResult["executions"],
   withheld: ReadonlyMap<string | undefined, string>,
@@ -81,47 +98,10 @@ function readWithheldFiles(
       ...getOutputFiles(execution).values(),
     ]) {
       const name = withheld.get(getContentDigest(content));
-      const bytes = name === undefined ? undefined : getComparableBytes(content);
-      if (name !== undefined && bytes !== undefined) files.set(name, bytes);
+      if (name !== undefined && !files.has(name)) files.set(name, getFirstBytes(content));
     }
   }
   return files;
-}
-
-/** Returns a file's content, and the files that a build compressed into it or inlined as data URLs. */
-function listContents(name: string, bytes: Buffer): readonly Buffer[] {
-  const contents = [bytes, ...tryDecompress(name, bytes)];
-  const inlined = contents.flatMap((content) => [
-    ...content.toString("latin1", 0, decodedBytesMax).matchAll(/;base64,([\w+/]+)/g),
-  ]);
-  return [...contents, ...inlined.map(([, text = ""]) => Buffer.from(text, "base64"))];
-}
-
-function tryDecompress(name: string, bytes: Buffer): readonly Buffer[] {
-  const options = { maxOutputLength: decodedBytesMax };
-  try {
-    if (/\.t?gz$/i.test(name)) return [gunzipSync(bytes, options)];
-    if (/\.br$/i.test(name)) return [brotliDecompressSync(bytes, options)];
-    return /\.zip$/i.test(name) ? unzip(bytes) : [];
-  } catch {
-    return [];
-  }
-}
-
-function unzip(bytes: Buffer): readonly Buffer[] {
-  let total = 0;
-  const files = unzipSync(bytes, {
-    filter: ({ originalSize }) => {
-      total += originalSize;
-      return total <= decodedBytesMax;
-    },
-  });
-  return Object.values(files).map((file) => Buffer.from(file));
-}
-
-/** Returns whether a file is text or a tar archive, which stores its files as they are. */
-function mayHaveText(bytes: Buffer): boolean {
-  return !bytes.subarray(0, 1024).includes(0) || bytes.toString("latin1", 257, 262) === "ustar";
 }
 
 function listManifestDigests(name: string, bytes: Buffer): readonly string[] {

@@ -28,6 +28,8 @@ test.for([
   ["a CSV file as objects", "certain", "a.csv", csv, toScript(people), ""],
   ["a table", "certain", "a.csv", csv, toTable(people), ""],
   ["a table of a UTF-16 file", "certain", "a.csv", Buffer.from(`\ufeff${csv}`, "utf16le"), toTable(people), ""],
+  ["a table of a file in an unknown encoding", "certain", "a.csv", Buffer.from(`\x96\xbc\x91\x4f\x81${csv}`, "latin1"), toTable(people), ""],
+  ["a table of a file with a NUL as padding", "certain", "a.csv", csv.replace("v,", "v\0,"), toTable(people), ""],
   ["the first rows", "suspected", "a.csv", csv, toTable(people.slice(0, 5)), ""],
   ["all of a short file", "suspected", "a.csv", "pay\n52000\n61000\n58000\n", "52000, 61000, 58000", ""],
   ["one row", "absent", "a.csv", csv, toTable(people.slice(0, 1)), ""],
@@ -49,7 +51,7 @@ test("publish refuses a withheld file in a script or a tar archive, and warns ab
   write("three/index.html", toTable(people.slice(0, 5)));
   for (const [directory, status, message] of [
     ["one", 2, "chart.js: it contains the text of the withheld staff.csv"],
-    ["two", 2, "data.tgz: it contains the text of the withheld staff.csv"],
+    ["two", 2, "data.tgz: a copy of the withheld staff.csv"],
     ["three", 0, "index.html: warning: it may quote the withheld staff.csv"],
   ] as const) {
     expect(await runReceipts(".", ["publish", directory])).toMatchObject({
@@ -57,4 +59,18 @@ test("publish refuses a withheld file in a script or a tar archive, and warns ab
       output: expect.stringContaining(message),
     });
   }
+});
+
+test("publish refuses the text of a withheld file above 16 MiB", async () => {
+  const rows = csv.replaceAll("Person", "Ștefan");
+  // The first MiB ends inside a character.
+  const start = `${rows}\n`.padEnd(2 ** 20 - 1 - (Buffer.byteLength(rows) - rows.length));
+  newProject({ "staff.csv": start + "Ș\n".repeat(6_000_000) });
+  await added("a", "wc -l < staff.csv", { withhold: ["staff.csv"] });
+  await acceptAll();
+  write("site/chart.js", `show(${JSON.stringify(rows)})`);
+  expect(await runReceipts(".", ["publish", "site"])).toMatchObject({
+    status: 2,
+    output: expect.stringContaining("chart.js: it contains the text of the withheld staff.csv"),
+  });
 });

@@ -1,5 +1,6 @@
 import { decodeText } from "@receipts/formats/tables/decode-text.ts";
 import { isTableName } from "../results/result-value.ts";
+import { decodedBytesMax } from "./packed-files.ts";
 
 // A build can turn a withheld file into a script, a table or a search index. Its words then keep their order, whatever
 // syntax surrounds them, so this compares sequences of words and skips all words that no withheld file has.
@@ -37,7 +38,8 @@ export function createTextFinder(
   for (const word of samples.flatMap(({ headings }) => headings)) vocabulary.delete(word);
   const privateWords = new Set(vocabulary);
   for (const bytes of vocabulary.size > 0 ? publicFiles : [])
-    for (const word of readWords(bytes.toString())) privateWords.delete(word);
+    for (const word of readWords(bytes.toString("utf8", 0, decodedBytesMax)))
+      privateWords.delete(word);
   const wanted = samples.map(({ name, words }) => {
     const known = words.filter((word) => vocabulary.has(word));
     const size = Math.min(known.length, phraseWordsMax);
@@ -81,7 +83,11 @@ function rateMatch(
 
 function readSample(name: string, bytes: Buffer) {
   const decoded = decodeText(bytes);
-  const text = decoded.ok && !decoded.value.text.includes("\0") ? decoded.value.text : "";
+  // The ASCII words and numbers of an unknown encoding can still be found.
+  const content = decoded.ok ? decoded.value.text : bytes.toString();
+  // An export can pad text with NUL, but a binary file has other control characters too.
+  const isBinary = content.includes("\0") && /[^\P{Cc}\s\0]/u.test(content);
+  const text = isBinary ? "" : content;
   const words: string[] = [];
   for (const word of readWords(text)) if (words.push(word) === sampledWordsMax) break;
   const headings = isTableName(name) ? [...readWords(/^.*/.exec(text)?.[0] ?? "")] : [];

@@ -1,6 +1,7 @@
 import { sha256Of } from "./bytes.ts";
 import type { Claims } from "./claims.ts";
 import { type PublishedCopy, readEach, readOrReport } from "./copy.ts";
+import { formatNames } from "./names.ts";
 import { type AuditReport, addProblem } from "./report.ts";
 
 /** A host of single-page applications answers this address, like any unknown one, with a fallback page. */
@@ -11,7 +12,8 @@ const errorPage = /(?:^|\/)404\.html$/;
 
 /**
  * Compares each intact page with the response at the address that readers open, such as `a/` for `a/index.html` and `a`
- * for `a.html`. A cache or a rewrite rule can serve other content there.
+ * for `a.html`. A cache or a rewrite rule can serve other content there. If the host serves no such page there, the
+ * report names the address, because many hosts serve a page only under the name of its file.
  */
 export async function checkPageAddresses(
   copy: PublishedCopy,
@@ -20,13 +22,19 @@ export async function checkPageAddresses(
   report: AuditReport,
 ): Promise<void> {
   if (copy.readPage === undefined) return;
-  const addresses = { ...copy, read: copy.readPage };
-  const readDigest = async (address: string, target: Pick<AuditReport, "problems">) => {
-    const bytes = await readOrReport(addresses, address, target);
-    return bytes && sha256Of(bytes);
+  const addresses = { read: copy.readPage };
+  const readAddress = async (address: string, target: Pick<AuditReport, "problems">) => {
+    const response = await readOrReport(addresses, address, target);
+    return response && { ...response, digest: response.bytes && (await sha256Of(response.bytes)) };
   };
   const reported = new Set(report.problems.map(({ name }) => name));
-  let fallback: Promise<string | undefined> | undefined;
+  const skipped = new Map<string, string[]>();
+  const skip = (address: string, obstacle: string) => {
+    const group = skipped.get(obstacle) ?? [];
+    skipped.set(obstacle, group);
+    group.push(address || "/");
+  };
+  let fallback: ReturnType<typeof readAddress> | undefined;
   await readEach(
     pages.filter((name) => !reported.has(name) && !errorPage.test(name)),
     async (name) => {
@@ -34,12 +42,21 @@ export async function checkPageAddresses(
       const isTaken =
         claims.has(address) || (address !== "" && claims.has(`${address}/index.html`));
       if (isTaken) return;
-      const digest = await readDigest(address, report);
-      if (digest === undefined || claims.get(name)?.some(({ sha256 }) => sha256 === digest)) return;
-      fallback ??= readDigest(unknownAddress, { problems: [] });
-      if (!/^\/?$/.test(address) && digest === (await fallback)) return;
+      const response = await readAddress(address, report);
+      if (response === undefined) return;
+      const { digest, obstacle } = response;
+      if (digest !== undefined && claims.get(name)?.some(({ sha256 }) => sha256 === digest)) return;
+      if (obstacle !== undefined) return skip(address, obstacle);
+      fallback ??= readAddress(unknownAddress, { problems: [] });
+      const unknown = await fallback;
+      if (!/^\/?$/.test(address) && !unknown?.obstacle && digest === unknown?.digest)
+        return skip(address, "serves its fallback page");
       const message = `${name} is intact, but the host serves another page at its address ${address || "/"}. Clear the host's cache, or check its rewrite rules.`;
       addProblem(report, "changed", name, message);
     },
   );
+  for (const obstacle of [...skipped.keys()].sort()) {
+    const sentence = `The addresses of intact pages at which the host ${obstacle}: ${formatNames(skipped.get(obstacle) ?? [])}. If readers use these addresses, check the host's rules.`;
+    report.notChecked.push({ gap: "addresses", sentence });
+  }
 }

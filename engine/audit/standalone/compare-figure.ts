@@ -11,6 +11,7 @@ import {
 } from "../../results/result-value.ts";
 import type { PageFigure } from "./find-figures.ts";
 import { collapseSpaces } from "./html.ts";
+import { findReplacedNumbers } from "./replaced-numbers.ts";
 
 /** Only a Markdown marker can be `not compared`: a renderer may have changed its text. */
 type Comparison = "same" | "not compared" | { difference: string };
@@ -85,13 +86,12 @@ function compareMark(
 }
 
 function compareMarker(
-  { target, text, cells }: Figure<"marker">,
+  { target, text, spacedText, cells }: Figure<"marker">,
   source: string,
   bytes: Uint8Array,
 ): Comparison {
   const { file, pointer, isMarkdown } = target;
-  // Only the site's own renderer could tell what the output should look like.
-  if (isMarkdown) return "not compared";
+  if (isMarkdown) return compareMarkdown(source, decodeTerminalText(file, bytes), spacedText);
   if (pointer !== undefined)
     return compareRendered(`${source} ${pointer}`, readValue(file, bytes, pointer), text);
   if (!isTableName(file) || cells.length === 0)
@@ -99,6 +99,13 @@ function compareMarker(
   return compareTable(source, parseTableResult(file, bytes), cells, ({ label, value, shown }) =>
     compareRendered(label, value, shown),
   );
+}
+
+/** Only the site's own renderer could tell what the output should look like, so it never counts as the same. */
+function compareMarkdown(source: string, output: string, shown: string): Comparison {
+  const replaced = findReplacedNumbers(output, shown);
+  if (replaced === undefined) return "not compared";
+  return { difference: `${source} has ${replaced.expected}; the page says ${replaced.shown}` };
 }
 
 /** A theme can add line numbers and labels to a code block, or leave it to a script, but it removes no number. */

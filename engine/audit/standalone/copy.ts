@@ -6,13 +6,16 @@ const secondsMax = 60;
 /** A host may answer a burst of requests with HTTP 429. */
 const readsAtOnce = 8;
 
+/** `obstacle` says why the response need not be the page, such as "redirects elsewhere". */
+type PageResponse = { bytes?: Bytes; obstacle?: string };
+
 /** Read access to a published copy, in a directory or at a URL. */
 export type PublishedCopy = {
   address: string;
   /** Returns `undefined` for a file that does not exist. Throws when that cannot be determined. */
   read: (name: string) => Promise<Bytes | undefined>;
-  /** Reads the address of a page, such as `a/`. Returns `undefined` if the host refuses it or redirects to another page. */
-  readPage?: (address: string) => Promise<Bytes | undefined>;
+  /** Reads the address of a page, such as `a/`. */
+  readPage?: (address: string) => Promise<PageResponse>;
   /** Lists every file by its path, with forward slashes. A URL has no listing. */
   list?: () => Promise<readonly string[]>;
   /** Opens the directory in which this one is at `path`, if its address ends with that path. */
@@ -94,7 +97,10 @@ export function addressPlace(
       const isElsewhere =
         response.redirected &&
         ![asked, asked.replace(/\/$/, "")].includes(new URL(response.url).pathname);
-      return isElsewhere || response.status === 403 ? undefined : readBody(response);
+      const isRefused = response.status === 403 || (isElsewhere && !response.ok);
+      const bytes = isRefused ? undefined : await readBody(response);
+      if (isElsewhere) return { ...(bytes && { bytes }), obstacle: "redirects elsewhere" };
+      return bytes ? { bytes } : { obstacle: `returns HTTP ${response.status}` };
     },
   };
 }
@@ -143,11 +149,11 @@ export function isInside(name: string): boolean {
 }
 
 /** Reads a file, or returns `undefined`. Reports a read error, but leaves a missing file to the caller. */
-export async function readOrReport(
-  copy: PublishedCopy,
+export async function readOrReport<Content>(
+  copy: { read: (name: string) => Promise<Content> },
   name: string,
   { problems }: Pick<AuditReport, "problems">,
-): Promise<Bytes | undefined> {
+): Promise<Content | undefined> {
   try {
     return await copy.read(name);
   } catch (error) {

@@ -5,10 +5,13 @@ import { parseMark } from "./parse-mark.ts";
 
 type Content = { text: string; cells: string[][] };
 
-/** A component writes a `mark`. A `marker` is a pair of comments that a Markdown renderer kept. */
+/**
+ * A component writes a `mark`. A `marker` is a pair of comments that a Markdown renderer kept.
+ * `spacedText` has a space in place of each tag.
+ */
 export type PageFigure =
   | ({ kind: "mark"; mark: Mark } & Content)
-  | ({ kind: "marker"; target: MarkerTarget } & Content)
+  | ({ kind: "marker"; target: MarkerTarget; spacedText: string } & Content)
   | { kind: "broken mark"; reason: string }
   | { kind: "broken marker" };
 
@@ -75,9 +78,8 @@ function readMarker(opening: string, tokens: readonly HtmlToken[], at: number): 
   const { content, end } = readUntil(tokens, at, isMarkerComment);
   if (end?.kind !== "comment" || parseMarkerComment(end.text, 0).kind !== "close")
     return [{ kind: "broken marker" }];
-  return [
-    { kind: "marker", target: comment.target, text: getText(content), cells: getCells(content) },
-  ];
+  const [text, spacedText] = [getText(content), getText(content, " ")];
+  return [{ kind: "marker", target: comment.target, text, spacedText, cells: getCells(content) }];
 }
 
 function isMarkerComment(token: HtmlToken): boolean {

@@ -20,3 +20,14 @@ export function isGeneratorDotfile(name: string): boolean {
     /(?:^|\/)\.(?:(?:nojekyll|buildinfo(?:\.bak)?|assetsignore|gitignore|gitkeep|DS_Store)$|(?:doctrees|vite)\/)/;
   return dotfile.test(name) && !/^(?:artifacts|sources)\//.test(name);
 }
+
+/** A message counts further names. */
+const listedNamesMax = 10;
+
+/** Returns a sorted list of names for a message. */
+export function formatNames(names: readonly string[]): string {
+  const more = names.length - listedNamesMax;
+  return (
+    names.toSorted().slice(0, listedNamesMax).join(", ") + (more > 0 ? ` and ${more} more` : "")
+  );
+}

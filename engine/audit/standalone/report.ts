@@ -22,6 +22,7 @@ export type Gap =
   | "unlisted"
   | "pages"
   | "pages not held"
+  | "addresses"
   | "figures"
   | "dotfile"
   | "kept by the host"

@@ -61,6 +61,12 @@ export function getComparableBytes(content: InputContent | undefined): Buffer | 
   return isSmall ? getContentBytes(content) : undefined;
 }
 
+/** Returns the bytes of an input, or the first of them if it is too large for a comparison of its text. */
+export function getFirstBytes(content: InputContent): Buffer {
+  if (!("file" in content)) return content;
+  return getComparableBytes(content) ?? readStart(content);
+}
+
 /** Throws `UnusableFileError` if a large input is no longer the version that was hashed. */
 export function checkUnchanged(content: InputContent): void {
   if (!("file" in content) || getFileStamp(content.file) === content.stamp) return;
@@ -80,6 +86,22 @@ export function getFileStamp(file: string): string {
   } catch {
     return "";
   }
+}
+
+function readStart(content: LargeFile): Buffer {
+  const start = Buffer.alloc(inMemoryBytesMax);
+  const descriptor = openSync(content.file, "r");
+  try {
+    readSync(descriptor, start);
+  } finally {
+    closeSync(descriptor);
+  }
+  checkUnchanged(content);
+  // Text that ends inside a character would not be valid UTF-8, and UTF-16 has an even length.
+  return start.subarray(
+    0,
+    start.findLastIndex((byte, at) => byte < 0x80 && at % 2 === 1) + 1 || undefined,
+  );
 }
 
 function hashFile(file: string): string {
