@@ -1,21 +1,32 @@
 // Many APIs refuse a request with the status 200, and say so only in the body, as in `{"ok": false}`. Strings and
-// numbers may differ between correct responses, so only the structure of a JSON body is compared.
+// numbers may differ between correct responses, so they are kept apart, for `response-values.ts`.
 
 import { shortenMiddle } from "./abridge.ts";
 
-/** What a body has at each path, such as `false` or `the member error`. The items of a list share one path. */
-export type ResponseStructure = ReadonlyMap<string, ReadonlySet<string>>;
+/** What a body has at each path. The items of a list share one path. */
+export type ResponseStructure = ReadonlyMap<string, PathContent>;
+
+type PathContent = {
+  /** Descriptions such as `false` or `the member error`. */
+  readonly parts: Set<string>;
+  readonly values: Set<string | number>;
+};
 
 type StructureDifference = { readonly path: string; readonly text: string };
 
 const partCharactersMax = 60;
 
 export function readStructure(documents: readonly unknown[]): ResponseStructure {
-  const structure = new Map<string, Set<string>>();
+  const structure = new Map<string, PathContent>();
   const pending = documents.map((value) => ({ path: "", value }));
   for (const { path, value } of pending) {
-    const parts = structure.get(path) ?? new Set();
-    structure.set(path, parts.add(describeValue(value)));
+    const { parts, values }: PathContent = structure.get(path) ?? {
+      parts: new Set(),
+      values: new Set(),
+    };
+    structure.set(path, { parts, values });
+    parts.add(describeValue(value));
+    if (typeof value === "string" || typeof value === "number") values.add(value);
     for (const [name, member] of listMembers(value)) {
       if (name !== "[]") parts.add(`the member ${name.slice(1)}`);
       pending.push({ path: `${path}${name}`, value: member });
@@ -29,15 +40,18 @@ export function listStructureDifferences(
   actual: ResponseStructure | undefined,
   expected: ResponseStructure | undefined,
 ): readonly StructureDifference[] {
-  return [...(actual ?? [])].flatMap(([path, parts]) => {
-    const expectedParts = expected?.get(path) ?? parts;
+  return [...(actual ?? [])].flatMap(([path, { parts }]) => {
+    const expectedParts = expected?.get(path)?.parts ?? parts;
     const added = [...parts].filter((part) => !expectedParts.has(part));
     const removed = [...expectedParts].filter((part) => !parts.has(part));
     if (added.length + removed.length === 0) return [];
-    const place = path === "" ? "its response" : `the member ${path.replace(/^\./, "")}`;
     const change = `${formatParts(added)} instead of ${formatParts(removed)}`;
-    return { path, text: `gets ${change} in ${place}` };
+    return { path, text: `gets ${change} in ${formatPlace(path)}` };
   });
+}
+
+export function formatPlace(path: string): string {
+  return path === "" ? "its response" : `the member ${path.replace(/^\./, "")}`;
 }
 
 /** Returns each member or item with its segment of a path. A name with a digit may be an id. */

@@ -11,7 +11,11 @@ import { findLostToken, longTokenLengthMin } from "./lost-tokens.ts";
 import { listTimes, roundingMs, timePattern } from "./masked-times.ts";
 import { getRedirectTarget } from "./redirect-target.ts";
 import type { Reply, Token } from "./reply.ts";
-import { type Comparison, findResponseDifference } from "./serial-comparison.ts";
+import {
+  type Comparison,
+  findMissingRefusal,
+  findResponseDifference,
+} from "./serial-comparison.ts";
 import type { FinishedRun, SerialRun } from "./serial-runs.ts";
 
 /** With the harm `response`, only the user can tell whether the second acceptance matters. */
@@ -21,7 +25,7 @@ type Acceptance = Pick<Violation, "harm" | "hasConstantToken"> & {
 
 /**
  * Describes the harm, if both of two requests were accepted and each serial order refuses the second: by its status, by
- * the structure of its response, or by leaving out the credential.
+ * the content of its response, or by leaving out the credential.
  */
 export function findDoubleAcceptance(
   finished: FinishedRun,
@@ -82,7 +86,7 @@ export function findDoubleAcceptance(
 
 /** Returns whether a call is answered in the race as when it runs first, and otherwise when it runs second. */
 function hasRefusingContent(
-  [raced, first, second]: readonly [FinishedRun, FinishedRun, FinishedRun],
+  [raced, first, second]: readonly [FinishedRun, SerialRun, SerialRun],
   call: number,
   comparison: Comparison,
 ): boolean {
@@ -90,8 +94,9 @@ function hasRefusingContent(
   if (getTarget(raced) !== getTarget(first)) return false;
   if (getTarget(second) !== getTarget(first)) return true;
   const differs = (run: FinishedRun) => findResponseDifference(run, first, call, comparison);
+  const refusal = differs(second) ?? findMissingRefusal(raced, second, call, comparison);
   // A flag such as `created` is no acceptance if the request has then written nothing.
-  return !differs(raced) && differs(second) !== undefined && hasEachWritten(raced);
+  return !differs(raced) && refusal !== undefined && hasEachWritten(raced);
 }
 
 /** The class of the status counts too, because a form is accepted with a redirect, and refused with the status 200. */

@@ -2,6 +2,7 @@
 
 import { shortenMiddle } from "../common/abridge.ts";
 import { listStructureDifferences } from "../common/response-structure.ts";
+import { findFirstValue } from "../common/response-values.ts";
 import { diffRows } from "../common/row-diff.ts";
 import type { Difference, SerialDifference } from "../common/violation.ts";
 import { findIdPatterns, nameEmbeddedIds } from "../result/embedded-ids.ts";
@@ -23,6 +24,7 @@ import {
   type SerialRun,
   type SerialRunner,
   toResponseKey,
+  toWordKey,
 } from "./serial-runs.ts";
 
 export type Comparison = SerialOptions &
@@ -67,6 +69,7 @@ export function isEqual(
   return (
     isEqualUpToRenaming(getFacts(finished), getFacts(serial)) &&
     callIndexes.every((index) => !findResponseDifference(finished, serial, index, comparison)) &&
+    callIndexes.every((index) => !findMissingRefusal(finished, serial, index, comparison)) &&
     listMaskedDifferences(finished, serial, comparison).length === 0
   );
 }
@@ -84,6 +87,23 @@ export function findResponseDifference(
   return listStructureDifferences(actual?.structure, expected?.structure).find(
     ({ path }) => !maskedReturns.has(toResponseKey(call, path)),
   )?.text;
+}
+
+/** Describes a value that a call gets as if it had run first, although `serial` runs it later and gives it another. */
+export function findMissingRefusal(
+  finished: FinishedRun,
+  serial: SerialRun,
+  call: number,
+  { readReply, maskedReturns, baseline }: Comparison,
+): string | undefined {
+  if (serial.order[0] === call) return undefined;
+  const serialRuns = [...baseline.cache.values()].find((runs) => runs.includes(serial));
+  const [actual, first, late] = [
+    finished,
+    serialRuns?.find(({ order }) => order[0] === call),
+    serial,
+  ].map((run) => readReply?.(run?.executed.ended[call])?.structure);
+  return findFirstValue({ actual, first, late }, (word) => maskedReturns.has(toWordKey(word)));
 }
 
 /** Lists the differences from one serial run. `rowCount` is the number of tables with too many or too few rows. */
@@ -168,7 +188,9 @@ function describeCallDifference(
     (run) => getRedirectTarget(run, index, comparison) ?? "no page",
   );
   if (target !== serialTarget) return `is redirected to ${target} instead of ${serialTarget}`;
-  const responseDifference = findResponseDifference(finished, serial, index, comparison);
+  const responseDifference =
+    findResponseDifference(finished, serial, index, comparison) ??
+    findMissingRefusal(finished, serial, index, comparison);
   if (responseDifference !== undefined) return responseDifference;
   if (comparison.comparesReturns) {
     const [rows, serialRows] = runs.map((run) => getReturned(run, index, serial, comparison).rows);

@@ -1,6 +1,7 @@
 import { listPermutations } from "../common/permutations.ts";
 import { UndecidedError } from "../common/problem.ts";
 import { listStructureDifferences } from "../common/response-structure.ts";
+import { listChangedWords } from "../common/response-values.ts";
 import { subtractRows } from "../common/row-diff.ts";
 import { createIdNamerReader, type IdNamer } from "../database/generated-ids.ts";
 import { noIdRanges } from "../database/id-ranges.ts";
@@ -92,11 +93,23 @@ export function createSerialRunner(
     lastEnd = period[1];
     return { executed, period, tables: await readTables(), nameId: await readIdNamer() };
   };
-  const learnResponses: SerialRunner["learnResponses"] = (...runs) => {
+  const getResponse = ({ executed }: FinishedRun, call: number) =>
+    options.readReply?.(executed.ended[call])?.structure;
+  const listWordKeys = (one: FinishedRun, other: FinishedRun) =>
+    [...options.calls.keys()]
+      .flatMap((call) => listChangedWords(getResponse(one, call), getResponse(other, call)))
+      .map(toWordKey);
+  const learnWords = (one: FinishedRun, other: FinishedRun) => {
+    for (const key of listWordKeys(one, other)) maskedReturns.add(key);
+  };
+  const learnResponses: SerialRunner["learnResponses"] = (one, other) => {
+    learnWords(one, other);
     for (const call of options.calls.keys()) {
-      const [one, other] = runs.map(({ executed }) => options.readReply?.(executed.ended[call]));
-      for (const { path } of listStructureDifferences(one?.structure, other?.structure))
-        maskedReturns.add(toResponseKey(call, path));
+      const differences = listStructureDifferences(
+        getResponse(one, call),
+        getResponse(other, call),
+      );
+      for (const { path } of differences) maskedReturns.add(toResponseKey(call, path));
     }
   };
   const learn: SerialRunner["learn"] = (one, other) => {
@@ -118,13 +131,19 @@ export function createSerialRunner(
     const runs: SerialRun[] = [];
     for (const order of listPermutations(callIndexes)) {
       const run = await finish(await runInOrder(options, order));
-      runs.push({ ...run, order, shifted: await runShifted(options, order, finish) });
+      const shifted = await runShifted(options, order, finish);
+      // A word that moves with the sequences is an id.
+      if (shifted !== undefined) learnWords(run, shifted);
+      runs.push({ ...run, order, shifted });
     }
-    // Repeat the first serial order to see which values vary. Return values are masked for each order.
+    // Repeat the first serial order to see which values vary. Another is repeated if it has values of its own.
     for (const [index, run] of runs.entries()) {
       const { executed, order } = run;
       const hasValue = executed.ended.some((outcome) => outcome?.ok && outcome.value !== undefined);
-      if (index === 0 || (options.comparesReturns && hasValue))
+      const hasOwnWords =
+        !options.comparesOnlyErrors &&
+        listWordKeys(run, runs[0] ?? run).some((key) => !maskedReturns.has(key));
+      if (index === 0 || (options.comparesReturns && hasValue) || hasOwnWords)
         learn(run, await finish(await runInOrder(options, order)));
     }
     return runs;
@@ -144,6 +163,17 @@ export function createSerialRunner(
 /** Returns the key in `maskedReturns` of a path in a call's response. */
 export function toResponseKey(call: number, path: string): string {
   return `response ${call} ${path}`;
+}
+
+/** Returns the key in `maskedReturns` of a word in a response. A word that has varied for one call may do so for any. */
+export function toWordKey({
+  path,
+  word,
+}: {
+  readonly path: string;
+  readonly word: string;
+}): string {
+  return `word ${path} ${word}`;
 }
 
 /** Runs a serial order with unusual ids, which shows where the calls store or return them. */

@@ -54,7 +54,9 @@ export function readResponseContent(
   );
   return {
     errors: errors.size === 0 ? undefined : [...errors].sort().join(", "),
-    structure: readStructure(documents),
+    structure: readStructure(
+      documents.map((one, index) => (one === undefined ? texts[index] : one)),
+    ),
     tokens: [...parts.flatMap(({ fields }) => fields), ...headerFields].flatMap(listTokens),
   };
 }

@@ -114,6 +114,35 @@ test("a refusal with the status 200 is recognized by the structure of its JSON",
   expect(out).toContain('instead of HTTP 200 (errors: "-32000 used")');
 });
 
+test.for([
+  ["/status/kim", '"ok" instead of "failed" in the member status'],
+  ["/number", "0 instead of 4001 in the member code"],
+  ["/text", '"ok" instead of "failed" in its response'],
+  ["/html", "the value of a first request in its response"],
+  ["/message", "the value of a first request in the member message"],
+  ["/order", "the value of a first request in the member order"],
+  ["/gift", "the value of a first request in the member gift"],
+])("%s differs if only a value shows the refusal: a call gets %s", async ([path, difference]) => {
+  const { races, out, status } = await scan(path);
+  expect([races, status]).toEqual([[`differs #1 GET ${path} twice`], 0]);
+  expect(out).toContain(`gets ${difference}`);
+});
+
+test("two requests that are both told ok are BROKEN if the value of one is lost", async () => {
+  const { races, out } = await scan("/status/kim /status/lee");
+  expect(races).toContain("BROKEN #1 GET /status/kim and #2 GET /status/lee");
+  expect(out).toContain("but slots.holder keeps the value of only one");
+});
+
+test.for(["/generated/kim /generated/lee", "/guarded", "/reload"])(
+  "the values in the responses to %s are no finding",
+  async (paths) => {
+    const { races } = await scan(paths);
+    const verdicts = races.map((race) => race.replace("good", "bounded").split(" ")[0]);
+    expect(new Set(verdicts)).toEqual(new Set(["bounded"]));
+  },
+);
+
 test("another structure is not BROKEN if no accepted value is lost, and one that varies is not compared", async () => {
   const { races } = await scan("/rename/kim /rename/lee /ensure/kim /ensure/lee /labels");
   expect(races).toEqual(
