@@ -38,6 +38,11 @@ test("two actions that share a route, because their names are keys, are saved as
   expect(visit?.variant).not.toBe(topup?.variant);
 });
 
+test("the only word of a path is printed, even if it is also a key", async () => {
+  const { out } = await runCommand(undefined, { ...application, scan: post("/topup", "a") });
+  expect(out).toContain("POST /topup twice: wrong data (#1)");
+});
+
 test("a strict scan says why a bounded race fails it", async () => {
   const { status, error } = await runCommand(undefined, {
     ...application,

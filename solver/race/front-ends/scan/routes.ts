@@ -21,6 +21,9 @@ const idPattern = /^\d[\d,-]*$|^(?=.*\d).{16,}$/;
 /** A format or a verb at the end of a segment, as in `14.xml` and `14:cancel`. */
 const suffixPattern = /(?<=.)[.:][a-z]\w*$/i;
 
+/** A path with one segment after its prefix. That segment is printed if it is a word, because nothing else names the route. */
+const soleSegmentPattern = /^\S+ (?:\/api|\/v\d+)*\/[^/]+\/?$/;
+
 /** A part of a name such as `signInWithOAuth2` or `verify-2fa`. */
 const wordPattern = /^(?:(?=.*[aeiouyAEIOU])(?:OA|[A-Za-z])[a-z]{1,14}\d?|2(?:fa|FA)|v\d)$/;
 
@@ -50,8 +53,9 @@ export function findRoutes(
     before.schema.definition.tables.some(
       ({ name, columns }) => name === value || columns.includes(value),
     );
-  const isHidden = (value: string) =>
-    isData(value) && !(isWord(value) && (isOnlyWritten(value) || isName(value)));
+  const isAction = (value: string) =>
+    soleSegmentPattern.test(label) || isOnlyWritten(value) || isName(value);
+  const isHidden = (value: string) => isData(value) && !(isWord(value) && isAction(value));
   const operation = formatOperation({ path, body });
   return {
     route: `${toRoute(label, isData)}${operation}`,
