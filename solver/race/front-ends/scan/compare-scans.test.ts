@@ -11,7 +11,7 @@ function createScan(text: string, first: number): Scan {
     const otherFailure = details.includes("500") ? "error" : "data";
     const failure = acceptedTwice ? "response" : otherFailure;
     const request = {
-      number: first + 2 * index,
+      number: first + 2 * (details.includes("again") ? index - 1 : index),
       route: one,
       variant: details.find((word) => word.startsWith("/")),
     };
@@ -75,6 +75,8 @@ test.for([
   ["good a, good b", "good a", "fails", "fails"],
   ["good a, undecided b", "good a", "fails", "fails"],
   ["good a, good a", "good a", "fails", "fails"],
+  ["good a+b, good a+b again", "good a+b", "passes", "passes"],
+  ["broken a+b, broken a+b again, good a+b", "broken a+b, broken a+b, good a+b", "fails", "fails"],
   ["broken /14.xml 0.5.0, broken /15.xml 0.5.0", "broken /:id.xml", "warns", "warns"],
   ["good /14.xml 0.5.0, broken /alpha.xml 0.5.0", "broken /:id.xml", "warns", "warns"],
   ["good /a+/14.xml 0.5.0", "good /a+/:id.xml", "warns", "warns"],

@@ -28,7 +28,7 @@ export function compareScans(
   const all = [...current.races, ...earlier.races];
   return [...new Set(all.map(toKey))].flatMap((key) => {
     const select = (races: readonly ScanEntry[]) =>
-      races.filter((race) => toKey(race) === key).sort(compareSeverity);
+      omitRepeats(races.filter((race) => toKey(race) === key)).toSorted(compareSeverity);
     const [expected, found] = [select(earlier.races), select(current.races)];
     const renamed = [...new Set(expected.map(toSavedKey))].filter((saved) => saved !== key);
     const differences = [
@@ -45,6 +45,13 @@ export function compareScans(
 }
 
 type Races = readonly ScanEntry[];
+
+/** Version 0.5.0 could race and save the same pair twice. */
+function omitRepeats(races: Races): Races {
+  const toKey = ({ requests, verdict, failure, brokenRules, errors }: ScanEntry) =>
+    JSON.stringify([requests, verdict, failure, brokenRules, errors]);
+  return [...new Map(races.map((race) => [toKey(race), race])).values()];
+}
 
 /** Separates the races of the variants that both scans have, so that a fix in one cannot hide a new bug in another. */
 function pairVariants(earlier: Races, current: Races): readonly (readonly [Races, Races])[] {
@@ -88,7 +95,7 @@ export function lacksRace(earlier: Scan, pair: RacedPair, races: readonly RacedP
   const toKey = chooseKey(earlier, [pair, ...races]);
   const count = (list: readonly RacedPair[]) =>
     list.filter((race) => toKey(race) === toKey(pair)).length;
-  return count(races) < count(earlier.races);
+  return count(races) < count(omitRepeats(earlier.races));
 }
 
 /** Returns the function that identifies a race. The routes of version 0.5.0 have no operations, and may contain ids. */

@@ -33,8 +33,15 @@ import {
 /** What to do with a pair: the name of a function in `bring-session.ts` or `race-rejected.ts`. */
 export type PairTask = "racePair" | "raceIfAccepted" | "confirmRejection";
 
-/** Returns `undefined` if the task gives no race, as when the second request does not work before the first. */
-type RunRace = (pair: RequestPair, task: PairTask) => Promise<ScannedRace | undefined>;
+/**
+ * Returns `undefined` if the task gives no race, as when the second request does not work before the first. Returns the
+ * `earlier` race of the pair if the task would repeat it.
+ */
+type RunRace = (
+  pair: RequestPair,
+  task: PairTask,
+  earlier?: ScannedRace,
+) => Promise<ScannedRace | undefined>;
 
 export type RaceSummary = Pick<ScanResult, "races" | "leftOut" | "notes"> & {
   readonly counts: Omit<ScanCounts, "recorded">;
@@ -218,9 +225,7 @@ async function raceAgainstCause(pair: RequestPair, tally: Tally): Promise<boolea
     ? progress.verdicts
     : new Set<KnownVerdict>();
   // A rejection with the status 200 may have been raced as a partner.
-  const earlier = tally.races.find(
-    ({ requests }) => formatNumbers(requests) === formatNumbers(pair),
-  );
+  const earlier = findRace(tally.races, pair);
   if (
     rejections.has(key) ||
     known.has("broken") ||
@@ -276,12 +281,19 @@ async function race(
   known?: Set<KnownVerdict>,
   task: PairTask = "racePair",
 ): Promise<ScannedRace | undefined> {
-  const result = await run(pair, task);
+  const earlier = findRace(races, pair);
+  const result = await run(pair, task, earlier);
   if (result === undefined) return undefined;
-  races.push({ ...result, isDuplicate: known?.has(toKnownVerdict(result)) });
+  const isDuplicate = known?.has(toKnownVerdict(result));
   if (result.verdict !== "undecided") known?.add(toKnownVerdict(result));
+  if (result === earlier) return result;
+  races.push({ ...result, isDuplicate });
   report();
   return result;
+}
+
+function findRace(races: readonly ScannedRace[], pair: RequestPair): ScannedRace | undefined {
+  return races.find(({ requests }) => formatNumbers(requests) === formatNumbers(pair));
 }
 
 function toKnownVerdict({ verdict, result }: ScannedRace): KnownVerdict {

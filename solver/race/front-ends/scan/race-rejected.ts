@@ -14,10 +14,20 @@ import {
 } from "./race-requests.ts";
 import type { ScannedRace } from "./scan-result.ts";
 
-/** Races a pair if the rejected request writes from the state before the first. */
-export function raceIfAccepted(racer: Racer, pair: RequestPair): Promise<ScannedRace | undefined> {
+/** Races a pair if the rejected request writes from the state before the first, unless `earlier` is that race. */
+export function raceIfAccepted(
+  racer: Racer,
+  pair: RequestPair,
+  earlier?: ScannedRace,
+): Promise<ScannedRace | undefined> {
   return whenRepeated(racer, pair, pair[0], async (request) => {
-    if (isAcceptedWrite(request)) return raceRequests(racer, [pair[0], request]);
+    if (isAcceptedWrite(request)) {
+      const isSameRace =
+        earlier !== undefined &&
+        earlier.verdict !== "undecided" &&
+        request.status === pair[1].status;
+      return isSameRace ? earlier : raceRequests(racer, [pair[0], request]);
+    }
     // If it is rejected in another way than in the recording, it may lack its session.
     return request.behavior === pair[1].behavior
       ? undefined

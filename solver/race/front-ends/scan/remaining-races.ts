@@ -17,8 +17,10 @@ export async function createRaceCountdown(
     result: undefined,
     notes: [],
   } as const;
-  const { races } = await raceAll(requests, async (pair, task) =>
-    task === "confirmRejection" ? undefined : { ...passed, requests: pair, state: pair[0].before },
+  const { races } = await raceAll(requests, async (pair, task, earlier) =>
+    task === "confirmRejection"
+      ? undefined
+      : (earlier ?? { ...passed, requests: pair, state: pair[0].before }),
   );
   const planned = races.map((race) => formatNumbers(race.requests));
   let position = 0;

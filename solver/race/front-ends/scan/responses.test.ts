@@ -104,7 +104,7 @@ test("a credential is recognized under any name, in a sentence, signed with the 
 
 test("a refusal with the status 200 is recognized by the structure of its JSON", async () => {
   const { races, out } = await scan("/flag /pay/kim /pay/lee /rpc");
-  expect([...new Set(races)].sort()).toEqual([
+  expect(races.sort()).toEqual([
     "BROKEN #2 GET /pay/kim and #3 GET /pay/lee",
     "differs #1 GET /flag twice",
     "differs #2 GET /pay/kim twice",

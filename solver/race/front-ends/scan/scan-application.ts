@@ -123,8 +123,10 @@ async function raceRecording(
     origin: { initial: recording.initial, values: prepared.values, getSettings },
   });
   const countRemaining = await createRaceCountdown(requests);
-  const run = (pair: RequestPair, task: PairTask) =>
-    runRace(racer, pair, task, countRemaining(pair));
+  const run = (pair: RequestPair, task: PairTask, earlier?: ScannedRace) =>
+    runRace(racer, pair, countRemaining(pair), (reporting) =>
+      pairTasks[task](reporting, pair, earlier),
+    );
   const summary = await raceAll(requests, run, {
     isMissing: options.isMissing,
     onProgress: (known) => options.onProgress(toResult(known)),
@@ -136,15 +138,15 @@ async function raceRecording(
 function runRace(
   racer: Racer,
   pair: RequestPair,
-  task: PairTask,
   remaining: number,
+  runTask: (racer: Racer) => Promise<ScannedRace | undefined>,
 ): Promise<ScannedRace | undefined> {
   const { onStage } = racer.options;
   const stage = `about ${remaining} left; racing ${formatNumbers(pair)} ${formatShownRoutes(pair)}`;
   const onRun = (_: string, runs: number) => onStage?.(`${stage}: ${runs} interleavings run`);
   onStage?.(stage);
   const options = { ...racer.options, onStage: undefined, onRun };
-  return pairTasks[task]({ ...racer, options }, pair);
+  return runTask({ ...racer, options });
 }
 
 function getStrayWriteNote({ strayWrites: [strayWrite] }: Recording): readonly string[] {
