@@ -114,7 +114,7 @@ test("a refusal with the status 200 is recognized by the structure of its JSON",
   expect(out).toContain('instead of HTTP 200 (errors: "-32000 used")');
 });
 
-test.for([
+test.for<[string, string]>([
   ["/status/kim", '"ok" instead of "failed" in the member status'],
   ["/number", "0 instead of 4001 in the member code"],
   ["/text", '"ok" instead of "failed" in its response'],
