@@ -6,6 +6,7 @@ import {
   formatColumnVersions,
   formatEnumVersions,
   formatFunctionVersions,
+  operatorAndCastVersions,
 } from "../table/catalog-version.ts";
 import { canConflateKeys, formatUnits } from "../table/column-types.ts";
 import type { IdsTable } from "../table/ids-table.ts";
@@ -46,11 +47,11 @@ export type GuardedBatch = {
 const serverTimeSql = "date_part('epoch', clock_timestamp()) * 1000";
 
 /** Selects whether the tables allow a guarded write, the server's time, and the catalog's stamp. */
-export function probe(table: BalanceTable, { catalog }: Dependencies): SqlStatement {
+export function probe(table: BalanceTable, dependencies: Dependencies): SqlStatement {
   const isPlain = `current_setting('transaction_isolation') = 'read committed' and not exists (
     select from pg_class where oid = any($1::oid[]) and (relhasrules or relrowsecurity or relhassubclass))`;
-  const text = `select (${isPlain})::text, (${serverTimeSql})::bigint::text, ${formatStamp(table, catalog)}`;
-  return { text, values: [catalog.relations] };
+  const text = `select (${isPlain})::text, (${serverTimeSql})::bigint::text, ${formatStamp(table, dependencies)}`;
+  return { text, values: [dependencies.catalog.relations] };
 }
 
 /**
@@ -59,8 +60,8 @@ export function probe(table: BalanceTable, { catalog }: Dependencies): SqlStatem
  * `oid = any(...)` instead of a subquery for each table, the planner reads all of `pg_class`.
  */
 function formatStamp(
-  { columns }: BalanceTable,
-  { relations, functions, enums }: Dependencies["catalog"],
+  { columns, rowExpressions }: BalanceTable,
+  { catalog: { relations, functions, enums }, blindInsert = "" }: Dependencies,
 ): string {
   const triggers = "array(select xmin from pg_trigger where tgrelid = id and not tgisinternal)";
   const relation = `concat(xmin, pg_table_is_visible(id), case when relhastriggers then ${triggers} end)`;
@@ -70,6 +71,12 @@ function formatStamp(
     ...(functions.length === 0 ? [] : [formatFunctionVersions(`'{${functions.join()}}'`)]),
     ...(enums.length === 0 ? [] : [formatEnumVersions(`'{${enums.join()}}'`)]),
   ];
+  // An insert that only lists columns does not pay for this check.
+  if (
+    rowExpressions.source !== "" ||
+    /[^\w\s",.()]|\b(?:cast|case|where|join)\b/i.test(blindInsert)
+  )
+    parts.push(operatorAndCastVersions);
   // Renaming a column leaves `pg_class` as it is, and could make a rule read a column generated from the balance.
   if (columns.some(({ generation }) => generation !== null))
     parts.push(...relations.map(formatColumnVersions));
@@ -133,7 +140,7 @@ const fixedParameterCount = 9;
  * - The subqueries around arrays hide their lengths from the planner, which would otherwise plan every batch again.
  */
 function formatStatement(
-  { table, ids, dependencies: { locks, catalog }, lockWaitMs }: GuardedTables,
+  { table, ids, dependencies, lockWaitMs }: GuardedTables,
   rowTest: string,
   insert: string,
   waitPolicy: string,
@@ -152,10 +159,10 @@ with locked as materialized (
   from (select unnest((select $2::${key.arrayType})), unnest((select $3::${amounts})), unnest((select $4::${amounts})))
     as yichus_totals (yichus_key, yichus_debits, yichus_credits)
   join ${table.sql} as a on ${key.equals("yichus_key")}
-  where (select ${formatTryLocks(locks)}${limitWait})
+  where (select ${formatTryLocks(dependencies.locks)}${limitWait})
   order by ${key.columns} for no key update of a${waitPolicy}),
 verdict as materialized (
-  select case when ${formatStamp(table, catalog)} = $1
+  select case when ${formatStamp(table, dependencies)} = $1
       then count(*) = $8::int and count(distinct key::text collate "C") = $8::int and bool_and(fits) and ${serverTimeSql} < $9::float8 else ${fail} end as fits,
     count(*) filter (where ${isChanged}) as change_count
   from locked),

@@ -23,12 +23,21 @@ const overload = (body: string) =>
   `create function allows(level int) returns boolean language sql as 'select ${body}'`;
 const swapLabels = `alter type state rename value 'active' to 'old'; alter type state rename value 'trial' to 'active';
   alter type state rename value 'old' to 'trial'`;
+const addOperator = (body: string) =>
+  `create function exceeds(int, numeric) returns boolean language sql stable as 'select ${body}';
+  create operator > (function = exceeds, leftarg = int, rightarg = numeric)`;
+const addCast = `create function to_text(state) returns text language sql as $$ select 'other' $$;
+  create cast (state as text) with function to_text`;
 const expire = "update accounts set until = clock_timestamp()";
 const pay = (id: string) => transfer(id, "ann", "bo", 1);
 
 /** Opens an admitter, and runs enough batches for the server to keep its plans. */
 async function openWarm(rules: object, setup = "") {
   const db = await createDatabase(`${schemaSql}; ${setup}`);
+  // An operator or a cast would affect the admitters of later tests.
+  onTestFinished(
+    async () => void (await db.sql("drop function if exists exceeds, to_text cascade")),
+  );
   const { submit } = await db.open({ sources: [createRulesFile(rules)] });
   for (const id of "1234567") expect(await submit(pay(id))).toMatchObject({ verdict: "admitted" });
   return { db, submit };
@@ -50,6 +59,7 @@ describe.for([
     ["state = any('{active}')", swapLabels],
     ["allows(level)", overload("false")],
     ["permits(level)", overload("false")],
+    ["state::text = 'active'", addCast],
     ["length(note::varchar) > 0", "create function length(varchar) returns int return 0"],
   ] as const)("finds that %s has become false", async ([sql, change]) => {
     const { db, submit } = await openWarm(withCondition(sql, writes));
@@ -65,10 +75,21 @@ describe.for([
     }
   });
 
-  test("decides one at a time once an overload reads what the batch writes", async () => {
-    const { db, submit } = await openWarm(withCondition("allows(level)", writes));
-    await db.sql(`delete from history; ${overload("not exists (table history)")}`);
+  test.for([
+    ["an overload", "allows(level)", overload],
+    ["an operator", "level > 0.5", addOperator],
+  ] as const)("decides one at a time once %s reads what the batch writes", async ([, sql, add]) => {
+    const { db, submit } = await openWarm(withCondition(sql, writes));
+    await db.sql(`delete from history; ${add("not exists (table history)")}`);
     expect(await collectOutcomes(["a", "b"].map(pay).map(submit))).toEqual(["admitted", "refused"]);
+  });
+
+  test("uses a new cast in a write", async () => {
+    const cast = writes.map((sql) => sql.replace("select account", "select 'trial'::state::text"));
+    const { db, submit } = await openWarm({ writes: cast });
+    await db.sql(`delete from history; ${addCast}`);
+    await submit(pay("a"));
+    expect(await db.sql("select distinct account from history")).toEqual([["other"]]);
   });
 
   test("writes to the table that the search path now finds first", async () => {

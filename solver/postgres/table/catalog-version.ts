@@ -66,6 +66,13 @@ export function formatEnumVersions(oids: string): string {
   return `array(select array(select xmin from pg_enum where enumtypid = id)::text from unnest((select ${oids}::oid[])) as id)`;
 }
 
+/**
+ * SQL for a value that changes with the user's operators and casts. Any of them counts, because SQL can use a cast or
+ * an operator without naming it. The oids below 16384 belong to the system.
+ */
+export const operatorAndCastVersions =
+  "array(select oid from pg_operator where oid >= 16384 union all select oid from pg_cast where oid >= 16384 order by 1)";
+
 const versionSql = `
 select concat($1::regclass[]::oid[], ${formatColumnVersions("(select ($1::regclass[])[1])")},
   array(select (select concat_ws(' ', relname, relnamespace, pg_table_is_visible(id), relnatts, relchecks,
@@ -75,4 +82,4 @@ select concat($1::regclass[]::oid[], ${formatColumnVersions("(select ($1::regcla
       case when relhassubclass then array(select inhrelid from pg_inherits where inhparent = id) end,
       relforcerowsecurity, relispartition, array(select xmin from pg_attrdef where adrelid = id))
     from pg_class where oid = id) from unnest((select $2::oid[])) as id),
-  ${formatFunctionVersions("$3")}, ${formatEnumVersions("$4")})`;
+  ${formatFunctionVersions("$3")}, ${formatEnumVersions("$4")}, ${operatorAndCastVersions})`;
