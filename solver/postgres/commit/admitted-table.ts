@@ -43,6 +43,12 @@ export function mayReadInput(sql: string, plan: string): boolean {
   return /\binput\b/i.test(sql) || /->> 3\)|Values Scan/.test(plan);
 }
 
+/** Matches, in a verbose plan, a column that can differ between the legs of an operation. */
+export const legValuePattern = /\.leg ->> (?:[4-9]|\d\d)/;
+
+/** Matches, in a verbose plan, a column that the legs of an operation share, with the dot before it. */
+export const operationValuePattern = /\.(?:leg ->> [0-3]|ordinal|operation_id|operation|input)\b/g;
+
 /** Returns the parameter for operations that follow `earlierCount` admitted ones. Each leg ends with its whole key. */
 export function encodeLegs(operations: readonly EncodedOperation[], earlierCount: number): string {
   const rows: unknown[] = [];

@@ -1,10 +1,10 @@
-import type { QuerySession, SqlStatement } from "../session.ts";
+import type { QueryRows, QuerySession, SqlStatement } from "../session.ts";
 
 // If `update … from admitted` matches a row with several legs, PostgreSQL applies one of them and drops the others. An
 // upsert or a `merge` fails instead. Either way, a statement that is right for one operation is wrong for a batch.
 
 /** A node of `explain (format json)`. */
-type PlanNode = {
+export type PlanNode = {
   readonly "Node Type": string;
   readonly "Parent Relationship"?: string;
   readonly "Subplan Name"?: string;
@@ -13,7 +13,16 @@ type PlanNode = {
   readonly "Join Type"?: string;
   readonly "Conflict Resolution"?: string;
   readonly Operation?: string;
+  readonly "Relation Name"?: string;
+  readonly Alias?: string;
+  readonly Output?: readonly string[];
+  readonly "Actual Rows"?: number;
   readonly Plans?: readonly PlanNode[];
+};
+
+export type Explained = {
+  readonly Plan: PlanNode;
+  readonly Triggers?: readonly { readonly Relation: string; readonly Calls: number }[];
 };
 
 /** Returns whether one of the user's statements updates rows from legs of `admitted` that it has not grouped. */
@@ -23,13 +32,16 @@ export async function mayUpdateRowTwice(
 ): Promise<boolean> {
   if (!/\bupdate\b/i.test(text)) return false;
   const [rows] = await session({ text: `explain (format json) ${text}`, values });
-  // The driver has parsed the `json` column.
-  const plans = rows?.[0]?.[0] as unknown as readonly { readonly Plan: PlanNode }[];
-  const nodes = plans.flatMap(({ Plan }) => listNodes(Plan));
+  const nodes = parsePlans(rows).flatMap(({ Plan }) => listNodes(Plan));
   return nodes.some((node) => isUpdate(node) && hasRowPerLeg(node, nodes));
 }
 
-function listNodes(node: PlanNode): readonly PlanNode[] {
+export function parsePlans(rows: QueryRows | undefined): readonly Explained[] {
+  // The driver has parsed the `json` column.
+  return rows?.[0]?.[0] as unknown as readonly Explained[];
+}
+
+export function listNodes(node: PlanNode): readonly PlanNode[] {
   return [node, ...(node.Plans ?? []).flatMap(listNodes)];
 }
 
@@ -37,7 +49,7 @@ function isUpdate({ Operation, "Conflict Resolution": resolution }: PlanNode): b
   return Operation === "Update" || Operation === "Merge" || resolution === "UPDATE";
 }
 
-function hasRowPerLeg(node: PlanNode, nodes: readonly PlanNode[]): boolean {
+export function hasRowPerLeg(node: PlanNode, nodes: readonly PlanNode[]): boolean {
   if (node["Function Name"] === "jsonb_array_elements") return true;
   if (["Aggregate", "Group", "Unique"].includes(node["Node Type"])) return false;
   // One side of a semi-join or an anti-join only filters the other.

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { accountsTableSql, createRulesFile, transfer, useTestServer } from "../database.testing.ts";
 import { openObservedTarget, settle } from "./paths.testing.ts";
 
@@ -99,6 +99,99 @@ test.for([
   });
   expect(await db.sql("select n from totals order by account")).toEqual([[-7], [7]]);
   expect([exitCode, stderr.includes("one at a time")]).toEqual([0, isSerial]);
+});
+
+describe("an operation with two legs and an ungrouped update", () => {
+  const setup = `${accountsTableSql};
+    create table totals (account text primary key, n int); insert into totals values ('ann', 0), ('bo', 0);
+    create table parts (account text, n int) partition by list (account);
+    create table ann partition of parts for values in ('ann'); create table rest partition of parts default;
+    insert into parts table totals;
+    create table quiet as table totals;
+    create trigger skip before update on quiet for each row execute function suppress_redundant_updates_trigger()`;
+  const legs = "from admitted a where a.account = t.account";
+  const bySource = "t.account = input ->> 'source'";
+  const add = `update totals t set n = n + delta ${legs}`;
+  const run = async (write: string, target: string) => {
+    const db = await createDatabase(setup);
+    const { submit } = await db.open({ sources: [createRulesFile({ writes: [write] })] });
+    const submitted = submit(transfer("a", "ann", target, 5));
+    const outcome = await submitted.then(({ verdict }) => verdict, String);
+    const [[sum] = []] = await db.sql(
+      "select sum(abs(n))::int from (table totals union all table parts union all table quiet) t",
+    );
+    return { outcome, sum, balances: await db.readBalances() };
+  };
+
+  // biome-ignore format: one case per line.
+  const byKey = [
+    [add, 10],
+    [`${add}; -- returning (`, 10],
+    [`${add} and ') returning' <> $$;$$ and e'\\')' <> '' -- end`, 10],
+    [`${add} returning n`, 10],
+    [`with u as (${add}) select from admitted`, 10],
+    [`with u as (${add}) insert into totals values ('cy', 0) on conflict (account) do update set n = 0`, 10],
+    [`with "A b" as materialized (select account, delta as d from admitted) update totals t set n = n + d from "A b" where "A b".account = t.account`, 10],
+    [`update totals t set n = balance_after ${legs}`, 260],
+    [`update totals t set (n) = (select n + delta) ${legs}`, 10],
+    [`with u as (update totals t set n = (to_json(a) ->> 'delta')::int ${legs}) select from admitted`, 10],
+    [`update parts t set n = n + delta ${legs}`, 10],
+    [`update quiet t set n = n + delta ${legs}`, 10],
+  ] as const;
+
+  test.for([
+    ...byKey.map(([write]) => [write, "ann"] as const),
+    [`update totals t set n = n + delta from admitted where ${bySource}`, "bo"],
+    [
+      `update totals t set n = n + balance from admitted join accounts using (account) where ${bySource}`,
+      "bo",
+    ],
+    [
+      `update totals t set n = n + (select balance from accounts where account = a.account) from admitted a where ${bySource}`,
+      "bo",
+    ],
+  ] as const)("fails and writes nothing if a leg would be lost in: %s", async ([write, target]) => {
+    expect(await run(write, target)).toEqual({
+      outcome: expect.stringMatching(/\/writes\/0 matches one row with several legs.*group by/),
+      sum: 0,
+      balances: { ann: "200", bo: "60", cy: "40" },
+    });
+  });
+
+  test.for([...byKey, [`update quiet t set n = n + greatest(delta, 0) ${legs}`, 5]] as const)(
+    "is admitted if its legs match different rows in: %s",
+    async ([write, sum]) => {
+      expect(await run(write, "bo")).toMatchObject({ outcome: "admitted", sum });
+    },
+  );
+
+  test("fails alone in the command's batch", async () => {
+    const db = await createDatabase(setup);
+    const { exitCode, stderr } = await db.admit({
+      "rules.json": createRulesFile({ writes: [add] }).text,
+      "batch.csv": "id,source,target,amount\na,ann,bo,1\nb,ann,ann,2\nc,ann,bo,4\n",
+    });
+    expect(stderr).toContain('Operation "b": The statement at /writes/0 matches one row');
+    expect([exitCode, await db.sql("select n from totals order by account")]).toEqual([
+      1,
+      [[-5], [5]],
+    ]);
+  });
+
+  // biome-ignore format: one case per line.
+  test.for([
+    [`${add} and delta < 0`, 5],
+    [`${add} and leg = 2`, 5],
+    [`update totals t set n = n + 1 ${legs}`, 1],
+    [`update totals t set n = n + ordinal + (input ->> 'amount')::int ${legs}`, 6],
+    [`with u as (update totals t set n = n + (input ->> 'amount')::int ${legs}) select from admitted`, 5],
+    [`update totals t set n = b.balance from admitted a join accounts b using (account) where a.account = t.account`, 200],
+    [`update totals t set n = n + balance from admitted join accounts b on b.account = input ->> 'target' where ${bySource}`, 200],
+    [`update totals t set n = n + (select sum(abs(delta)) from admitted b where b.account = t.account) ${legs}`, 10],
+    ["update totals t set n = n + d from (select account, sum(abs(delta)) as d from admitted group by 1) a where a.account = t.account", 10],
+  ] as const)("is admitted if one row loses nothing in: %s", async ([write, sum]) => {
+    expect(await run(write, "ann")).toMatchObject({ outcome: "admitted", sum });
+  });
 });
 
 test.for([[0], [{ sql: "0" }]])(

@@ -1,17 +1,25 @@
 import type pg from "pg";
 import type { DatabaseConnection } from "../connection.ts";
 import { AdmissionError } from "../error.ts";
-import { QueryFailure, type QuerySession, type SqlStatement } from "../session.ts";
+import {
+  QueryFailure,
+  type QueryRequest,
+  type QuerySession,
+  type SqlStatement,
+} from "../session.ts";
 import type { BalanceTable } from "../table/table.ts";
 import { expandCode, hasRelativeTime } from "../table/user-code.ts";
 import type { TransactionClient, WriteCallback } from "../types.ts";
 import type { EncodedOperation } from "./admitted-operations.ts";
 import { encodeLegs, listAdmittedColumns, mayReadInput, selectAdmitted } from "./admitted-table.ts";
+import { prepareLegCheck } from "./lost-legs.ts";
 
 /** The user's own writes, which run in a batch's transaction after the balances have changed. */
 export type UserWrites = {
   /** The `writes` of the JSON rules, each preceded by the definition of `admitted`. */
   readonly statements: readonly SqlStatement[];
+  /** For each statement that could drop a leg, the request that replaces it if an operation has several. */
+  readonly legChecks: readonly (QueryRequest | undefined)[];
   readonly callback: WriteCallback | undefined;
   /** Whether the operations' inputs are needed. They are the costliest part to encode and to parse. */
   readonly readsInput: boolean;
@@ -43,6 +51,7 @@ export async function prepareUserWrites(
     return `with ${match?.[1] ?? ""} admitted as (${selectAdmitted(table, "$1")})\n${rest}`;
   });
   const prepared: SqlStatement[] = [];
+  const legChecks: (QueryRequest | undefined)[] = [];
   for (const [index, text] of statements.entries()) {
     const plan = await session({ text: `explain verbose ${text}`, values: ["[]"] }).catch(
       (error: unknown) => {
@@ -62,8 +71,9 @@ export async function prepareUserWrites(
     readsInput ||= mayReadInput(writes[index] ?? "", plan.join());
     const isPrepared = !hasRelativeTime(await expandCode(session, writes[index] ?? ""));
     prepared.push({ text, isUserCode: true, name: isPrepared ? `write ${index}` : undefined });
+    legChecks.push(await prepareLegCheck(session, text, index));
   }
-  return { statements: prepared, callback, readsInput };
+  return { statements: prepared, legChecks, callback, readsInput };
 }
 
 const insertPattern = new RegExp(String.raw`^(${blank}insert\b[^;]*);?\s*$`, "i");
@@ -78,10 +88,11 @@ export function bindWrites(
   userWrites: UserWrites | undefined,
   operations: readonly EncodedOperation[],
   earlierCount: number,
-): readonly SqlStatement[] {
+): readonly QueryRequest[] {
   if (!userWrites?.statements.length) return [];
   const values = [encodeLegs(operations, earlierCount)];
-  return userWrites.statements.map((statement) => ({ ...statement, values }));
+  const checks = operations.some(({ legs }) => legs.length > 1) ? userWrites.legChecks : [];
+  return userWrites.statements.map((each, index) => ({ ...(checks[index] ?? each), values }));
 }
 
 /** Names the empty fields of the input if a write failed to cast an empty string. Returns any other error unchanged. */
