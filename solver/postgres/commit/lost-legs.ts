@@ -5,13 +5,15 @@ import { legValuePattern, operationValuePattern } from "./admitted-table.ts";
 import {
   type Explained,
   hasRowPerLeg,
+  isGrouping,
   listNodes,
   type PlanNode,
   parsePlans,
 } from "./repeated-updates.ts";
 
-// Deciding operations one at a time does not separate the legs of one operation. An `update` that could drop one of
-// them runs under `explain analyze`, which reports how many rows its join has produced and how many it has updated.
+// Deciding operations one at a time does not separate the legs of one operation, and a statement may group legs by
+// something other than the updated row. An `update` that could drop a leg runs under `explain analyze`, which reports
+// how many rows its join has produced and how many it has updated.
 
 /** Returns a request that runs the statement and fails if it drops a leg, or undefined if it cannot drop one. */
 export async function prepareLegCheck(
@@ -50,16 +52,23 @@ function hasDroppedLeg(explained: Explained): boolean {
 function listUpdatesByLeg({ Plan }: Explained): readonly PlanNode[] {
   if (!legValuePattern.test(JSON.stringify(Plan))) return [];
   const nodes = listNodes(Plan);
-  return nodes.filter((update) => {
-    if (update.Operation !== "Update" || !hasRowPerLeg(update, nodes)) return false;
-    return listAssignedValues(update).some((value) => {
-      const read = listJoined(update).filter(
-        ({ Alias }) => Alias !== undefined && new RegExp(`${toPattern(Alias)}"?\\.`).test(value),
-      );
-      // In `total + products.price`, the leg may have chosen the product.
-      const isCombined = new Set(read.map(({ Alias }) => Alias)).size > 1;
-      return isCombined || read.some((each) => each !== update && hasRowPerLeg(each, nodes));
-    });
+  return nodes.filter((node) => node.Operation === "Update" && dependsOnLeg(node, nodes));
+}
+
+function dependsOnLeg(update: PlanNode, nodes: readonly PlanNode[]): boolean {
+  const scans = listInputs(update).flatMap(listJoined);
+  // Several groups can match one row if they have a further key, or reach the row through another table.
+  const isDirect = scans.filter((each) => each["Relation Name"]).length <= 1;
+  const mergesLegs = (node: PlanNode) =>
+    isDirect && isGrouping(node) && (node["Group Key"] ?? []).length <= 1;
+  const isByLeg = (node: PlanNode) => hasRowPerLeg(node, nodes, mergesLegs);
+  if (!isByLeg(update)) return false;
+  return listAssignedValues(update).some((value) => {
+    const isRead = ({ Alias }: PlanNode) =>
+      Alias !== undefined && new RegExp(`${toPattern(Alias)}"?\\.`).test(value);
+    // In `total + products.price`, the leg may have chosen the product.
+    const aliases = new Set([update, ...scans].filter(isRead).map(({ Alias }) => Alias));
+    return aliases.size > 1 || scans.filter(isRead).some(isByLeg);
   });
 }
 
@@ -76,7 +85,7 @@ function listAssignedValues(update: PlanNode): readonly string[] {
 }
 
 function listJoined(node: PlanNode): readonly PlanNode[] {
-  return [node, ...listInputs(node).flatMap(listJoined)];
+  return isGrouping(node) ? [node] : [node, ...listInputs(node).flatMap(listJoined)];
 }
 
 function listInputs({ Plans = [] }: PlanNode): readonly PlanNode[] {

@@ -14,6 +14,7 @@ export type PlanNode = {
   readonly "Conflict Resolution"?: string;
   readonly Operation?: string;
   readonly "Relation Name"?: string;
+  readonly "Group Key"?: readonly string[];
   readonly Alias?: string;
   readonly Output?: readonly string[];
   readonly "Actual Rows"?: number;
@@ -49,9 +50,18 @@ function isUpdate({ Operation, "Conflict Resolution": resolution }: PlanNode): b
   return Operation === "Update" || Operation === "Merge" || resolution === "UPDATE";
 }
 
-export function hasRowPerLeg(node: PlanNode, nodes: readonly PlanNode[]): boolean {
+export function isGrouping(node: PlanNode): boolean {
+  return ["Aggregate", "Group", "Unique"].includes(node["Node Type"]);
+}
+
+/** Returns whether the node's rows come from legs, other than through a node that `mergesLegs`. */
+export function hasRowPerLeg(
+  node: PlanNode,
+  nodes: readonly PlanNode[],
+  mergesLegs = isGrouping,
+): boolean {
   if (node["Function Name"] === "jsonb_array_elements") return true;
-  if (["Aggregate", "Group", "Unique"].includes(node["Node Type"])) return false;
+  if (mergesLegs(node)) return false;
   // One side of a semi-join or an anti-join only filters the other.
   const join = node["Join Type"] ?? "";
   const filter = /Semi|Anti/.test(join) && (join.startsWith("Right") ? "Outer" : "Inner");
@@ -63,5 +73,5 @@ export function hasRowPerLeg(node: PlanNode, nodes: readonly PlanNode[]): boolea
   ];
   // A nested `with` query can reuse a name, which must not lead in a circle.
   const others = nodes.filter((each) => !inputs.includes(each));
-  return inputs.some((input) => hasRowPerLeg(input, others));
+  return inputs.some((input) => hasRowPerLeg(input, others, mergesLegs));
 }

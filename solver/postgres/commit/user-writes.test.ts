@@ -194,6 +194,20 @@ describe("an operation with two legs and an ungrouped update", () => {
   });
 });
 
+// biome-ignore format: one case per line.
+test.for([
+  "(select account, sum(delta) as d from admitted group by 1) a join accounts b using (account) where b.note = t.note",
+  "(select 'kept' as note, sum(delta) as d from admitted group by account, ordinal) a where a.note = t.note",
+])("an update loses nothing if several groups match one row in: %s", async (source) => {
+  const db = await createDatabase(`${accountsTableSql}; create table totals as select 'kept' as note, 0 as n`);
+  const operations = { spend: { takes: ["account"], amount: "amount" } };
+  const writes = [`update totals t set n = n + d from ${source}`];
+  const { submit } = await db.open({ sources: [createRulesFile({ operations, writes })] });
+  const spend = (id: string) => submit({ id, operation: "spend", input: { account: id, amount: 5 } });
+  await Promise.all(["ann", "bo", "cy"].map(spend));
+  expect(await db.sql("select n from totals")).toEqual([[-15]]);
+});
+
 test.for([[0], [{ sql: "0" }]])(
   "with the limit %j, triggers see a new row's initial balance and then its change",
   async ([atLeast]) => {

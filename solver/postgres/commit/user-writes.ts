@@ -18,7 +18,7 @@ import { prepareLegCheck } from "./lost-legs.ts";
 export type UserWrites = {
   /** The `writes` of the JSON rules, each preceded by the definition of `admitted`. */
   readonly statements: readonly SqlStatement[];
-  /** For each statement that could drop a leg, the request that replaces it if an operation has several. */
+  /** For each statement that could drop a leg, the request that replaces it if there are several legs. */
   readonly legChecks: readonly (QueryRequest | undefined)[];
   readonly callback: WriteCallback | undefined;
   /** Whether the operations' inputs are needed. They are the costliest part to encode and to parse. */
@@ -91,7 +91,8 @@ export function bindWrites(
 ): readonly QueryRequest[] {
   if (!userWrites?.statements.length) return [];
   const values = [encodeLegs(operations, earlierCount)];
-  const checks = operations.some(({ legs }) => legs.length > 1) ? userWrites.legChecks : [];
+  const hasSeveralLegs = operations.length > 1 || operations.some(({ legs }) => legs.length > 1);
+  const checks = hasSeveralLegs ? userWrites.legChecks : [];
   return userWrites.statements.map((each, index) => ({ ...(checks[index] ?? each), values }));
 }
 
