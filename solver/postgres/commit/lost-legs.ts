@@ -57,10 +57,11 @@ function listUpdatesByLeg({ Plan }: Explained): readonly PlanNode[] {
 
 function dependsOnLeg(update: PlanNode, nodes: readonly PlanNode[]): boolean {
   const scans = listInputs(update).flatMap(listJoined);
-  // Several groups can match one row if they have a further key, or reach the row through another table.
+  // Several groups can match one row, unless they have one key and are joined to that row alone, by equal columns.
   const isDirect = scans.filter((each) => each["Relation Name"]).length <= 1;
+  const keysMax = isDirect && scans.some(joinsByEqualColumns) ? 1 : 0;
   const mergesLegs = (node: PlanNode) =>
-    isDirect && isGrouping(node) && (node["Group Key"] ?? []).length <= 1;
+    isGrouping(node) && (node["Group Key"] ?? []).length <= keysMax;
   const isByLeg = (node: PlanNode) => hasRowPerLeg(node, nodes, mergesLegs);
   if (!isByLeg(update)) return false;
   return listAssignedValues(update).some((value) => {
@@ -70,6 +71,16 @@ function dependsOnLeg(update: PlanNode, nodes: readonly PlanNode[]): boolean {
     const aliases = new Set([update, ...scans].filter(isRead).map(({ Alias }) => Alias));
     return aliases.size > 1 || scans.filter(isRead).some(isByLeg);
   });
+}
+
+const columnSource = String.raw`\(?[\w"]+\.[\w"]+(?:\)::[\w ]+)?`;
+const equalColumnsPattern = new RegExp(String.raw`\(${columnSource} = ${columnSource}\)`);
+
+function joinsByEqualColumns(node: PlanNode): boolean {
+  return Object.entries(node).some(
+    ([name, value]) =>
+      /Cond|Filter/.test(name) && equalColumnsPattern.test(`${value}`) && !/ OR /.test(`${value}`),
+  );
 }
 
 /** Lists the `set` expressions with their subqueries, and without the values that an operation's legs share. */

@@ -198,6 +198,10 @@ describe("an operation with two legs and an ungrouped update", () => {
 test.for([
   "(select account, sum(delta) as d from admitted group by 1) a join accounts b using (account) where b.note = t.note",
   "(select 'kept' as note, sum(delta) as d from admitted group by account, ordinal) a where a.note = t.note",
+  "(select account, sum(delta) as d from admitted group by 1) a",
+  "(select account, sum(delta) as d from admitted group by 1) a where t.note = 'kept'",
+  "(select account, sum(delta) as d from admitted group by 1) a where a.account = t.note or a.account < t.note",
+  "(select account, sum(delta) as d from admitted group by 1) a where left(a.account, 0) = left(t.note, 0)",
 ])("an update loses nothing if several groups match one row in: %s", async (source) => {
   const db = await createDatabase(`${accountsTableSql}; create table totals as select 'kept' as note, 0 as n`);
   const operations = { spend: { takes: ["account"], amount: "amount" } };
