@@ -75,6 +75,7 @@ export declare function publishInto(
   folder: string,
   rerun: Rerun,
   options: {
+    /** The time when the build started, which `execution.json` records. */
     readonly startedOn: Date;
     /** The directory of the site that gets these files, such as `receipts`. Default: the previous one, or the top. */
     readonly path?: string;

@@ -46,7 +46,9 @@ function getSection({ declarations }: Entry): "values" | "types" | "deprecated" 
   const isOld = declarations.slice(0, 1).some(isDeprecated);
   if (isOld && declarations.every((it) => isDeprecated(it) || it.comment === ""))
     return "deprecated";
-  return declarations.every(({ isType }) => isType) ? "types" : "values";
+  // A value that is not exported is declared only because a type refers to it.
+  const isValue = declarations.some(({ isType, code }) => !isType && code.startsWith("export"));
+  return isValue ? "values" : "types";
 }
 
 function isDeprecated({ comment }: { readonly comment: string }): boolean {

@@ -132,6 +132,22 @@ export declare const start: typeof open;`,
   );
 });
 
+test("the API reference lists a value that is not exported under the types that need it", () => {
+  const page = renderApiReference(
+    "tool",
+    `declare const texts: { a: string };
+export type Texts = typeof texts;
+export default function tool(): Texts;`,
+  );
+  expect(page.match(/^##.*/gm)).toEqual([
+    "## Functions and values",
+    "### `tool`",
+    "## Types",
+    "### `texts`",
+    "### `Texts`",
+  ]);
+});
+
 test("the API reference turns a link tag into a link to its entry, or else into code", () => {
   const page = renderApiReference(
     "tool",
