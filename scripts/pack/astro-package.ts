@@ -107,6 +107,7 @@ async function generateDeclarations(): Promise<Buffer> {
   return Buffer.from(`import type { AstroIntegration } from "astro";
 
 ${options}
+/** Returns the integration for astro.config.mjs, which reruns and publishes the results when the site is built. */
 export default function receipts(options?: Options): AstroIntegration;
 `);
 }
