@@ -57,11 +57,13 @@ function listUpdatesByLeg({ Plan }: Explained): readonly PlanNode[] {
 
 function dependsOnLeg(update: PlanNode, nodes: readonly PlanNode[]): boolean {
   const scans = listInputs(update).flatMap(listJoined);
-  // Several groups can match one row, unless they have one key and are joined to that row alone, by equal columns.
+  // Several groups can match one row, unless they are joined to that row alone, by their only key.
   const isDirect = scans.filter((each) => each["Relation Name"]).length <= 1;
-  const keysMax = isDirect && scans.some(joinsByEqualColumns) ? 1 : 0;
+  const isEquijoin = isDirect && scans.some(joinsByEqualColumns);
   const mergesLegs = (node: PlanNode) =>
-    isGrouping(node) && (node["Group Key"] ?? []).length <= keysMax;
+    node["Group Key"] === undefined
+      ? node["Node Type"] === "Aggregate"
+      : isEquijoin && hasOnlyKeyAndTotals(node);
   const isByLeg = (node: PlanNode) => hasRowPerLeg(node, nodes, mergesLegs);
   if (!isByLeg(update)) return false;
   return listAssignedValues(update).some((value) => {
@@ -71,6 +73,15 @@ function dependsOnLeg(update: PlanNode, nodes: readonly PlanNode[]): boolean {
     const aliases = new Set([update, ...scans].filter(isRead).map(({ Alias }) => Alias));
     return aliases.size > 1 || scans.filter(isRead).some(isByLeg);
   });
+}
+
+/** Any other column, such as `min(project)`, could be the one that the update joins on. */
+function hasOnlyKeyAndTotals({ "Group Key": keys = [], Output = [] }: PlanNode): boolean {
+  const strip = (value: string) => value.replaceAll(/[()]/g, "");
+  const isKey = (value: string) => keys.some((key) => strip(key) === strip(value));
+  return (
+    keys.length === 1 && Output.every((value) => isKey(value) || /\b(?:sum|count)\(/.test(value))
+  );
 }
 
 const columnSource = String.raw`\(?[\w"]+\.[\w"]+(?:\)::[\w ]+)?`;
