@@ -1,10 +1,13 @@
 export type Rows<Value = string | null> = readonly (readonly Value[])[];
 
-/** Returns the rows that a step removed from a table and those that it added. */
-export function diffRows<Value>(
-  before: Rows<Value> = [],
-  after: Rows<Value> = [],
-): { readonly removed: Rows<Value>; readonly added: Rows<Value> } {
+/** The rows that a step removed from a table, and those that it added. */
+export type RowDiff<Value = string | null> = {
+  readonly removed: Rows<Value>;
+  readonly added: Rows<Value>;
+};
+
+/** Returns the difference between two states of a table. */
+export function diffRows<Value>(before: Rows<Value> = [], after: Rows<Value> = []): RowDiff<Value> {
   return { removed: subtractRows(before, after), added: subtractRows(after, before) };
 }
 

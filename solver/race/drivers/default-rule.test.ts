@@ -282,6 +282,55 @@ test.for<[string, string, (until: number) => unknown, (stored: never) => number]
   },
 );
 
+/** Returns a clock that advances by `tickMs` at every `period`-th reading, so that two calls only sometimes read one time. */
+function createCoarseClock(period: number, tickMs: number): () => number {
+  const start = Date.UTC(2030, 0, 1);
+  let readings = 0;
+  return () => start + Math.floor(readings++ / period) * tickMs;
+}
+
+const timeFormats: [string, string, (time: number) => unknown][] = [
+  ["a timestamp", "timestamptz(0)", (time) => new Date(time)],
+  ["a Unix time", "bigint", (time) => time],
+  ["JSON", "jsonb", (time) => ({ seen: time })],
+];
+
+test.for(timeFormats.flatMap((format) => [3, 5, 7].map((period) => [period, ...format] as const)))(
+  "a clock that ticks once in %i readings, stored in %s, does not leave a race undecided",
+  async ([period, , type, write]) => {
+    const schema = `create table visits (id int primary key, seen ${type}); insert into visits values (1);
+      create table counters (n int); insert into counters values (0)`;
+    const now = createCoarseClock(period, 1000);
+    const visit =
+      (count: (pool: pg.Pool) => Promise<unknown>): Call =>
+      async (pool) => {
+        await pool.query("update visits set seen = $1", [write(now())]);
+        await count(pool);
+        return "counted";
+      };
+    const atomic = visit((pool) => pool.query("update counters set n = n + 1"));
+    expect(await judge(schema, atomic)).not.toMatch(/^fails/);
+    const stale = visit(async (pool) => {
+      const { n } = (await pool.query("table counters")).rows[0];
+      await pool.query("update counters set n = $1", [n + 1]);
+    });
+    expect(await judge(schema, stale)).toMatch(/^fails.*counters.n = 1 instead of 2/s);
+  },
+);
+
+test.for<[string, string, (time: number) => unknown]>([
+  ["moves a time by days", "timestamptz", (time) => new Date(time)],
+  ["changes a number", "bigint", (time) => time / day],
+])("a call that only sometimes %s is not deterministic", async ([, type, write]) => {
+  const schema = `create table visits (id int primary key, seen ${type}); insert into visits values (1)`;
+  const now = createCoarseClock(3, 30 * day);
+  const visit: Call = async (pool) => {
+    await pool.query("update visits set seen = $1", [write(now())]);
+    await pool.query("select from visits");
+  };
+  expect(await judge(schema, visit)).toMatch(/^fails.*is not deterministic: it left other rows/s);
+});
+
 test("an extension by a random amount is named, and fails only a strict race", async () => {
   const schema =
     "create table plans (id int primary key, until timestamptz); insert into plans values (1)";

@@ -1,6 +1,7 @@
 // Two requests may both be accepted although every serial order refuses one, and leave the tables of a serial order.
 // That is harmless for a repeated delete. It is not if one caller's value is lost, or if each gets a credential.
 
+import { isEqualUpToClock } from "../common/times.ts";
 import type { Difference, Violation } from "../common/violation.ts";
 import { getColumnKeys } from "../database/object-ids.ts";
 import type { SchemaTable } from "../database/schema.ts";
@@ -8,7 +9,7 @@ import { getChangedColumns, isEqual, listRowChanges } from "../result/diagnosis/
 import { hasWrittenInStep } from "../scheduler/executed-step.ts";
 import { maskComparedValue } from "../scheduler/varying.ts";
 import { findLostToken, longTokenLengthMin } from "./lost-tokens.ts";
-import { listTimes, roundingMs, timePattern } from "./masked-times.ts";
+import { roundingMs } from "./masked-times.ts";
 import { getRedirectTarget } from "./redirect-target.ts";
 import type { Reply, Token } from "./reply.ts";
 import {
@@ -184,7 +185,7 @@ function listLostValues(
       if (differs(true, Object.is)) return `${name} keeps the value of only one`;
       return before &&
         countsVarying &&
-        differs(false, (one, other) => isSameValue(one, other, clockMs))
+        differs(false, (one, other) => isEqualUpToClock(one, other, clockMs))
         ? `${name} keeps the generated value (such as a token or salted hash) of only one`
         : [];
     });
@@ -207,11 +208,4 @@ function listRefusalColumns(
       change.before ? getChangedColumns(change) : [...(change.after?.keys() ?? [])],
     );
   });
-}
-
-/** Times that are at most `clockMs` apart count as the same reading of the clock. */
-function isSameValue(one: string, other: string, clockMs: number): boolean {
-  if (one.replace(timePattern, "") !== other.replace(timePattern, "")) return false;
-  const [times, otherTimes] = [listTimes(one), listTimes(other)];
-  return !times.some((time, index) => Math.abs(time - (otherTimes[index] ?? 0)) > clockMs);
 }

@@ -1,6 +1,7 @@
 // A time that is computed from the clock is masked, which would also hide a lost extension of an expiry. But the clock
 // explains only a difference as large as the time between two runs, so a larger one is a real difference.
 
+import { listTimes } from "../common/times.ts";
 import type { Difference } from "../common/violation.ts";
 import { getColumnKeys } from "../database/object-ids.ts";
 import type { SchemaTable } from "../database/schema.ts";
@@ -10,10 +11,6 @@ import type { TableSnapshot } from "../scheduler/database-state.ts";
 type TimedRun = { readonly tables: TableSnapshot; readonly period: readonly [number, number] };
 
 type ShiftedColumn = Difference & { readonly key: string };
-
-/** A date with a time, or a Unix time from 2020 to 2036, with any fraction. */
-export const timePattern =
-  /(\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d)(?:\.\d+)?|\b((?:1[6-9]|20)\d{8})(?:\d{3}|\d{6}|\.\d+)?\b/g;
 
 /** Two readings of the clock can differ by this much more than the time between them, because seconds are rounded. */
 export const roundingMs = 1000;
@@ -26,13 +23,6 @@ const units = [
   ["hours", 3_600_000],
   ["minutes", 60_000],
 ] as const;
-
-/** Returns the times in a value, in whole seconds as milliseconds, without their zones. */
-export function listTimes(text: string): readonly number[] {
-  return [...text.matchAll(timePattern)].map(([, date, seconds]) =>
-    date === undefined ? Number(seconds) * 1000 : Date.parse(`${date.replace(" ", "T")}Z`),
-  );
-}
 
 /** Lists the columns whose times differ between two runs by more than the clock has moved, plus `marginMs`. */
 export function listShiftedColumns(

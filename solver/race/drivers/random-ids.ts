@@ -2,6 +2,7 @@
 // reference to the wrong row.
 
 import { subtractRows } from "../common/row-diff.ts";
+import { listTimes } from "../common/times.ts";
 import { getColumnKeys } from "../database/object-ids.ts";
 import type { SchemaTable } from "../database/schema.ts";
 import { formatParameter } from "../database/session.ts";
@@ -12,7 +13,6 @@ import type { ExecutedStep } from "../scheduler/executed-step.ts";
 import { isMasked, maskComparedValue, type VaryingValues } from "../scheduler/varying.ts";
 import type { Fact } from "../search/renaming.ts";
 import { readStatementAccess } from "../sql/statement-access.ts";
-import { listTimes } from "./masked-times.ts";
 
 /** A row or a return value: its fact, and its values before masking. `place` identifies a column. */
 type IdHolder = {

@@ -1,5 +1,6 @@
 import type { RaceResponse, RaceStatement, RaceValue } from "@receipts/formats/solver/race.ts";
-import { diffRows, type Rows } from "../common/row-diff.ts";
+import { diffRows, type RowDiff, type Rows, subtractRows } from "../common/row-diff.ts";
+import { splitClockTicks } from "../common/times.ts";
 import { findVaryingPaths, maskPaths } from "../common/value-paths.ts";
 import { getColumnKeys, toColumnKey } from "../database/object-ids.ts";
 import type { SchemaTable } from "../database/schema.ts";
@@ -170,17 +171,39 @@ export function compareSteps(
   const isSame = tables.every((table, index) => {
     if ([one, other].every((snapshot) => snapshot.before[index] === snapshot.after[index]))
       return true;
-    const first = diffRows(one.before[index], one.after[index]);
-    const second = diffRows(other.before[index], other.after[index]);
     const keys = getColumnKeys(table);
-    return (["removed", "added"] as const).every((kind) => {
-      // Equivalent interleavings may store the same rows in another order.
-      const { removed, added } = diffRows(first[kind], second[kind]);
-      return compareRows(removed, added, (column) => [varying.columns, keys[column] ?? ""]);
-    });
+    return compareChanges(
+      diffRows(one.before[index], one.after[index]),
+      diffRows(other.before[index], other.after[index]),
+      (column) => [varying.columns, keys[column] ?? ""],
+    );
   });
   if (isSame) return undefined;
   return `it left other rows the next time: ${text}`;
+}
+
+/** Returns whether two runs of a step change a table alike apart from values, and records the values that differ as varying. */
+function compareChanges(
+  first: RowDiff,
+  second: RowDiff,
+  locate: (column: number) => ColumnLocation,
+): boolean {
+  const getOwnChanges = (own: RowDiff, other: RowDiff): RowDiff => {
+    // Equivalent interleavings may store the same rows in another order.
+    const changes = {
+      removed: subtractRows(own.removed, other.removed),
+      added: subtractRows(own.added, other.added),
+    };
+    if (own.removed.length === other.removed.length) return changes;
+    // An update that stores the current time changes no row if the clock has not ticked since the row was written.
+    const { ticks, ...rest } = splitClockTicks(changes);
+    for (const [before, after] of ticks) compareRows([before], [after], locate);
+    return rest;
+  };
+  const [one, other] = [getOwnChanges(first, second), getOwnChanges(second, first)];
+  return (
+    compareRows(one.removed, other.removed, locate) && compareRows(one.added, other.added, locate)
+  );
 }
 
 /** Compares two runs of one interleaving until they differ in more than values. Returns whether they never do. */
