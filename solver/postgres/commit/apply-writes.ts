@@ -9,6 +9,7 @@ import * as sql from "../table/statements.ts";
 import type { BalanceTable } from "../table/table.ts";
 import type { EncodedOperation } from "./admitted-operations.ts";
 import { findBalanceWriteWarning } from "./balance-writes.ts";
+import { RepeatedMatchConflict } from "./lost-legs.ts";
 import { createRows } from "./new-rows.ts";
 import { TransactionConflict } from "./retry.ts";
 import type { Transaction } from "./transaction.ts";
@@ -32,7 +33,7 @@ export type StepWrites = WriteSet & {
  * function that calls the callback, finishes, and returns the rows as they are then, if they were read again.
  */
 export async function startWrites(
-  { session, target, dependencies, mustVerify }: Transaction,
+  { session, target, dependencies, needs, mustVerify }: Transaction,
   writes: StepWrites,
 ): Promise<() => Promise<QueryRows | undefined>> {
   const { connection, table, userWrites, paddedKeys } = target;
@@ -52,6 +53,7 @@ export async function startWrites(
     ...bindWrites(userWrites, operations, earlierCount),
     ...(callback === undefined ? closing : []),
   ]).catch((error: unknown) => {
+    if (error instanceof RepeatedMatchConflict) needs.serialCause = error.message;
     const isDuplicateId =
       error instanceof QueryFailure && error.sqlState === "23505" && error.table === ids.name;
     throw isDuplicateId

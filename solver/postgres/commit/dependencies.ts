@@ -11,7 +11,7 @@ import { findFilteredTables, findReach, findReads, inspectInTransaction } from "
 import type { BalanceTable } from "../table/table.ts";
 import { findBalanceWriteWarning } from "./balance-writes.ts";
 import type { TableModel } from "./model.ts";
-import { mayUpdateRowTwice } from "./repeated-updates.ts";
+import { findBatchHazard } from "./repeated-updates.ts";
 import { findSerialCause } from "./serial-cause.ts";
 import { bindWrites, toEmbeddedInsert, type UserWrites } from "./user-writes.ts";
 
@@ -135,9 +135,8 @@ async function planWrites(
   for (const [index, statement] of bindWrites(userWrites, [], 0).entries()) {
     const reach = await findReach(session, statement);
     const label = `the statement at /writes/${index}`;
-    const serialCause = (await mayUpdateRowTwice(session, statement))
-      ? `${label} may match one row with several legs, and PostgreSQL would apply only one; group "admitted" by that row first`
-      : undefined;
+    const hazard = await findBatchHazard(session, statement);
+    const serialCause = hazard === undefined ? undefined : `${label} ${hazard}`;
     writes.push({ ...reach, label, sql: sqls[index] ?? "", serialCause });
   }
   return writes;

@@ -1,78 +1,102 @@
 import { AdmissionError } from "../error.ts";
-import type { QueryRequest, QuerySession } from "../session.ts";
-import { toPattern } from "../table/user-code.ts";
+import { QueryFailure, type QueryRows, type QuerySession, type SqlStatement } from "../session.ts";
+import type { EncodedOperation } from "./admitted-operations.ts";
 import { legValuePattern, operationValuePattern } from "./admitted-table.ts";
 import {
   type Explained,
-  hasRowPerLeg,
   isGrouping,
+  listAssignedValues,
+  listInputs,
+  listJoined,
   listNodes,
   type PlanNode,
   parsePlans,
-} from "./repeated-updates.ts";
+  readsNode,
+} from "./query-plan.ts";
+import { hasRowPerLeg } from "./repeated-updates.ts";
+import { TransactionConflict } from "./retry.ts";
 
-// Deciding operations one at a time does not separate the legs of one operation, and a statement may group legs by
-// something other than the updated row. An `update` that could drop a leg runs under `explain analyze`, which reports
-// how many rows its join has produced and how many it has updated.
+// Deciding operations one at a time does not separate the legs of one operation, and legs can reach an `update` through
+// groups and other tables. Unless its plan shows that it matches each row once, an `update` runs under `explain analyze`,
+// which reports how many rows its join has produced and how many it has updated.
 
-/** Returns a request that runs the statement and fails if it drops a leg, or undefined if it cannot drop one. */
+/** Restarts a batch, which must then be decided one operation at a time. */
+export class RepeatedMatchConflict extends TransactionConflict {}
+
+/** Returns a statement that runs `text` and returns the rows for `checkMatches`, or undefined if it needs no check. */
 export async function prepareLegCheck(
   session: QuerySession,
   text: string,
-  index: number,
-): Promise<QueryRequest | undefined> {
+): Promise<SqlStatement | undefined> {
   if (!/\bupdate\b/i.test(text)) return undefined;
-  const [rows] = await session({ text: `explain (verbose, format json) ${text}`, values: ["[]"] });
-  if (parsePlans(rows).flatMap(listUpdatesByLeg).length === 0) return undefined;
+  const counted = addReturning(text);
+  try {
+    const [rows] = await session({
+      text: `explain (verbose, format json) ${counted}`,
+      values: ["[]"],
+    });
+    if (parsePlans(rows).flatMap(listDoubtfulUpdates).length === 0) return undefined;
+  } catch (error) {
+    // A view whose rewrite rule has no `returning` clause cannot count its rows.
+    if (error instanceof QueryFailure && error.routine === "RewriteQuery") return undefined;
+    throw error;
+  }
   return {
-    text: `explain (analyze, verbose, timing off, format json) ${addReturning(text)}`,
+    text: `explain (analyze, verbose, timing off, format json) ${counted}`,
     isUserCode: true,
-    onRows: (result) => {
-      if (!parsePlans(result).some(hasDroppedLeg)) return;
-      throw new AdmissionError(
-        "operation",
-        `The statement at /writes/${index} matches one row with several legs, and PostgreSQL would apply only one, so nothing was written. Group "admitted" by the key of the updated row first, as in "from (select KEY, sum(delta) as change from admitted group by KEY) as a".`,
-      );
-    },
   };
 }
 
-function hasDroppedLeg(explained: Explained): boolean {
-  return listUpdatesByLeg(explained).some((update) => {
-    const matched = listInputs(update).reduce((sum, each) => sum + (each["Actual Rows"] ?? 0), 0);
-    // A trigger is called for a row that it skips, but not for a row that the statement has already updated.
-    const calls = (explained.Triggers ?? [])
-      .filter(({ Relation }) => Relation === update["Relation Name"])
-      .map(({ Calls }) => Calls);
-    return matched > Math.max(1, update["Actual Rows"] ?? 0, ...calls);
-  });
+/** Throws if the statement has matched a row several times, unless one operation did so and nothing is lost. */
+export function checkMatches(
+  rows: QueryRows,
+  index: number,
+  operations: readonly EncodedOperation[],
+): void {
+  const legCount = operations.flatMap(({ legs }) => legs).length;
+  for (const explained of parsePlans(rows)) {
+    const repeated = listDoubtfulUpdates(explained).filter((each) =>
+      exceedsMatches(each, explained, 1),
+    );
+    if (repeated.length > 0 && operations.length > 1)
+      throw new RepeatedMatchConflict(
+        `the statement at /writes/${index} matched one row several times, and PostgreSQL would apply only one match; group by that row first`,
+      );
+    if (repeated.some((each) => losesLeg(each, explained, legCount)))
+      throw new AdmissionError(
+        "operation",
+        `The statement at /writes/${index} matches one row with several legs, and PostgreSQL would apply only one, so nothing was written. Update each row once, and group "admitted" by its key first, as in "from (select KEY, sum(delta) as change from admitted group by KEY) as a".`,
+      );
+  }
 }
 
-/** Lists the updates whose new values depend on the leg. For the others, such as `set paid = true`, any leg will do. */
-function listUpdatesByLeg({ Plan }: Explained): readonly PlanNode[] {
-  if (!legValuePattern.test(JSON.stringify(Plan))) return [];
-  const nodes = listNodes(Plan);
-  return nodes.filter((node) => node.Operation === "Update" && dependsOnLeg(node, nodes));
+function listUpdates({ Plan }: Explained): readonly PlanNode[] {
+  return listNodes(Plan).filter(({ Operation }) => Operation === "Update");
 }
 
-function dependsOnLeg(update: PlanNode, nodes: readonly PlanNode[]): boolean {
-  const scans = listInputs(update).flatMap(listJoined);
-  // Several groups can match one row, unless they are joined to that row alone, by their only key.
-  const isDirect = scans.filter((each) => each["Relation Name"]).length <= 1;
-  const isEquijoin = isDirect && scans.some(joinsByEqualColumns);
-  const mergesLegs = (node: PlanNode) =>
-    node["Group Key"] === undefined
-      ? node["Node Type"] === "Aggregate"
-      : isEquijoin && hasOnlyKeyAndTotals(node);
-  const isByLeg = (node: PlanNode) => hasRowPerLeg(node, nodes, mergesLegs);
-  if (!isByLeg(update)) return false;
-  return listAssignedValues(update).some((value) => {
-    const isRead = ({ Alias }: PlanNode) =>
-      Alias !== undefined && new RegExp(`${toPattern(Alias)}"?\\.`).test(value);
-    // In `total + products.price`, the leg may have chosen the product.
-    const aliases = new Set([update, ...scans].filter(isRead).map(({ Alias }) => Alias));
-    return aliases.size > 1 || scans.filter(isRead).some(isByLeg);
-  });
+function listDoubtfulUpdates(explained: Explained): readonly PlanNode[] {
+  return listUpdates(explained).filter(
+    (update) => sharesTable(update, explained) || !matchesRowsOnce(update),
+  );
+}
+
+/** A statement updates a row only once, even in two of its `with` queries. */
+function sharesTable(update: PlanNode, explained: Explained): boolean {
+  return listUpdates(explained).some(
+    (other) => other !== update && other["Relation Name"] === update["Relation Name"],
+  );
+}
+
+/** Returns whether an update joins its table to nothing, to one total, or to groups by their only key. */
+function matchesRowsOnce(update: PlanNode): boolean {
+  const joined = listJoined(update);
+  const [grouping, secondGrouping] = joined.filter(isGrouping);
+  const rowSources = joined.filter(
+    (each) => listInputs(each).length === 0 || each["Node Type"] === "ProjectSet",
+  );
+  if (rowSources.length > 1 || secondGrouping !== undefined) return false;
+  if (grouping === undefined || grouping.Strategy === "Plain") return true;
+  return hasOnlyKeyAndTotals(grouping) && joined.some(joinsByEqualColumns);
 }
 
 /** Any other column, such as `min(project)`, could be the one that the update joins on. */
@@ -94,24 +118,34 @@ function joinsByEqualColumns(node: PlanNode): boolean {
   );
 }
 
-/** Lists the `set` expressions with their subqueries, and without the values that an operation's legs share. */
-function listAssignedValues(update: PlanNode): readonly string[] {
-  const rowIdentityPattern = /^\(?[^(]+\.(?:\*|ctid|tableoid)\)?$/;
-  return listInputs(update).flatMap(({ Output = [], Plans = [] }) =>
-    Output.filter((value) => !rowIdentityPattern.test(value)).map((value) => {
-      const subqueries = Plans.filter((each) => value.includes(`${each["Subplan Name"]})`));
-      const parts = subqueries.flatMap(listNodes).flatMap((each) => Object.values(each));
-      return [value, ...parts].join(" ").replaceAll(operationValuePattern, "");
-    }),
-  );
+/** Returns whether an update had more than `perRow` matches for each row that it updated. */
+function exceedsMatches(update: PlanNode, explained: Explained, perRow: number): boolean {
+  const matched = listInputs(update).reduce((sum, each) => sum + (each["Actual Rows"] ?? 0), 0);
+  // A single match is skipped only if another writer has changed the row.
+  if (matched === 1 && !sharesTable(update, explained)) return false;
+  // A trigger is called for a row that it skips, but not for a row that the statement has already updated.
+  const calls = (explained.Triggers ?? [])
+    .filter(({ Relation }) => Relation === update["Relation Name"])
+    .map(({ Calls }) => Calls);
+  return matched > perRow * Math.max(update["Actual Rows"] ?? 0, ...calls);
 }
 
-function listJoined(node: PlanNode): readonly PlanNode[] {
-  return isGrouping(node) ? [node] : [node, ...listInputs(node).flatMap(listJoined)];
-}
-
-function listInputs({ Plans = [] }: PlanNode): readonly PlanNode[] {
-  return Plans.filter((each) => each["Subplan Name"] === undefined);
+/** Returns whether it matters which of one operation's matches is applied. For `set paid = true`, any will do. */
+function losesLeg(update: PlanNode, explained: Explained, legCount: number): boolean {
+  if (sharesTable(update, explained)) return true;
+  const nodes = listNodes(explained.Plan);
+  // A statement that joins the legs, but reads only what they share, repeats each match once per leg.
+  const repeatsPerLeg =
+    hasRowPerLeg(update, nodes) && !legValuePattern.test(JSON.stringify(explained.Plan));
+  if (repeatsPerLeg && !exceedsMatches(update, explained, legCount)) return false;
+  const joined = listJoined(update);
+  const comesFromLegs = (node: PlanNode) => hasRowPerLeg(node, nodes, () => false);
+  return listAssignedValues(update).some((value) => {
+    const isRead = (node: PlanNode) => readsNode(value.replaceAll(operationValuePattern, ""), node);
+    // In `total + products.price`, the leg may have chosen the product.
+    const aliases = new Set([update, ...joined].filter(isRead).map(({ Alias }) => Alias));
+    return aliases.size > 1 || joined.filter(isRead).some(comesFromLegs);
+  });
 }
 
 /** Matches comments, strings and quoted names, and then words, punctuation and the end of the text. */

@@ -21,7 +21,7 @@ export type BatchNeeds = {
   readonly keys: Set<string>;
   /** Set once an operation had to be undone. Until then, one that seems to fit pays for no subtransaction. */
   savepoints: boolean;
-  /** Set if the clock or another writer has changed a rule's value, or if a new row starts beyond a limit. */
+  /** Set if the clock or another writer has changed a rule's value, a new row starts beyond a limit, or an update has matched a row twice. */
   serialCause: string | undefined;
 };
 

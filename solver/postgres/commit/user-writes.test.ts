@@ -215,6 +215,100 @@ test.for([
   expect(await db.sql("select n from totals")).toEqual([[-15]]);
 });
 
+describe("a total of two accounts", () => {
+  const setup = `${accountsTableSql}; create table totals as select 'kept' as note, 0 as n, 5 as fee;
+    create unique index on totals (note); create table seen as select account, note, 0 as n from accounts;
+    create table lines (id text, note text, n int); create table prices as select 'kept' as note, 5 as price;
+    create view ruled as table totals;
+    create rule instead as on update to ruled do instead update totals set n = new.n where note = old.note`;
+  const operations = {
+    spend: { takes: ["source"], amount: "amount" },
+    both: { takes: ["source", "target"], amount: "amount" },
+  };
+  const grouped = (filter = "true") =>
+    `(select account, sum(delta) as d from admitted where ${filter} group by 1) a`;
+  const byNote = (filter = "true") =>
+    `(select note, sum(delta) as d from admitted join accounts using (account) where ${filter} group by 1) a`;
+  const notes = "(select note from admitted join accounts using (account))";
+  const addLines = "insert into lines select operation_id, 'kept', delta from admitted";
+
+  async function run(writes: readonly string[], rows: readonly string[]) {
+    const db = await createDatabase(setup);
+    const batch = rows.map((row, id) => {
+      const [operation, source, target = ""] = row.split(" ");
+      return `${id},${operation},${source},${target},5\n`;
+    });
+    const { exitCode, stderr } = await db.admit({
+      "rules.json": createRulesFile({ operations, writes }).text,
+      "batch.csv": `id,operation,source,target,amount\n${batch.join("")}`,
+    });
+    const [[total] = []] = await db.sql("select n from totals");
+    return { exitCode, stderr, total };
+  }
+
+  // biome-ignore format: one case per line.
+  const byLeg = [
+    [`with u as (update seen s set n = n + d from ${grouped()} where a.account = s.account returning note, d) update totals t set n = n + d from u where u.note = t.note`],
+    [addLines, "update totals t set n = t.n + l.n from lines l where l.note = t.note and l.id in (select operation_id from admitted)"],
+    [addLines, "update totals t set n = t.n + l.n from lines l where l.note = t.note", "delete from lines"],
+    [addLines, "update totals t set n = t.n + l.n from admitted a join lines l on l.id = a.operation_id where l.note = t.note"],
+    [`update totals t set n = n + d from ${grouped()} join accounts b using (account) where b.note = t.note`],
+    [`with u as (update totals t set n = n + d from ${byNote("account = 'ann'")} where a.note = t.note) update totals t set n = n + d from ${byNote("account <> 'ann'")} where a.note = t.note`],
+  ].map((writes) => [writes] as const);
+
+  // biome-ignore format: one case per line.
+  const byOperation = [
+    "update totals set n = n - 5",
+    `update totals set n = n - fee where note in ${notes}`,
+    `update totals t set (n, fee) = (n - price, 5) from prices p where p.note = t.note and t.note in ${notes}`,
+    `update totals t set n = n - (select price from prices p where p.note = t.note) where note in ${notes}`,
+    "update totals t set n = n - 5 from (select distinct operation_id, note from admitted join accounts using (account)) a where a.note = t.note",
+    `update totals t set n = n - fee from ${byNote()} where a.note = t.note`,
+    `insert into totals select note, 0, 0 from ${byNote()} on conflict (note) do update set n = totals.n - 5`,
+    `merge into totals t using ${byNote()} on a.note = t.note when matched then update set n = coalesce(n, 0) - 5`,
+    "update ruled t set n = n + delta from admitted where t.note = 'kept'",
+  ].map((write) => [[write]] as const);
+
+  test.for([...byLeg, ...byOperation])(
+    "counts every operation of a batch with %j",
+    async ([writes]) => {
+      expect(await run(writes, ["spend ann", "spend bo", "spend ann"])).toEqual({
+        exitCode: 0,
+        stderr: expect.stringContaining("one at a time"),
+        total: -15,
+      });
+    },
+  );
+
+  test.for(byLeg)("fails an operation whose second leg would be lost with %j", async ([writes]) => {
+    expect(await run(writes, ["both ann bo"])).toMatchObject({
+      stderr: expect.stringContaining("matches one row with several legs"),
+      total: 0,
+    });
+  });
+
+  test("an update of a view with a rewrite rule runs for an operation with two legs", async () => {
+    const write = "update ruled t set n = n + delta from admitted where account = 'bo'";
+    expect(await run([write], ["both ann bo"])).toMatchObject({ exitCode: 0, total: -5 });
+  });
+
+  // biome-ignore format: one case per line.
+  test.for([
+    `update totals t set n = n + d from ${byNote()} where a.note = t.note`,
+    `with a as materialized (select * from ${byNote()}) update totals t set n = n + d from a where a.note = t.note`,
+    "update totals set n = n - 5 * (select count(*) from admitted)",
+    `update totals set n = fee - 20 where note in ${notes}`,
+    `update totals set n = least(n, -15) where note in ${notes}`,
+    "update totals t set n = n + d from (select note, operation, sum(delta) as d from admitted join accounts using (account) group by 1, 2) a where a.note = t.note",
+  ])("keeps the batch together with %s", async (write) => {
+    expect(await run([write], ["spend ann", "spend bo", "spend ann"])).toEqual({
+      exitCode: 0,
+      stderr: expect.not.stringContaining("one at a time"),
+      total: -15,
+    });
+  });
+});
+
 test.for([[0], [{ sql: "0" }]])(
   "with the limit %j, triggers see a new row's initial balance and then its change",
   async ([atLeast]) => {

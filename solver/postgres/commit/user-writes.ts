@@ -12,14 +12,14 @@ import { expandCode, hasRelativeTime } from "../table/user-code.ts";
 import type { TransactionClient, WriteCallback } from "../types.ts";
 import type { EncodedOperation } from "./admitted-operations.ts";
 import { encodeLegs, listAdmittedColumns, mayReadInput, selectAdmitted } from "./admitted-table.ts";
-import { prepareLegCheck } from "./lost-legs.ts";
+import { checkMatches, prepareLegCheck } from "./lost-legs.ts";
 
 /** The user's own writes, which run in a batch's transaction after the balances have changed. */
 export type UserWrites = {
   /** The `writes` of the JSON rules, each preceded by the definition of `admitted`. */
   readonly statements: readonly SqlStatement[];
-  /** For each statement that could drop a leg, the request that replaces it if there are several legs. */
-  readonly legChecks: readonly (QueryRequest | undefined)[];
+  /** For each statement that could drop a leg, the statement that replaces it if there are several legs. */
+  readonly legChecks: readonly (SqlStatement | undefined)[];
   readonly callback: WriteCallback | undefined;
   /** Whether the operations' inputs are needed. They are the costliest part to encode and to parse. */
   readonly readsInput: boolean;
@@ -51,7 +51,7 @@ export async function prepareUserWrites(
     return `with ${match?.[1] ?? ""} admitted as (${selectAdmitted(table, "$1")})\n${rest}`;
   });
   const prepared: SqlStatement[] = [];
-  const legChecks: (QueryRequest | undefined)[] = [];
+  const legChecks: (SqlStatement | undefined)[] = [];
   for (const [index, text] of statements.entries()) {
     const plan = await session({ text: `explain verbose ${text}`, values: ["[]"] }).catch(
       (error: unknown) => {
@@ -71,7 +71,7 @@ export async function prepareUserWrites(
     readsInput ||= mayReadInput(writes[index] ?? "", plan.join());
     const isPrepared = !hasRelativeTime(await expandCode(session, writes[index] ?? ""));
     prepared.push({ text, isUserCode: true, name: isPrepared ? `write ${index}` : undefined });
-    legChecks.push(await prepareLegCheck(session, text, index));
+    legChecks.push(await prepareLegCheck(session, text));
   }
   return { statements: prepared, legChecks, callback, readsInput };
 }
@@ -93,7 +93,11 @@ export function bindWrites(
   const values = [encodeLegs(operations, earlierCount)];
   const hasSeveralLegs = operations.length > 1 || operations.some(({ legs }) => legs.length > 1);
   const checks = hasSeveralLegs ? userWrites.legChecks : [];
-  return userWrites.statements.map((each, index) => ({ ...(checks[index] ?? each), values }));
+  return userWrites.statements.map((statement, index): QueryRequest => {
+    const check = checks[index];
+    if (check === undefined) return { ...statement, values };
+    return { ...check, values, onRows: (rows) => checkMatches(rows, index, operations) };
+  });
 }
 
 /** Names the empty fields of the input if a write failed to cast an empty string. Returns any other error unchanged. */
