@@ -3,7 +3,7 @@
 
 import { shortenMiddle } from "./abridge.ts";
 
-/** What a body has at each path. The items of a list share one path. */
+/** What a response has at each path. The items of a list share one path. Only `header` and `cookie` start with a letter. */
 export type ResponseStructure = ReadonlyMap<string, PathContent>;
 
 type PathContent = {
@@ -16,9 +16,15 @@ type StructureDifference = { readonly path: string; readonly text: string };
 
 const partCharactersMax = 60;
 
-export function readStructure(documents: readonly unknown[]): ResponseStructure {
+export function readStructure(
+  documents: readonly unknown[],
+  metadata: Record<"header" | "cookie", Readonly<Record<string, string>>>,
+): ResponseStructure {
   const structure = new Map<string, PathContent>();
-  const pending = documents.map((value) => ({ path: "", value }));
+  const pending = [
+    ...documents.map((value) => ({ path: "", value })),
+    ...Object.entries(metadata).map(([path, value]) => ({ path, value })),
+  ];
   for (const { path, value } of pending) {
     const { parts, values }: PathContent = structure.get(path) ?? {
       parts: new Set(),
@@ -51,7 +57,11 @@ export function listStructureDifferences(
 }
 
 export function formatPlace(path: string): string {
-  return path === "" ? "its response" : `the member ${path.replace(/^\./, "")}`;
+  if (path === "") return "its response";
+  if (/^\w+$/.test(path)) return `its ${path}s`;
+  return /^\w/.test(path)
+    ? `the ${path.replace(".", " ")}`
+    : `the member ${path.replace(/^\./, "")}`;
 }
 
 /** Returns each member or item with its segment of a path. A name with a digit may be an id. */

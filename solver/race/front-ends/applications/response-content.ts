@@ -1,6 +1,7 @@
 // Reads what a verdict needs from a response apart from the status: errors, structure and credentials.
 
 import type { IncomingHttpHeaders } from "node:http";
+import querystring from "node:querystring";
 import { readStructure } from "../../common/response-structure.ts";
 import { maskVaryingWords } from "../../drivers/call-failures.ts";
 import type { Reply, Token } from "../../drivers/reply.ts";
@@ -27,6 +28,9 @@ const webTokenPattern = /^eyJ[\w-]+\.[\w-]*\./;
 const harmlessNamePattern =
   /(?:req(?:uest)?|correlation|span)[_-]?id$|trace|etag|cursor|[cx]srf|flash|messages/i;
 
+/** The headers in which an application, and not its server, tells the outcome of a request. */
+const outcomeHeaderPattern = /^(?:h?x-|retry-after$|warning$)/;
+
 /** `sent` has the headers of the request. A cookie or header that it already had is renewed, and no new credential. */
 export function readResponseContent(
   body: string,
@@ -42,12 +46,14 @@ export function readResponseContent(
       .split(";")
       .map((pair) => toCookie(pair)[0]),
   ];
-  const headerFields = [
-    ...(headers["set-cookie"] ?? []).map(toCookie),
-    ...Object.keys(headers)
-      .filter((name) => /^location$|token|authorization/.test(name))
-      .map((name): Field => [name, String(headers[name])]),
-  ].filter(([name]) => !sentNames.includes(name));
+  const cookies = (headers["set-cookie"] ?? []).map(toCookie);
+  const selectHeaders = (pattern: RegExp) =>
+    Object.keys(headers)
+      .filter((name) => pattern.test(name))
+      .map((name): Field => [name, String(headers[name])]);
+  const headerFields = [...cookies, ...selectHeaders(/^location$|token|authorization/)].filter(
+    ([name]) => !sentNames.includes(name),
+  );
   const documents = parts.map(({ document }) => document);
   const errors = new Set(
     documents.flat().flatMap((one) => [...listGraphqlErrors(one), ...listJsonRpcErrors(one)]),
@@ -56,9 +62,20 @@ export function readResponseContent(
     errors: errors.size === 0 ? undefined : [...errors].sort().join(", "),
     structure: readStructure(
       documents.map((one, index) => (one === undefined ? texts[index] : one)),
+      { header: toWordValues(selectHeaders(outcomeHeaderPattern)), cookie: toWordValues(cookies) },
     ),
     tokens: [...parts.flatMap(({ fields }) => fields), ...headerFields].flatMap(listTokens),
   };
+}
+
+/** Empties the values that have a digit, because durations, counters and ids say nothing about the outcome. */
+function toWordValues(fields: readonly Field[]): Record<string, string> {
+  return Object.fromEntries(
+    fields.map(([name, value]) => {
+      const text = querystring.unescape(value);
+      return [name, /\d/.test(text) ? "" : text];
+    }),
+  );
 }
 
 function listEventData(stream: string): readonly string[] {

@@ -122,6 +122,9 @@ test.for<[string, string]>([
   ["/message", "the value of a first request in the member message"],
   ["/order", "the value of a first request in the member order"],
   ["/gift", "the value of a first request in the member gift"],
+  ["/header", "nothing instead of the member x-error in its headers"],
+  ["/trigger", '"saved" instead of "failed" in the header hx-trigger'],
+  ["/flash", '"Now redeemed" instead of "Already used" in the cookie flash'],
 ])("%s differs if only a value shows the refusal: a call gets %s", async ([path, difference]) => {
   const { races, out, status } = await scan(path);
   expect([races, status]).toEqual([[`differs #1 GET ${path} twice`], 0]);
@@ -134,7 +137,7 @@ test("two requests that are both told ok are BROKEN if the value of one is lost"
   expect(out).toContain("but slots.holder keeps the value of only one");
 });
 
-test.for(["/generated/kim /generated/lee", "/guarded", "/reload"])(
+test.for(["/generated/kim /generated/lee", "/guarded", "/reload", "/timed"])(
   "the values in the responses to %s are no finding",
   async (paths) => {
     const { races } = await scan(paths);
