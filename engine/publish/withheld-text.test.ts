@@ -17,9 +17,20 @@ const csv = ["name,pay,share,active", ...people.map((row) => Object.values(row).
 const json = JSON.stringify(people, null, 2);
 const toScript = (value: unknown) =>
   transformSync(`show(${JSON.stringify(value)})`, { minify: true }).code;
-const toTable = (rows: typeof people) =>
+const toTable = (rows: readonly object[]) =>
   rows.map((row) => `<tr><td>${Object.values(row).join("</td><td>")}</td></tr>`).join("");
 const numbers = Array.from({ length: 200 }, (_, at) => at).join(" ");
+const names = people.map(({ name }) => name).join(" ");
+const shuffled = people.map((_, at) => people[(at * 17) % people.length] ?? { name: "", pay: 0 });
+const ranking = shuffled.map(({ name, pay }) => ({ pay, name }));
+const grouped = shuffled.map(({ name, pay }) => ({ pay: pay.toLocaleString("en"), name }));
+const withCents = ranking.map(({ pay, name }) => ({ pay: pay + 0.25, name }));
+const spell = (toCell: (pay: number) => string) =>
+  ["heading", ...people.map(({ name, pay }) => name + toCell(pay))].join("\n");
+const filler = Array.from({ length: 2000 }, (_, at) => `Other,${100_001 + at},0.5,false\n`).join(
+  "",
+);
+const longCsv = csv.replace("\n", `\n${filler}`);
 
 // biome-ignore format: one case per line
 test.for([
@@ -34,7 +45,19 @@ test.for([
   ["all of a short file", "suspected", "a.csv", "pay\n52000\n61000\n58000\n", "52000, 61000, 58000", ""],
   ["one row", "absent", "a.csv", csv, toTable(people.slice(0, 1)), ""],
   ["a table of a public output with the same rows", "absent", "a.csv", csv, toTable(people), json],
-  ["only the public names", "absent", "a.csv", csv, people.map(({ name }) => name).join(" "), ""],
+  ["sorted rows with fewer and swapped columns", "suspected", "a.csv", csv, toTable(ranking), ""],
+  ["the top ten rows of JSON", "suspected", "a.json", json, toScript(ranking.slice(0, 10)), ""],
+  ["rows with grouped digits", "suspected", "a.csv", csv, toTable(grouped), ""],
+  ["rows of a file with decimal commas", "suspected", "a.csv", spell((pay) => `;${pay},25`), toTable(withCents), ""],
+  ["rows of a file with grouped digits", "suspected", "a.csv", spell((pay) => `,"${pay / 1000},000.25"`), toTable(withCents), ""],
+  ["rows of a file with spaces in numbers", "suspected", "a.csv", spell((pay) => `;${pay / 1000}\u202f000,25`), toTable(withCents), ""],
+  ["rows of a file with exponents", "suspected", "a.csv", spell((pay) => `,${pay / 10_000}E+04`), toTable(ranking), ""],
+  ["the last rows of a long file", "suspected", "a.csv", longCsv, toTable(people), ""],
+  ["one column, as in a chart", "suspected", "a.csv", csv, toScript(people.map(({ pay }) => pay)), ""],
+  ["only the public names", "absent", "a.csv", csv, names, names],
+  ["the same values without their rows", "absent", "a.csv", csv, toScript(shuffled.map(({ pay }) => pay)), ""],
+  ["the words of prose in another order", "absent", "a.txt", csv, toTable(ranking), ""],
+  ["code points that equal some long ids", "absent", "a.csv", longCsv, toScript(people.map((_, at) => 101_000 + 3 * at)), ""],
   ["line numbers that equal the ids", "absent", "a.csv", `id,ill\n${numbers.replaceAll(" ", ",no\n")}`, numbers, ""],
 ] as const)("in %s, withheld text is %s", ([, expected, name, content, page, published]) => {
   const match = createTextFinder(new Map([[name, Buffer.from(content)]]), [Buffer.from(published)])(page);

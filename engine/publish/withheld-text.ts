@@ -1,6 +1,7 @@
 import { decodeText } from "@receipts/formats/tables/decode-text.ts";
 import { isTableName } from "../results/result-value.ts";
 import { decodedBytesMax } from "./packed-files.ts";
+import { createValueFinder, listDistinctiveValues } from "./withheld-values.ts";
 
 // A build can turn a withheld file into a script, a table or a search index. Its words then keep their order, whatever
 // syntax surrounds them, so this compares sequences of words and skips all words that no withheld file has.
@@ -10,8 +11,13 @@ export type TextMatch = { readonly name: string; readonly isCertain: boolean };
 
 type WantedFile = { readonly name: string; readonly phrases: ReadonlySet<string> };
 
-/** Only the start of a withheld file is searched for. */
+type Sample = ReturnType<typeof readSample>;
+
+/** Phrases are taken only from the start of a withheld file. */
 const sampledWordsMax = 1000;
+
+/** The words of all withheld tables and JSON files among which values are taken. */
+const dataWordsMax = 200_000;
 
 /** A phrase has this many words, or all words of a shorter file. */
 const phraseWordsMax = 6;
@@ -22,24 +28,53 @@ const phraseLengthMin = 17;
 const suspectPhrasesMin = 5;
 const certainPhrasesMin = 20;
 
-const wordPattern = /(?<number>\d*\.?\d+(?:e[+-]?\d+)?)|\\[nrt]|\p{L}+/gu;
+const wordPattern = /(?<number>\d*\.?\d+(?:[eE][+-]?\d+)?)|\\[nrt]|\p{L}+/gu;
 
 /** Escapes, and the booleans, which a minifier writes as `!0` and `!1`. */
 const ignoredWord = /^(?:\\.|true|false|0|1)$/;
 
-/** Returns a function that finds the text of a withheld file. A phrase counts only if no public file has one of its words. */
+const digitGroupPattern = /(?<=\d),(?=\d{3}(?!\d))/g;
+
+/** Matches a number with a comma that fills a cell, as in `"1,234.5"` or `;1.234,5;`. */
+const commaNumberPattern = /(?<=[";\t]-?)\d[\d.\p{Zs}]*,[\d.,]+(?=[";\t]|$)/gmu;
+
+/** Returns a function that finds the text or the values of a withheld file. Words that a public file has are no evidence. */
 export function createTextFinder(
   withheld: ReadonlyMap<string, Buffer>,
   publicFiles: readonly Buffer[],
 ): (text: string) => TextMatch | undefined {
-  const samples = [...withheld].map(([name, bytes]) => readSample(name, bytes));
+  const wordsPerFile = dataWordsMax / [...withheld.keys()].filter(isDataName).length;
+  const samples = [...withheld].map(([name, bytes]) => readSample(name, bytes, wordsPerFile));
+  const privateWords = new Set(
+    samples.flatMap(({ words, values }) => [...words, ...values.flat()]),
+  );
+  for (const bytes of privateWords.size > 0 ? publicFiles : [])
+    for (const word of readWords(bytes.toString("utf8", 0, decodedBytesMax)))
+      privateWords.delete(word);
+  const findPhrases = createPhraseFinder(samples, privateWords);
+  const findValues = createValueFinder(
+    samples.flatMap(({ name, values }) =>
+      values.map((each) => ({ name, values: each.filter((value) => privateWords.has(value)) })),
+    ),
+  );
+  return (text) => {
+    const match = findPhrases(text);
+    if (match !== undefined) return match;
+    // A comma may separate two values, or the thousands of one.
+    const [name] = [...new Set([text, text.replaceAll(digitGroupPattern, "")])].flatMap(
+      (each) => findValues(readWords(each)) ?? [],
+    );
+    return name === undefined ? undefined : { name, isCertain: false };
+  };
+}
+
+function createPhraseFinder(
+  samples: readonly Sample[],
+  privateWords: ReadonlySet<string>,
+): (text: string) => TextMatch | undefined {
   const vocabulary = new Set(samples.flatMap(({ words }) => words));
   // A conversion to JSON repeats the headings of a table in every row.
   for (const word of samples.flatMap(({ headings }) => headings)) vocabulary.delete(word);
-  const privateWords = new Set(vocabulary);
-  for (const bytes of vocabulary.size > 0 ? publicFiles : [])
-    for (const word of readWords(bytes.toString("utf8", 0, decodedBytesMax)))
-      privateWords.delete(word);
   const wanted = samples.map(({ name, words }) => {
     const known = words.filter((word) => vocabulary.has(word));
     const size = Math.min(known.length, phraseWordsMax);
@@ -81,17 +116,39 @@ function rateMatch(
   return { name, isCertain: count >= Math.max(certainPhrasesMin, phrases.size / 2) };
 }
 
-function readSample(name: string, bytes: Buffer) {
+function isDataName(name: string): boolean {
+  return /\.(?:[ct]sv|(?:geo|nd)?jsonl?)$/i.test(name);
+}
+
+function readSample(name: string, bytes: Buffer, dataWords: number) {
   const decoded = decodeText(bytes);
   // The ASCII words and numbers of an unknown encoding can still be found.
   const content = decoded.ok ? decoded.value.text : bytes.toString();
   // An export can pad text with NUL, but a binary file has other control characters too.
   const isBinary = content.includes("\0") && /[^\P{Cc}\s\0]/u.test(content);
   const text = isBinary ? "" : content;
-  const words: string[] = [];
-  for (const word of readWords(text)) if (words.push(word) === sampledWordsMax) break;
   const headings = isTableName(name) ? [...readWords(/^.*/.exec(text)?.[0] ?? "")] : [];
-  return { name, words, headings };
+  // Any two texts in one language have words in common, so only data is searched for by its values.
+  const spellings = isDataName(name)
+    ? [text, text.replaceAll(commaNumberPattern, toPlainNumber)]
+    : [];
+  const values = [...new Set(spellings)].map((each) =>
+    listDistinctiveValues(readFirstWords(each, Math.max(sampledWordsMax, dataWords))),
+  );
+  return { name, words: readFirstWords(text, sampledWordsMax), values, headings };
+}
+
+function toPlainNumber(text: string): string {
+  const hasDigitGroups = /^\d{1,3}(?:,\d{3})+(?:\.\d+)?$/.test(text);
+  return hasDigitGroups
+    ? text.replaceAll(",", "")
+    : text.replaceAll(/[.\s]/g, "").replace(",", ".");
+}
+
+function readFirstWords(text: string, count: number): readonly string[] {
+  const words: string[] = [];
+  for (const word of readWords(text)) if (words.push(word) >= count) break;
+  return words;
 }
 
 /** Yields the words of a text. Numbers get one spelling, because a minifier writes 52000 as `52e3`. */
