@@ -9,7 +9,7 @@ import * as sql from "../table/statements.ts";
 import type { BalanceTable } from "../table/table.ts";
 import type { EncodedOperation } from "./admitted-operations.ts";
 import { findBalanceWriteWarning } from "./balance-writes.ts";
-import { RepeatedMatchConflict } from "./lost-legs.ts";
+import { restartAfterRepeatedMatch } from "./lost-legs.ts";
 import { createRows } from "./new-rows.ts";
 import { TransactionConflict } from "./retry.ts";
 import type { Transaction } from "./transaction.ts";
@@ -53,7 +53,7 @@ export async function startWrites(
     ...bindWrites(userWrites, operations, earlierCount),
     ...(callback === undefined ? closing : []),
   ]).catch((error: unknown) => {
-    if (error instanceof RepeatedMatchConflict) needs.serialCause = error.message;
+    restartAfterRepeatedMatch(error, operations, needs);
     const isDuplicateId =
       error instanceof QueryFailure && error.sqlState === "23505" && error.table === ids.name;
     throw isDuplicateId

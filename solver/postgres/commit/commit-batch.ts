@@ -50,6 +50,7 @@ export function commitBatch(
     keys: new Set(scope.keys),
     savepoints: false,
     serialCause: undefined,
+    recheckedId: undefined,
   };
   const work = async (session: QuerySession, commit: () => Promise<void>) => {
     onStep?.(undefined);

@@ -10,8 +10,8 @@ import type { IdsTable } from "../table/ids-table.ts";
 import { findFilteredTables, findReach, findReads, inspectInTransaction } from "../table/reach.ts";
 import type { BalanceTable } from "../table/table.ts";
 import { findBalanceWriteWarning } from "./balance-writes.ts";
+import { findBatchHazard } from "./batch-hazards.ts";
 import type { TableModel } from "./model.ts";
-import { findBatchHazard } from "./repeated-updates.ts";
 import { findSerialCause } from "./serial-cause.ts";
 import { bindWrites, toEmbeddedInsert, type UserWrites } from "./user-writes.ts";
 

@@ -4,8 +4,10 @@ import type { EncodedOperation } from "./admitted-operations.ts";
 import { legValuePattern, operationValuePattern } from "./admitted-table.ts";
 import {
   type Explained,
+  hasRowPerLeg,
   isGrouping,
   listAssignedValues,
+  listConditions,
   listInputs,
   listJoined,
   listNodes,
@@ -13,15 +15,20 @@ import {
   parsePlans,
   readsNode,
 } from "./query-plan.ts";
-import { hasRowPerLeg } from "./repeated-updates.ts";
 import { TransactionConflict } from "./retry.ts";
 
 // Deciding operations one at a time does not separate the legs of one operation, and legs can reach an `update` through
 // groups and other tables. Unless its plan shows that it matches each row once, an `update` runs under `explain analyze`,
 // which reports how many rows its join has produced and how many it has updated.
 
-/** Restarts a batch, which must then be decided one operation at a time. */
-export class RepeatedMatchConflict extends TransactionConflict {}
+class RepeatedMatchError extends AdmissionError {
+  constructor(index: number) {
+    super(
+      "operation",
+      `The statement at /writes/${index} matches one row with several legs, and PostgreSQL would apply only one, so nothing was written. Update each row once, and group "admitted" by its key first, as in "from (select KEY, sum(delta) as change from admitted group by KEY) as a".`,
+    );
+  }
+}
 
 /** Returns a statement that runs `text` and returns the rows for `checkMatches`, or undefined if it needs no check. */
 export async function prepareLegCheck(
@@ -58,15 +65,27 @@ export function checkMatches(
     const repeated = listDoubtfulUpdates(explained).filter((each) =>
       exceedsMatches(each, explained, 1),
     );
-    if (repeated.length > 0 && operations.length > 1)
-      throw new RepeatedMatchConflict(
-        `the statement at /writes/${index} matched one row several times, and PostgreSQL would apply only one match; group by that row first`,
-      );
-    if (repeated.some((each) => losesLeg(each, explained, legCount)))
-      throw new AdmissionError(
-        "operation",
-        `The statement at /writes/${index} matches one row with several legs, and PostgreSQL would apply only one, so nothing was written. Update each row once, and group "admitted" by its key first, as in "from (select KEY, sum(delta) as change from admitted group by KEY) as a".`,
-      );
+    if (repeated.some((each) => operations.length > 1 || losesLeg(each, explained, legCount)))
+      throw new RepeatedMatchError(index);
+  }
+}
+
+/** Restarts the transaction if the writes of these operations have failed on a repeated match that may not recur. */
+export function restartAfterRepeatedMatch(
+  error: unknown,
+  operations: readonly EncodedOperation[],
+  needs: { serialCause: string | undefined; recheckedId: string | undefined },
+): void {
+  const isCardinalityViolation = error instanceof QueryFailure && error.sqlState === "21000";
+  if (operations.length > 1 && (error instanceof RepeatedMatchError || isCardinalityViolation)) {
+    needs.serialCause =
+      'a write matched one row with several operations; group "admitted" by that row first';
+    throw new TransactionConflict(needs.serialCause);
+  }
+  // A row that another writer deletes or changes during the update is counted like a repeated match.
+  if (error instanceof RepeatedMatchError && needs.recheckedId !== operations[0]?.id) {
+    needs.recheckedId = operations[0]?.id;
+    throw new TransactionConflict("other writers keep changing the rows of a write");
   }
 }
 
@@ -112,16 +131,13 @@ const columnSource = String.raw`\(?[\w"]+\.[\w"]+(?:\)::[\w ]+)?`;
 const equalColumnsPattern = new RegExp(String.raw`\(${columnSource} = ${columnSource}\)`);
 
 function joinsByEqualColumns(node: PlanNode): boolean {
-  return Object.entries(node).some(
-    ([name, value]) =>
-      /Cond|Filter/.test(name) && equalColumnsPattern.test(`${value}`) && !/ OR /.test(`${value}`),
-  );
+  return listConditions(node).some((each) => equalColumnsPattern.test(each) && !/ OR /.test(each));
 }
 
 /** Returns whether an update had more than `perRow` matches for each row that it updated. */
 function exceedsMatches(update: PlanNode, explained: Explained, perRow: number): boolean {
   const matched = listInputs(update).reduce((sum, each) => sum + (each["Actual Rows"] ?? 0), 0);
-  // A single match is skipped only if another writer has changed the row.
+  // A single match is skipped only by a trigger, or if another writer has changed the row.
   if (matched === 1 && !sharesTable(update, explained)) return false;
   // A trigger is called for a row that it skips, but not for a row that the statement has already updated.
   const calls = (explained.Triggers ?? [])

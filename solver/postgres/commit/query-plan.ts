@@ -69,3 +69,27 @@ export function listAssignedValues(update: PlanNode): readonly string[] {
 export function readsNode(value: string, { Alias }: PlanNode): boolean {
   return Alias !== undefined && new RegExp(`${toPattern(Alias)}"?\\.`).test(value);
 }
+
+/** Returns whether the node's rows come from legs, other than through a node that `mergesLegs`. */
+export function hasRowPerLeg(
+  node: PlanNode,
+  nodes: readonly PlanNode[],
+  mergesLegs = isGrouping,
+): boolean {
+  if (node["Function Name"] === "jsonb_array_elements") return true;
+  if (mergesLegs(node)) return false;
+  const inputs = [
+    ...nodes.filter((each) => each["Subplan Name"] === `CTE ${node["CTE Name"]}`),
+    ...listInputs(node),
+  ];
+  // A nested `with` query can reuse a name, which must not lead in a circle.
+  const others = nodes.filter((each) => !inputs.includes(each));
+  return inputs.some((input) => hasRowPerLeg(input, others, mergesLegs));
+}
+
+/** Lists the conditions by which a node joins or filters its rows. */
+export function listConditions(node: PlanNode): readonly string[] {
+  return Object.entries(node).flatMap(([name, value]) =>
+    /Cond|Filter/.test(name) ? `${value}` : [],
+  );
+}

@@ -23,6 +23,8 @@ export type BatchNeeds = {
   savepoints: boolean;
   /** Set if the clock or another writer has changed a rule's value, a new row starts beyond a limit, or an update has matched a row twice. */
   serialCause: string | undefined;
+  /** The operation whose update has dropped a match in an earlier attempt. It fails if that happens again. */
+  recheckedId: string | undefined;
 };
 
 /**

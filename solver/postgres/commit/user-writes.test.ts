@@ -267,6 +267,12 @@ describe("a total of two accounts", () => {
     `insert into totals select note, 0, 0 from ${byNote()} on conflict (note) do update set n = totals.n - 5`,
     `merge into totals t using ${byNote()} on a.note = t.note when matched then update set n = coalesce(n, 0) - 5`,
     "update ruled t set n = n + delta from admitted where t.note = 'kept'",
+    `insert into totals select note, -5, 0 from ${byNote()} on conflict (note) do update set n = totals.n + excluded.n`,
+    "insert into totals values ('kept', -5, 0) on conflict (note) do update set n = totals.n + excluded.n",
+    `update totals t set n = case when d < 0 then n - 5 else n end from ${byNote()} where a.note = t.note`,
+    `update totals set n = n - (select price from prices) where note in ${notes}`,
+    "update totals set n = n + (select delta from admitted)",
+    "insert into totals select 'kept', sum(delta), 0 from admitted group by ordinal on conflict (note) do update set n = totals.n + excluded.n",
   ].map((write) => [[write]] as const);
 
   test.for([...byLeg, ...byOperation])(
@@ -277,6 +283,33 @@ describe("a total of two accounts", () => {
         stderr: expect.stringContaining("one at a time"),
         total: -15,
       });
+    },
+  );
+
+  // biome-ignore format: one case per line.
+  test.for([
+    [[`update totals t set n = n + d from ${byNote()} where a.note = t.note and n + d >= -10`], -10],
+    [[`update totals t set n = case when n + d < -5 then 0 else n + d end from ${byNote()} where a.note = t.note`], -5],
+    [["insert into lines select account, 'bonus', 1 from admitted where not exists (select from lines where id = account)", "update totals set n = (select count(*) from lines)"], 2],
+  ] as const)("lets each operation see the earlier ones' rows in %j", async ([writes, total]) => {
+    expect(await run(writes, ["spend ann", "spend bo", "spend ann"])).toMatchObject({ exitCode: 0, total });
+  });
+
+  test.for(["delete from seen", "update seen set note = 'gone'"])(
+    "admits an operation if a row stops matching while its update waits for: %s",
+    async (change) => {
+      const db = await createDatabase(setup);
+      const writes = [
+        "update seen s set n = n + delta from admitted a where a.account = s.account and note = 'kept'",
+      ];
+      const { submit } = await db.open({ sources: [createRulesFile({ writes })] });
+      const other = await db.connect();
+      await other.query(`begin; ${change} where account = 'ann'`);
+      const submitted = submit(transfer("a", "ann", "bo", 5));
+      await db.waitUntilBlocked();
+      await other.query("commit");
+      expect(await submitted).toMatchObject({ verdict: "admitted" });
+      expect(await db.sql("select sum(n)::int from seen")).toEqual([[5]]);
     },
   );
 
@@ -297,6 +330,8 @@ describe("a total of two accounts", () => {
     `update totals t set n = n + d from ${byNote()} where a.note = t.note`,
     `with a as materialized (select * from ${byNote()}) update totals t set n = n + d from a where a.note = t.note`,
     "update totals set n = n - 5 * (select count(*) from admitted)",
+    `insert into totals select note, d, 0 from ${byNote()} on conflict (note) do update set n = totals.n + excluded.n`,
+    `update totals t set n = n + case when d < 0 then d else 0 end from ${byNote()} where a.note = t.note and fee = 5`,
     `update totals set n = fee - 20 where note in ${notes}`,
     `update totals set n = least(n, -15) where note in ${notes}`,
     "update totals t set n = n + d from (select note, operation, sum(delta) as d from admitted join accounts using (account) group by 1, 2) a where a.note = t.note",

@@ -34,7 +34,7 @@ export function readStructure(
     parts.add(describeValue(value));
     if (typeof value === "string" || typeof value === "number") values.add(value);
     for (const [name, member] of listMembers(value)) {
-      if (name !== "[]") parts.add(`the member ${name.slice(1)}`);
+      if (name !== "[]") parts.add(`the ${path in metadata ? path : "member"} ${name.slice(1)}`);
       pending.push({ path: `${path}${name}`, value: member });
     }
   }

@@ -65,3 +65,11 @@ test("the events of a stream have GraphQL errors and tokens", () => {
     tokens: [{ name: "access" }],
   });
 });
+
+test("a cookie that the request already had is not part of the response's structure", () => {
+  const headers = { "set-cookie": ["session=renewed; Path=/", "flash=saved"] };
+  const { structure } = readResponseContent("", headers, { cookie: "session=old" });
+  expect([...(structure?.keys() ?? [])].filter((path) => path.startsWith("cookie."))).toEqual([
+    "cookie.flash",
+  ]);
+});

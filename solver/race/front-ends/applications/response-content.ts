@@ -46,14 +46,16 @@ export function readResponseContent(
       .split(";")
       .map((pair) => toCookie(pair)[0]),
   ];
-  const cookies = (headers["set-cookie"] ?? []).map(toCookie);
+  const isNew = ([name]: Field) => !sentNames.includes(name);
+  const cookies = (headers["set-cookie"] ?? []).map(toCookie).filter(isNew);
   const selectHeaders = (pattern: RegExp) =>
     Object.keys(headers)
       .filter((name) => pattern.test(name))
       .map((name): Field => [name, String(headers[name])]);
-  const headerFields = [...cookies, ...selectHeaders(/^location$|token|authorization/)].filter(
-    ([name]) => !sentNames.includes(name),
-  );
+  const headerFields = [
+    ...cookies,
+    ...selectHeaders(/^location$|token|authorization/).filter(isNew),
+  ];
   const documents = parts.map(({ document }) => document);
   const errors = new Set(
     documents.flat().flatMap((one) => [...listGraphqlErrors(one), ...listJsonRpcErrors(one)]),

@@ -122,7 +122,7 @@ test.for<[string, string]>([
   ["/message", "the value of a first request in the member message"],
   ["/order", "the value of a first request in the member order"],
   ["/gift", "the value of a first request in the member gift"],
-  ["/header", "nothing instead of the member x-error in its headers"],
+  ["/header", "nothing instead of the header x-error in its headers"],
   ["/trigger", '"saved" instead of "failed" in the header hx-trigger'],
   ["/flash", '"Now redeemed" instead of "Already used" in the cookie flash'],
 ])("%s differs if only a value shows the refusal: a call gets %s", async ([path, difference]) => {

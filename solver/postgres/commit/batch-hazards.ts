@@ -1,0 +1,115 @@
+import type { QuerySession, SqlStatement } from "../session.ts";
+import { mentions } from "../table/user-code.ts";
+import {
+  hasRowPerLeg,
+  listAssignedValues,
+  listConditions,
+  listInputs,
+  listJoined,
+  listNodes,
+  type PlanNode,
+  parsePlans,
+  readsNode,
+} from "./query-plan.ts";
+
+// A write runs once per batch. This recognizes the common statements that are right for one operation, but give another
+// result for several. A wrong guess only costs speed, because the operations are then decided one at a time.
+
+type Write = {
+  readonly sql: string;
+  readonly nodes: readonly PlanNode[];
+  /** The names of the columns that its `set` clauses assign. */
+  readonly assigned: readonly string[];
+};
+
+const assignedPattern = /(?:\bset\b|,)\s*(?:"?(\w+)"?|\(([^()]*)\))\s*=/gi;
+
+/** Matches `n + 1` and `coalesce(n, 0) + 1`, with the column as its group. */
+const incrementPattern = /\b(\w+)"?(?:,\s*0\))?\s*[+-]\s*[\d.]+(?![\d.]|\s*[*/])/g;
+
+/** Matches a number other than zero in a verbose plan, such as `1` or `'-5'::integer`. */
+const constantPattern = /^\(?'?-?[\d.]*[1-9][\d.]*(?:$|'|\))/;
+
+/** Matches, in a verbose plan, a part of an expression that can grow with the batch. */
+const batchValuePattern = /jsonb_array_elements|CTE Scan|\b(?:sum|count|\w+_agg)\(/;
+
+/** Returns why one of the user's statements is right only for one operation at a time, if its plan shows that. */
+export async function findBatchHazard(
+  session: QuerySession,
+  { text: sql, values = [] }: SqlStatement,
+): Promise<string | undefined> {
+  if (!/\b(?:update|not)\b/i.test(sql)) return undefined;
+  const [rows] = await session({ text: `explain (verbose, format json) ${sql}`, values });
+  const nodes = parsePlans(rows).flatMap(({ Plan }) => listNodes(Plan));
+  const assigned = [...sql.matchAll(assignedPattern)].flatMap(
+    ([, name, list]) => (name ?? list)?.toLowerCase().match(/\w+/g) ?? [],
+  );
+  const write = { sql, nodes, assigned };
+  const updates = nodes.filter(isUpdate);
+  // PostgreSQL applies only one match of an `update`. An upsert or a `merge` fails instead.
+  if (updates.some((update) => hasRowPerLeg(update, nodes)))
+    return 'may match one row with several legs, and PostgreSQL would apply only one; group "admitted" by that row first';
+  if (updates.some((update) => addsFixedAmount(update, write)))
+    return 'would add to a column only once per batch; add a sum or a count over "admitted" instead';
+  return nodes.some((node) => testsOwnChange(node, write))
+    ? "tests the rows that it changes, so each operation must see the earlier ones"
+    : undefined;
+}
+
+function isUpdate({ Operation, "Conflict Resolution": resolution }: PlanNode): boolean {
+  return Operation === "Update" || Operation === "Merge" || resolution === "UPDATE";
+}
+
+/** Returns whether a column is computed from its old value and from constants or tables, but not from the batch. */
+function addsFixedAmount(update: PlanNode, write: Write): boolean {
+  const { sql, nodes, assigned } = write;
+  // No plan shows the assignments of an upsert or a `merge`.
+  const increments = [...sql.toLowerCase().matchAll(incrementPattern)];
+  if (increments.some(([, column = ""]) => assigned.includes(column))) return true;
+  if (update.Operation === "Insert") {
+    const inserted = listInputs(update).flatMap(({ Output = [] }) => Output);
+    return (
+      /[+-]\s*excluded\.|excluded\.[\w"]+\s*\+/i.test(sql) &&
+      inserted.some((value) => constantPattern.test(value))
+    );
+  }
+  const subqueries = listJoined(update).filter((each) => each["Relation Name"] === undefined);
+  const initPlans = JSON.stringify(
+    nodes.filter((each) => each["Subplan Name"]?.startsWith("InitPlan")),
+  );
+  return listAccumulations(update, write).some(
+    (value) =>
+      !batchValuePattern.test(/\$\d|InitPlan/.test(value) ? value + initPlans : value) &&
+      !subqueries.some((each) => readsNode(value, each)),
+  );
+}
+
+/** Returns whether an insert depends on the rows that its table lacks, or an update on a total that it changes. */
+function testsOwnChange(node: PlanNode, write: Write): boolean {
+  const { sql, nodes, assigned } = write;
+  if (node.Operation === "Insert") {
+    const isScanned = nodes.some(
+      (each) => each.Operation === undefined && each["Relation Name"] === node["Relation Name"],
+    );
+    return isScanned && /\bnot\s+(?:exists|in)\b/i.test(sql);
+  }
+  const accumulations = listAccumulations(node, write);
+  const totals = assigned.filter((column) =>
+    accumulations.some((value) => mentions(value, column)),
+  );
+  const tests = [
+    ...listJoined(node).flatMap(listConditions),
+    ...accumulations.flatMap(
+      (value) => value.match(/\bWHEN .*? THEN|\b(?:GREATEST|LEAST)\(.*/g) ?? [],
+    ),
+  ];
+  return totals.some((column) => tests.some((test) => mentions(test, column)));
+}
+
+/** Lists the `set` expressions of an `update` that do arithmetic on an assigned column. */
+function listAccumulations(node: PlanNode, { assigned }: Write): readonly string[] {
+  return (node.Operation === "Update" ? listAssignedValues(node) : []).filter(
+    (value) =>
+      / (?:[-+*/]|\|\|) /.test(value) && assigned.some((column) => mentions(value, column)),
+  );
+}
