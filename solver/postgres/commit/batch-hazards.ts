@@ -2,9 +2,9 @@ import type { QuerySession, SqlStatement } from "../session.ts";
 import { mentions } from "../table/user-code.ts";
 import {
   hasRowPerLeg,
+  isGrouping,
   listAssignedValues,
   listConditions,
-  listInputs,
   listJoined,
   listNodes,
   type PlanNode,
@@ -27,19 +27,22 @@ const assignedPattern = /(?:\bset\b|,)\s*(?:"?(\w+)"?|\(([^()]*)\))\s*=/gi;
 /** Matches `n + 1` and `coalesce(n, 0) + 1`, with the column as its group. */
 const incrementPattern = /\b(\w+)"?(?:,\s*0\))?\s*[+-]\s*[\d.]+(?![\d.]|\s*[*/])/g;
 
+const addsExcludedPattern = /[+-]\s*excluded\.|excluded\.[\w"]+\s*\+/i;
+
 /** Matches a number other than zero in a verbose plan, such as `1` or `'-5'::integer`. */
 const constantPattern = /^\(?'?-?[\d.]*[1-9][\d.]*(?:$|'|\))/;
 
 /** Matches, in a verbose plan, a part of an expression that can grow with the batch. */
 const batchValuePattern = /jsonb_array_elements|CTE Scan|\b(?:sum|count|\w+_agg)\(/;
 
-/** Returns why one of the user's statements is right only for one operation at a time, if its plan shows that. */
+/** Returns why a write may be right only for one operation at a time. `sql` is its text without the definition of `admitted`. */
 export async function findBatchHazard(
   session: QuerySession,
-  { text: sql, values = [] }: SqlStatement,
+  { text, values = [] }: SqlStatement,
+  sql: string,
 ): Promise<string | undefined> {
-  if (!/\b(?:update|not)\b/i.test(sql)) return undefined;
-  const [rows] = await session({ text: `explain (verbose, format json) ${sql}`, values });
+  if (!/\b(?:update|not|max)\b/i.test(sql)) return undefined;
+  const [rows] = await session({ text: `explain (verbose, format json) ${text}`, values });
   const nodes = parsePlans(rows).flatMap(({ Plan }) => listNodes(Plan));
   const assigned = [...sql.matchAll(assignedPattern)].flatMap(
     ([, name, list]) => (name ?? list)?.toLowerCase().match(/\w+/g) ?? [],
@@ -50,7 +53,7 @@ export async function findBatchHazard(
   if (updates.some((update) => hasRowPerLeg(update, nodes)))
     return 'may match one row with several legs, and PostgreSQL would apply only one; group "admitted" by that row first';
   if (updates.some((update) => addsFixedAmount(update, write)))
-    return 'would add to a column only once per batch; add a sum or a count over "admitted" instead';
+    return 'may add to a column only once per batch; add a sum or a count over "admitted" instead';
   return nodes.some((node) => testsOwnChange(node, write))
     ? "tests the rows that it changes, so each operation must see the earlier ones"
     : undefined;
@@ -66,32 +69,33 @@ function addsFixedAmount(update: PlanNode, write: Write): boolean {
   // No plan shows the assignments of an upsert or a `merge`.
   const increments = [...sql.toLowerCase().matchAll(incrementPattern)];
   if (increments.some(([, column = ""]) => assigned.includes(column))) return true;
-  if (update.Operation === "Insert") {
-    const inserted = listInputs(update).flatMap(({ Output = [] }) => Output);
-    return (
-      /[+-]\s*excluded\.|excluded\.[\w"]+\s*\+/i.test(sql) &&
-      inserted.some((value) => constantPattern.test(value))
-    );
-  }
   const subqueries = listJoined(update).filter((each) => each["Relation Name"] === undefined);
+  const hasConstant = ({ Output = [] }: PlanNode) =>
+    Output.some((value) => constantPattern.test(value));
+  if (update.Operation === "Insert")
+    return addsExcludedPattern.test(sql) && subqueries.some(hasConstant);
+  const accumulations = listAccumulations(update, write);
+  if (accumulations.length > 0 && subqueries.filter(isGrouping).some(hasConstant)) return true;
   const initPlans = JSON.stringify(
     nodes.filter((each) => each["Subplan Name"]?.startsWith("InitPlan")),
   );
-  return listAccumulations(update, write).some(
+  return accumulations.some(
     (value) =>
       !batchValuePattern.test(/\$\d|InitPlan/.test(value) ? value + initPlans : value) &&
       !subqueries.some((each) => readsNode(value, each)),
   );
 }
 
-/** Returns whether an insert depends on the rows that its table lacks, or an update on a total that it changes. */
+/** Returns whether an insert depends on the rows that its table already has, or an update on a total that it changes. */
 function testsOwnChange(node: PlanNode, write: Write): boolean {
   const { sql, nodes, assigned } = write;
   if (node.Operation === "Insert") {
     const isScanned = nodes.some(
       (each) => each.Operation === undefined && each["Relation Name"] === node["Relation Name"],
     );
-    return isScanned && /\bnot\s+(?:exists|in)\b/i.test(sql);
+    // `max(n) + ordinal` already numbers a whole batch.
+    const numbersRows = /\bmax\(/i.test(sql) && !/\b(?:ordinal|row_number)\b/i.test(sql);
+    return isScanned && (numbersRows || /\bnot\s+(?:exists|in)\b/i.test(sql));
   }
   const accumulations = listAccumulations(node, write);
   const totals = assigned.filter((column) =>

@@ -135,9 +135,10 @@ async function planWrites(
   for (const [index, statement] of bindWrites(userWrites, [], 0).entries()) {
     const reach = await findReach(session, statement);
     const label = `the statement at /writes/${index}`;
-    const hazard = await findBatchHazard(session, statement);
+    const sql = sqls[index] ?? "";
+    const hazard = await findBatchHazard(session, statement, sql);
     const serialCause = hazard === undefined ? undefined : `${label} ${hazard}`;
-    writes.push({ ...reach, label, sql: sqls[index] ?? "", serialCause });
+    writes.push({ ...reach, label, sql, serialCause });
   }
   return writes;
 }

@@ -272,6 +272,8 @@ describe("a total of two accounts", () => {
     `update totals t set n = case when d < 0 then n - 5 else n end from ${byNote()} where a.note = t.note`,
     `update totals set n = n - (select price from prices) where note in ${notes}`,
     "update totals set n = n + (select delta from admitted)",
+    "insert into totals select note, -5, sum(delta) from admitted join accounts using (account) group by 1 on conflict (note) do update set n = totals.n + excluded.n",
+    "update totals t set n = n - k from (select note, 5 as k from admitted join accounts using (account) group by 1) a where a.note = t.note",
     "insert into totals select 'kept', sum(delta), 0 from admitted group by ordinal on conflict (note) do update set n = totals.n + excluded.n",
   ].map((write) => [[write]] as const);
 
@@ -291,6 +293,8 @@ describe("a total of two accounts", () => {
     [[`update totals t set n = n + d from ${byNote()} where a.note = t.note and n + d >= -10`], -10],
     [[`update totals t set n = case when n + d < -5 then 0 else n + d end from ${byNote()} where a.note = t.note`], -5],
     [["insert into lines select account, 'bonus', 1 from admitted where not exists (select from lines where id = account)", "update totals set n = (select count(*) from lines)"], 2],
+    [["insert into lines select account, 'number', (select coalesce(max(n), 0) + 1 from lines) from admitted", "update totals set n = (select max(n) from lines)"], 3],
+    [["insert into lines select account, 'number', (select coalesce(max(n), 0) from lines) + ordinal from admitted", "update totals set n = (select max(n) from lines)"], 3],
   ] as const)("lets each operation see the earlier ones' rows in %j", async ([writes, total]) => {
     expect(await run(writes, ["spend ann", "spend bo", "spend ann"])).toMatchObject({ exitCode: 0, total });
   });
