@@ -53,7 +53,7 @@ export async function startWrites(
     ...bindWrites(userWrites, operations, earlierCount),
     ...(callback === undefined ? closing : []),
   ]).catch((error: unknown) => {
-    restartAfterRepeatedMatch(error, operations, needs);
+    if (userWrites?.statements.length) restartAfterRepeatedMatch(error, operations, needs);
     const isDuplicateId =
       error instanceof QueryFailure && error.sqlState === "23505" && error.table === ids.name;
     throw isDuplicateId
