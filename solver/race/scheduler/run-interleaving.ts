@@ -12,6 +12,7 @@ import {
   getNextRequest,
   type Participant,
   type RaceCall,
+  type StatementRequest,
 } from "./participant.ts";
 import type { PoolSlots } from "./pool-slots.ts";
 import { type InterleavingState, waitUntilQuiet } from "./run-step.ts";
@@ -207,13 +208,10 @@ async function explainStuck(
 /** Cancels waiting statements and rolls back open transactions, so that the next interleaving can begin. */
 async function abortInterleaving(interleaving: InterleavingState): Promise<void> {
   const { dbState, participants, running } = interleaving;
-  for (const request of participants.flatMap(({ requests }) => [...requests])) {
-    if (!running.has(request)) {
-      request.settle({ ok: false, error: createAbandonedError() });
-      continue;
-    }
-    resumeProcess(request.session.process);
-    await dbState.observer.query("select pg_cancel_backend($1)", [request.session.process]);
+  abandonRequests(participants, (request) => !running.has(request));
+  for (const { session } of running.keys()) {
+    resumeProcess(session.process);
+    await dbState.observer.query("select pg_cancel_backend($1)", [session.process]);
   }
   const pendingBySession = new Map([...running].map(([{ session }, { done }]) => [session, done]));
   const rollbacks = dbState.sessions.flat().map(async (session) => {
@@ -221,4 +219,19 @@ async function abortInterleaving(interleaving: InterleavingState): Promise<void>
     if (session.state() !== "none") await session.send({ text: "rollback" });
   });
   await Promise.all([...rollbacks, ...pendingBySession.values()]);
+  // The cancellation may have hit one of the scheduler's own queries, or a write may have queued its commit meanwhile.
+  abandonRequests(participants, () => true);
+}
+
+/** Removes some of the unanswered requests, and fails them. */
+function abandonRequests(
+  participants: readonly Participant[],
+  isAbandoned: (request: StatementRequest) => boolean,
+): void {
+  for (const { requests } of participants) {
+    for (const request of requests.filter(isAbandoned)) {
+      requests.splice(requests.indexOf(request), 1);
+      request.settle({ ok: false, error: createAbandonedError() });
+    }
+  }
 }

@@ -476,6 +476,21 @@ test.for([
   },
 );
 
+test("a statement is answered if the scheduler's own query fails in its step", async () => {
+  const codes: unknown[] = [];
+  const calls = forBothCalls(async (pool) => {
+    const client = await pool.connect();
+    await client.query("set role pg_read_all_data");
+    await client.query("table stock").catch((error) => codes.push(error.code));
+    client.release();
+  });
+  // The query that reads the session's locks fails in the same way when the end of an interleaving cancels it.
+  const revoke = "revoke execute on function pg_lock_status from public";
+  const result = await runRace({ calls, schema: `${schema}; ${revoke}` });
+  expect(getCounts(result)).toEqual([expect.stringContaining("pg_lock_status")]);
+  expect(codes).toEqual(["57014", "57014"]);
+});
+
 test.for([
   ["changes the schema", ["create temp table scratch (n int)"]],
   ["changed the schema", ["do $$ begin create table if not exists extra (n int); end $$"]],
