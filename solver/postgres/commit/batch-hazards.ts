@@ -13,7 +13,7 @@ import {
 } from "./query-plan.ts";
 
 // A write runs once per batch. This recognizes the common statements that are right for one operation, but give another
-// result for several. A wrong guess only costs speed, because the operations are then decided one at a time.
+// result for several. A wrong guess refuses nothing: the operations are then decided one at a time, in arrival order.
 
 type Write = {
   readonly sql: string;

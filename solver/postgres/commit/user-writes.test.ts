@@ -299,6 +299,23 @@ describe("a total of two accounts", () => {
     expect(await run(writes, ["spend ann", "spend bo", "spend ann"])).toMatchObject({ exitCode: 0, total });
   });
 
+  test.for([
+    ["row_number() over (order by ordinal)", 3],
+    ["ordinal", 6],
+  ] as const)(
+    "one at a time, the maximum plus %s numbers three rows up to %i",
+    async ([position, total]) => {
+      const writes = [
+        `insert into lines select account, 'number', (select coalesce(max(n), 0) from lines) + ${position} from admitted`,
+        "update totals set n = (select max(n) from lines), fee = fee + 1",
+      ];
+      expect(await run(writes, ["spend ann", "spend bo", "spend ann"])).toMatchObject({
+        exitCode: 0,
+        total,
+      });
+    },
+  );
+
   test.for(["delete from seen", "update seen set note = 'gone'"])(
     "admits an operation if a row stops matching while its update waits for: %s",
     async (change) => {
