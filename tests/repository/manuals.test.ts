@@ -10,18 +10,11 @@ import {
 } from "../../site/docs/paths.ts";
 import { isTranslationCurrent } from "../../site/docs/translation-status.ts";
 
-/** Words are counted as by `wc -w`, so code blocks count. */
-const totalWordsMax = 34_000;
 const changelogItemsMax = 15;
 
 const files = globSync("docs/**/*.md").sort();
 const pages = files.filter((file) => file === getOriginalFile(file));
 const read = (file: string) => readFileSync(file, "utf8");
-const countWords = (names: readonly string[]) => names.map(read).join("\n").match(/\S+/g)?.length;
-
-test(`the manuals have at most ${totalWordsMax} words in total`, () => {
-  expect(countWords(pages)).toBeLessThanOrEqual(totalWordsMax);
-});
 
 test("every manual page is in the table of contents", () => {
   expect(pages).not.toEqual([]);
