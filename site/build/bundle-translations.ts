@@ -1,4 +1,4 @@
-import { languages } from "@receipts/formats/site/languages.ts";
+import { defaultLanguage, languages } from "@receipts/formats/site/languages.ts";
 
 /**
  * Returns a Vite plugin that replaces `importTranslations("NAME")` with static imports of that one module from each
@@ -10,9 +10,11 @@ export function bundleTranslations() {
     name: "bundle-translations",
     enforce: "pre" as const,
     transform(code: string, id: string) {
-      if (!id.includes("/site/i18n/messages/")) return undefined;
+      if (!id.includes("/site/i18n/")) return undefined;
       const replaced = code.replaceAll(/importTranslations\("([\w-]+)"\)/g, (_, name: string) => {
-        const files = languages.map((language) => `../${language}/${name}.ts`);
+        const files = languages
+          .filter((language) => language !== defaultLanguage)
+          .map((language) => `../${language}/${name}.ts`);
         return `import.meta.glob(${JSON.stringify(files)}, { eager: true })`;
       });
       return { code: replaced, map: null };

@@ -4,8 +4,8 @@ import { fileURLToPath } from "node:url";
 import { type Language, languages } from "@receipts/formats/site/languages.ts";
 import type { AstroIntegration } from "astro";
 import { Feed } from "feed";
-import { homeMessages } from "../i18n/messages/home.ts";
-import { layoutMessages } from "../i18n/messages/layout.ts";
+import { homeMessages } from "../i18n/en/home.ts";
+import { layoutMessages } from "../i18n/en/layout.ts";
 import { type FeedArticle, parseArticle } from "./article.ts";
 
 /**

@@ -2,8 +2,8 @@ import { fileURLToPath } from "node:url";
 import { resolveSettings } from "@receipts/astro/integration/settings.ts";
 import { createVirtualModules } from "@receipts/astro/integration/virtual-modules.ts";
 import type { AstroIntegration } from "astro";
+import { runMessages } from "../i18n/en/run.ts";
 import { mapLanguages } from "../i18n/fallback.ts";
-import { runMessages } from "../i18n/messages/run.ts";
 
 /**
  * Returns an Astro integration that configures the components of `@receipts/astro`. The package's own integration would

@@ -1,6 +1,6 @@
 import type { Language } from "@receipts/formats/site/languages.ts";
 import { escapeHtml } from "@receipts/formats/text/escape-html.ts";
-import { cardMessages } from "../i18n/messages/cards.ts";
+import { cardMessages } from "../i18n/en/cards.ts";
 import type { CardScene } from "./scenes.ts";
 
 /** The content of a social card. */

@@ -3,7 +3,7 @@ import type { Language } from "@receipts/formats/site/languages.ts";
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { walkInterleaving } from "@receipts/formats/solver/race-graph.ts";
-import { cardMessages } from "../i18n/messages/cards.ts";
+import { cardMessages } from "../i18n/en/cards.ts";
 import { listCompletedInterleavings } from "../views/race-explorer/completed-interleavings.ts";
 import { formatThousands } from "../views/yen.ts";
 

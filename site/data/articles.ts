@@ -1,7 +1,7 @@
 import { type CollectionEntry, getCollection } from "astro:content";
 import { defaultLanguage, type Language, languages } from "@receipts/formats/site/languages.ts";
 import { isTranslationCurrent } from "../docs/translation-status.ts";
-import { locales } from "../i18n/messages/locale.ts";
+import { locales } from "../i18n/en/locale.ts";
 import { interpolateFigures, type TextPart } from "./figures-in-text.ts";
 import { readRepositoryFile } from "./repository.ts";
 import { getEntryLanguage, getSlug, selectTranslations } from "./translated-entries.ts";

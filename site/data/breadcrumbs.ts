@@ -1,6 +1,6 @@
 import type { Language } from "@receipts/formats/site/languages.ts";
+import type { LayoutMessages } from "../i18n/en/layout.ts";
 import { pageLink } from "../i18n/links.ts";
-import type { LayoutMessages } from "../i18n/messages/layout.ts";
 
 /** One item of a breadcrumb trail. An item without a link has no page of its own. */
 export type BreadcrumbItem = { readonly label: string; readonly link?: string };

@@ -2,7 +2,7 @@ import { loadFigure } from "@receipts/astro/context/figure.ts";
 import { getLanguageContext } from "@receipts/astro/context/page.ts";
 import { failBuild } from "@receipts/astro/reading/fail-build.ts";
 import type { Language } from "@receipts/formats/site/languages.ts";
-import { spellNumber } from "../i18n/messages/locale.ts";
+import { spellNumber } from "../i18n/format.ts";
 import type { Attributes } from "../markup/markup.ts";
 import { getRuns } from "./runs.ts";
 

@@ -1,5 +1,5 @@
 import type { Language } from "@receipts/formats/site/languages.ts";
-import { runMessages } from "../i18n/messages/run.ts";
+import { runMessages } from "../i18n/en/run.ts";
 import { wereExecuted } from "./runs.ts";
 
 /**

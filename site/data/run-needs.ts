@@ -3,7 +3,7 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Language } from "@receipts/formats/site/languages.ts";
 import { getNpmRequirements, needsPostgres } from "@receipts/formats/site/run-requirements.ts";
 import { isSiteProgram, listMachineTools } from "@receipts/formats/site/run-tools.ts";
-import { runMessages } from "../i18n/messages/run.ts";
+import { runMessages } from "../i18n/en/run.ts";
 
 /** Returns the programs and packages that a run's command needs, each with its version. */
 export function listRunNeeds(run: Run, language: Language): readonly string[] {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { layoutMessages } from "../i18n/messages/layout.ts";
+import { layoutMessages } from "../i18n/en/layout.ts";
 import { tallyRuns } from "./run-tally.ts";
 
 // The verdict "good" means that a run reproduced its accepted output, and "unavailable" that it was not executed.

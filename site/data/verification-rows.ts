@@ -1,6 +1,6 @@
 import type { LedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
 import type { Verification } from "@receipts/formats/ledger/verification.ts";
-import type { LedgerMessages } from "../i18n/messages/ledger.ts";
+import type { LedgerMessages } from "../i18n/en/ledger.ts";
 import { formatLedgerAmount, getMemberName, shortenId } from "../views/ledger-text.ts";
 
 /** A table row for one check of the ledger verification, with the problems that the check found (its findings). */

@@ -1,5 +1,5 @@
 import type { Language } from "@receipts/formats/site/languages.ts";
-import { docsMessages } from "../i18n/messages/docs.ts";
+import { docsMessages } from "../i18n/en/docs.ts";
 import type { TreeNode } from "../markdown/tree.ts";
 
 /** Wraps a `text output` block in `<div class="output">`, so that readers do not mistake it for a command. */

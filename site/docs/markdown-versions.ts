@@ -7,8 +7,8 @@ import { getNotePath, listNotes, type Note } from "../data/articles.ts";
 import { extractExcerpt } from "../data/excerpt.ts";
 import { readRepositoryFile } from "../data/repository.ts";
 import { getRun } from "../data/runs.ts";
+import { runMessages } from "../i18n/en/run.ts";
 import { pageLink, runLink } from "../i18n/links.ts";
-import { runMessages } from "../i18n/messages/run.ts";
 import { conceptToMarkdown } from "./concept-to-markdown.ts";
 import { getDocsPages, renderDocsPage, toMarkdownVersion } from "./pages.ts";
 

@@ -6,7 +6,7 @@ import { renderHtml } from "../markup/html.ts";
 import { element } from "../markup/markup.ts";
 import { renderAnyOrderCost } from "../views/admission-figures.ts";
 import { renderRichText } from "../views/rich-text.ts";
-import { admissionMessages } from "./messages/admission.ts";
+import { admissionMessages } from "./en/admission.ts";
 import { emphasise, type RichText } from "./rich-text.ts";
 
 const accepted = ["escrow/admission.json", "parity/admission-parity.json"].map((name) =>

@@ -1,4 +1,4 @@
-import { accessibilityMessages } from "../i18n/messages/accessibility.ts";
+import { accessibilityMessages } from "../i18n/en/accessibility.ts";
 import { defineWidget, pageLanguage } from "./widget/define.ts";
 import { element, showStatus } from "./widget/elements.ts";
 import { fetchText } from "./widget/load.ts";

@@ -1,4 +1,4 @@
-import { copyMessages } from "../i18n/messages/copy.ts";
+import { copyMessages } from "../i18n/en/copy.ts";
 import { pageLanguage } from "./widget/define.ts";
 import { button, element } from "./widget/elements.ts";
 

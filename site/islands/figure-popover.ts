@@ -1,6 +1,6 @@
 import type { FigureMark } from "receipts/results/marks.ts";
+import { outputLineMessages } from "../i18n/en/output-line.ts";
 import { artifactLink } from "../i18n/links.ts";
-import { outputLineMessages } from "../i18n/messages/output-line.ts";
 import { findOutputLine, renderOutputLine } from "../views/output-line.ts";
 import { pageLanguage } from "./widget/define.ts";
 import { button, element } from "./widget/elements.ts";

@@ -1,4 +1,4 @@
-import { accessibilityMessages } from "../i18n/messages/accessibility.ts";
+import { accessibilityMessages } from "../i18n/en/accessibility.ts";
 import { element, type Markup } from "../markup/markup.ts";
 import {
   columnHead,

@@ -1,4 +1,4 @@
-import { locales } from "../i18n/messages/locale.ts";
+import { locales } from "../i18n/en/locale.ts";
 import { formatLocation, type TreeFile, type TreeNode, walk } from "./tree.ts";
 
 /** The products and protocols whose names may be followed by a version. */

@@ -1,5 +1,5 @@
 import { defaultLanguage, type Language, languages } from "@receipts/formats/site/languages.ts";
-import { locales } from "../i18n/messages/locale.ts";
+import { locales } from "../i18n/en/locale.ts";
 import { type TreeFile, type TreeNode, walk } from "./tree.ts";
 
 /** The time to study one diagram, table, listing or widget. */

@@ -2,7 +2,7 @@ import { defaultLanguage } from "@receipts/formats/site/languages.ts";
 import type { APIRoute } from "astro";
 import { listMarkdownVersions } from "../docs/markdown-versions.ts";
 import { createMarkdownUrlResolver, getDocsSidebar } from "../docs/pages.ts";
-import { layoutMessages } from "../i18n/messages/layout.ts";
+import { layoutMessages } from "../i18n/en/layout.ts";
 
 /** Lists the Markdown versions of the English documentation, in the format of llmstxt.org. */
 export const GET: APIRoute = async () => {

@@ -1,4 +1,4 @@
-import { searchTerms } from "../i18n/messages/search-terms.ts";
+import { searchTerms } from "../i18n/en/search-terms.ts";
 
 const synonymGroups = Object.values(searchTerms).flatMap(({ synonyms }) => synonyms);
 const preferredTerms = new Map(

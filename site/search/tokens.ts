@@ -1,4 +1,4 @@
-import { searchTerms } from "../i18n/messages/search-terms.ts";
+import { searchTerms } from "../i18n/en/search-terms.ts";
 import { normalizeSynonyms } from "./synonyms.ts";
 
 // A page may quote text in any language, so every search index applies the tokenization rules of all languages.

@@ -1,6 +1,6 @@
 import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
 import type { LineChart } from "../charts/growth.ts";
-import type { BenchmarkMessages } from "../i18n/messages/benchmark.ts";
+import type { BenchmarkMessages } from "../i18n/en/benchmark.ts";
 
 /** The workloads of `bench/admission/postgres.ts`, in the order of the legend. */
 const workloads = [

@@ -1,5 +1,5 @@
 import type { Admission, AdmissionPrice } from "@receipts/formats/solver/admission.ts";
-import type { AdmissionMessages } from "../i18n/messages/admission.ts";
+import type { AdmissionMessages } from "../i18n/en/admission.ts";
 import { element, type Markup, type MarkupElement, withSources } from "../markup/markup.ts";
 
 /**

@@ -1,5 +1,5 @@
 import type { Admission } from "@receipts/formats/solver/admission.ts";
-import type { AdmissionMessages } from "../i18n/messages/admission.ts";
+import type { AdmissionMessages } from "../i18n/en/admission.ts";
 import { createVerdictBadge, type Markup } from "../markup/markup.ts";
 import { renderRichText } from "./rich-text.ts";
 

@@ -10,7 +10,7 @@ import {
   layOutEscrowBands,
   listLineHeight,
 } from "../charts/escrow-bands.ts";
-import type { EscrowChartMessages } from "../i18n/messages/escrow-chart.ts";
+import type { EscrowChartMessages } from "../i18n/en/escrow-chart.ts";
 import { element, type Markup, type MarkupElement, withSources } from "../markup/markup.ts";
 
 type ChartOptions = {

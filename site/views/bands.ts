@@ -1,6 +1,6 @@
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 import { narrowFrame, wideFrame } from "../charts/escrow-bands.ts";
-import type { AdmissionMessages } from "../i18n/messages/admission.ts";
+import type { AdmissionMessages } from "../i18n/en/admission.ts";
 import { element, type Markup, type MarkupElement, withSources } from "../markup/markup.ts";
 import { renderBandChart } from "./band-chart.ts";
 import {

@@ -1,7 +1,7 @@
 import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
 import { formatRatio } from "@receipts/formats/site/benchmark-format.ts";
 import { type Language, localize } from "@receipts/formats/site/languages.ts";
-import type { BenchmarkMessages } from "../i18n/messages/benchmark.ts";
+import type { BenchmarkMessages } from "../i18n/en/benchmark.ts";
 import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
 import { getFigureAnchor } from "./benchmark-table.ts";
 import { renderInlineCode } from "./inline-code.ts";

@@ -1,6 +1,6 @@
 import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
 import { expect, test } from "vitest";
-import { benchmarkMessages } from "../i18n/messages/benchmark.ts";
+import { benchmarkMessages } from "../i18n/en/benchmark.ts";
 import { renderHtml } from "../markup/html.ts";
 import { renderBenchmarkTable } from "./benchmark-table.ts";
 

@@ -9,7 +9,7 @@ import {
   isCountUnit,
 } from "@receipts/formats/site/benchmark-format.ts";
 import { type Language, localize } from "@receipts/formats/site/languages.ts";
-import { type BenchmarkMessages, translateUnit } from "../i18n/messages/benchmark.ts";
+import { type BenchmarkMessages, translateUnit } from "../i18n/en/benchmark.ts";
 import { createVerdictBadge, element, type Markup, type MarkupElement } from "../markup/markup.ts";
 import { renderInlineCode } from "./inline-code.ts";
 import { scrollable } from "./table.ts";

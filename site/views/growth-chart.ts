@@ -9,7 +9,7 @@ import {
   type LineChart,
   layOutGrowthChart,
 } from "../charts/growth.ts";
-import { type BenchmarkMessages, translateUnit } from "../i18n/messages/benchmark.ts";
+import { type BenchmarkMessages, translateUnit } from "../i18n/en/benchmark.ts";
 import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
 
 type ChartOptions = {

@@ -1,7 +1,7 @@
 import { formatMeasurement, formatWithUnit } from "@receipts/formats/site/benchmark-format.ts";
 import { type Language, localize } from "@receipts/formats/site/languages.ts";
 import { type LineChart, narrowGrowthFrame, wideGrowthFrame } from "../charts/growth.ts";
-import { type BenchmarkMessages, translateUnit } from "../i18n/messages/benchmark.ts";
+import { type BenchmarkMessages, translateUnit } from "../i18n/en/benchmark.ts";
 import { element, type MarkupElement } from "../markup/markup.ts";
 import { renderGrowthChart } from "./growth-chart.ts";
 import { renderInlineCode } from "./inline-code.ts";

@@ -4,8 +4,8 @@ import type {
   SnapshotJournal,
 } from "@receipts/formats/ledger/snapshot.ts";
 import type { Language } from "@receipts/formats/site/languages.ts";
-import { ledgerMessages } from "../i18n/messages/ledger.ts";
-import { formatDate } from "../i18n/messages/locale.ts";
+import { ledgerMessages } from "../i18n/en/ledger.ts";
+import { formatDate } from "../i18n/format.ts";
 import { type Attributes, element, type Markup, withSources } from "../markup/markup.ts";
 import { formatLedgerAmount, getMemberName } from "./ledger-text.ts";
 import { cell, columnHead, numberCell, numberHead, row } from "./table.ts";

@@ -4,7 +4,7 @@ import type {
   LaneValue,
   ScheduleLanes,
 } from "@receipts/formats/solver/interleaving-lanes.ts";
-import type { InterleavingMessages } from "../i18n/messages/interleaving.ts";
+import type { InterleavingMessages } from "../i18n/en/interleaving.ts";
 import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
 import { row } from "./table.ts";
 import { formatCellValue } from "./value-text.ts";

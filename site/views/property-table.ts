@@ -2,7 +2,7 @@ import type {
   InterleavingProperty,
   InterleavingResult,
 } from "@receipts/formats/solver/interleaving.ts";
-import type { InterleavingMessages } from "../i18n/messages/interleaving.ts";
+import type { InterleavingMessages } from "../i18n/en/interleaving.ts";
 import { createVerdictBadge, element, type Markup, type MarkupElement } from "../markup/markup.ts";
 import { cell, columnHead, row, rowHead, scrollable, table } from "./table.ts";
 

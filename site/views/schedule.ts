@@ -10,7 +10,7 @@ import {
   type LaneValue,
   type ScheduleLanes,
 } from "@receipts/formats/solver/interleaving-lanes.ts";
-import type { InterleavingMessages } from "../i18n/messages/interleaving.ts";
+import type { InterleavingMessages } from "../i18n/en/interleaving.ts";
 import { createVerdictBadge, element, type Markup, type MarkupElement } from "../markup/markup.ts";
 import { type ComparisonLane, renderLanesDiagram } from "./lanes-diagram.ts";
 import { columnHead, scrollable, table } from "./table.ts";

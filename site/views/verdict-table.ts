@@ -1,6 +1,6 @@
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 import { buildOperationTable } from "../data/operation-table.ts";
-import type { AdmissionMessages } from "../i18n/messages/admission.ts";
+import type { AdmissionMessages } from "../i18n/en/admission.ts";
 import {
   createVerdictBadge,
   element,

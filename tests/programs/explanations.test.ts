@@ -6,9 +6,9 @@ import {
 } from "@receipts/formats/solver/admission.ts";
 import { streamAdmissionJson } from "@receipts/formats/solver/encode-admission.ts";
 import { expect, test } from "vitest";
+import { type AdmissionMessages, admissionMessages } from "../../site/i18n/en/admission.ts";
 import { reasonNames } from "../../site/i18n/ja/admission-explanations.ts";
 import { toJapaneseName } from "../../site/i18n/ja/model-names.ts";
-import { type AdmissionMessages, admissionMessages } from "../../site/i18n/messages/admission.ts";
 import type { RichText } from "../../site/i18n/rich-text.ts";
 import { renderHtml } from "../../site/markup/html.ts";
 import { renderIndependenceHints, renderVerdictTable } from "../../site/views/verdict-table.ts";

@@ -38,9 +38,9 @@ test("no source outside the catalogues names a translated language or compares w
 
 test("every module of a catalogue is loaded, so a misspelled file name cannot fall back to English", () => {
   const modules = listFiles("site/i18n/*/*.ts").filter((file) =>
-    /^export const messages\b/m.test(read(file)),
+    /^(?:export )?const messages\b/m.test(read(file)),
   );
-  const loaders = listFiles("site/i18n/messages/*.ts").map(read).join("");
+  const loaders = listFiles(`site/i18n/${defaultLanguage}/*.ts`).map(read).join("");
   expect(modules).not.toEqual([]);
   expect(
     modules.filter(

@@ -7,7 +7,7 @@ import type { BuiltPage } from "../../scripts/pages/built-pages.ts";
 import { samplePagePaths } from "../../scripts/pages/page-kinds.ts";
 import { findExceededBudgets, measurePageSizes } from "../../scripts/pages/page-sizes.ts";
 import { getRepositoryUrl } from "../../site/data/repository-url.ts";
-import { accessibilityMessages } from "../../site/i18n/messages/accessibility.ts";
+import { accessibilityMessages } from "../../site/i18n/en/accessibility.ts";
 import {
   base,
   dist,

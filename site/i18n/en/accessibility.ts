@@ -1,4 +1,7 @@
-export const messages = {
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
+const messages = {
   title: "Accessibility",
   description:
     "Keyboard, screen reader and no-JavaScript support on this site, how it is tested, and known gaps.",
@@ -54,3 +57,5 @@ export const messages = {
 };
 
 export type AccessibilityMessages = typeof messages;
+
+export const accessibilityMessages = withFallback(messages, importTranslations("accessibility"));

@@ -1,9 +1,11 @@
 import type { Admission, AdmissionOperation } from "@receipts/formats/solver/admission.ts";
 import { withoutRepeatedRange } from "@receipts/formats/solver/repeated-range.ts";
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
 import { describeIndependence, describeReplay, explainVerdict } from "./admission-explanations.ts";
 import { messages as chartMessages } from "./escrow-chart.ts";
 
-export const messages = {
+const messages = {
   /** Translates a name that appears in the solver's result. English names need no translation. */
   translateName: (name: string): string => name,
   verdicts: {
@@ -66,3 +68,5 @@ function joinList(ids: readonly string[], separator: string, lastSeparator: stri
   if (ids.length < 2) return ids.join("");
   return `${ids.slice(0, -1).join(separator)}${lastSeparator}${ids.at(-1)}`;
 }
+
+export const admissionMessages = withFallback(messages, importTranslations("admission"));

@@ -1,5 +1,8 @@
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
 /** The audit page's static text, which no script needs to download. */
-export const messages = {
+const messages = {
   pageTitle: "Audit: verify every published result",
   title: ["Don’t trust the green light.", "Make it turn red."],
   description:
@@ -22,3 +25,5 @@ export const messages = {
 };
 
 export type AuditPageMessages = typeof messages;
+
+export const auditPageMessages = withFallback(messages, importTranslations("audit-page"));

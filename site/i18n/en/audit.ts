@@ -1,6 +1,8 @@
 import type { AuditMark, FileGroup } from "../../islands/audit/verdicts.ts";
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
 
-export const messages = {
+const messages = {
   start: "Audit the whole site",
   options: "Audit options",
   runAgain: "Run the audit again",
@@ -125,3 +127,5 @@ export const messages = {
 };
 
 export type AuditMessages = typeof messages;
+
+export const auditMessages = withFallback(messages, importTranslations("audit"));

@@ -1,10 +1,13 @@
 import type { BenchmarkSubject, UnavailableMeasurement } from "@receipts/formats/site/benchmark.ts";
+import type { Language } from "@receipts/formats/site/languages.ts";
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
 
 type SubjectLabels = Readonly<Record<BenchmarkSubject, string>>;
 
 type ReasonLabels = Readonly<Record<UnavailableMeasurement["why"], string>>;
 
-export const messages = {
+const messages = {
   title: "Benchmarks",
   description:
     "How the solver, the race checker, the ledger and this site compare with other tools.",
@@ -111,3 +114,10 @@ export const messages = {
 };
 
 export type BenchmarkMessages = typeof messages;
+
+export const benchmarkMessages = withFallback(messages, importTranslations("benchmark"));
+
+/** Translates a unit. */
+export function translateUnit(unit: string, language: Language): string {
+  return benchmarkMessages[language].unitNames[unit] ?? unit;
+}

@@ -1,7 +1,10 @@
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
 type Caption = readonly [string, string];
 
 /** The messages of the social cards, which are the preview images of shared links. */
-export const messages = {
+const messages = {
   /** The font family of the cards. `build/social-cards.ts` must load every font that is named here. */
   fontFamily: "Source Serif 4",
   /** Splits a title at the positions where a line may break. */
@@ -22,3 +25,6 @@ export const messages = {
 };
 
 export type CardMessages = typeof messages;
+
+/** The captions, font and line breaking of the social cards. */
+export const cardMessages = withFallback(messages, importTranslations("cards"));

@@ -1,4 +1,7 @@
-export const messages = {
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
+const messages = {
   copy: "Copy",
   copyCommand: "Copy the command",
   copied: "Copied",
@@ -6,3 +9,6 @@ export const messages = {
 };
 
 export type CopyMessages = typeof messages;
+
+/** The messages of the copy buttons on commands and code blocks. */
+export const copyMessages = withFallback(messages, importTranslations("copy"));

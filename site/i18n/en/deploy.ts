@@ -1,4 +1,7 @@
-export const messages = {
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
+const messages = {
   title: "Changes since the last deploy",
   notBuilt: "These pages were rendered without a full build, so there is nothing to compare.",
   noPreviousDeploy: "This build was not given a previous deploy to compare with.",
@@ -24,3 +27,5 @@ export const messages = {
 };
 
 export type DeployMessages = typeof messages;
+
+export const deployMessages = withFallback(messages, importTranslations("deploy"));

@@ -1,4 +1,7 @@
-export const messages = {
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
+const messages = {
   menu: "Documentation menu",
   neighbours: "Previous and next page",
   previous: "Previous",
@@ -14,3 +17,6 @@ export const messages = {
 };
 
 export type DocsMessages = typeof messages;
+
+/** The messages of the documentation layout. */
+export const docsMessages = withFallback(messages, importTranslations("docs"));

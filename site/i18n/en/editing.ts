@@ -1,4 +1,7 @@
-export const messages = {
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
+const messages = {
   copyLink: "Copy link",
   copied: "Link copied. It includes your settings and edits.",
   clipboardBlocked: (url: string) => `The browser blocked clipboard access. The link is ${url}`,
@@ -25,3 +28,5 @@ export const messages = {
 };
 
 export type EditingMessages = typeof messages;
+
+export const editingMessages = withFallback(messages, importTranslations("editing"));

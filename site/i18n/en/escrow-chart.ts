@@ -1,3 +1,6 @@
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
 export const messages = {
   title: "Escrow intervals",
   describe: (key: string, low: string, high: string, initial: string) =>
@@ -14,3 +17,6 @@ export const messages = {
 };
 
 export type EscrowChartMessages = typeof messages;
+
+/** The labels of the escrow chart, for a page that does not load the rest of the admission messages. */
+export const escrowChartMessages = withFallback(messages, importTranslations("escrow-chart"));

@@ -1,3 +1,6 @@
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
 /** The messages for one attempt to forge a bill in the ledger demo. */
 type AttemptMessages = {
   /**
@@ -44,7 +47,7 @@ export type ForgeryMessages = {
   };
 };
 
-export const messages: ForgeryMessages = {
+const messages: ForgeryMessages = {
   bill: "Ryokan, two nights and dinner, in yen",
   paid: (name) => `${name} paid`,
   yourShare: "your share",
@@ -114,3 +117,6 @@ export const messages: ForgeryMessages = {
     caption: "Both journals reduce the debt. Only the payment counts as money repaid.",
   },
 };
+
+/** The messages of the ledger demo in which the reader tries to forge a bill, and then corrects it properly. */
+export const forgeryMessages = withFallback(messages, importTranslations("forgery"));

@@ -1,3 +1,6 @@
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
 /** A link with a one-sentence description of its target. `path` excludes the language prefix. */
 export type LinkCard = {
   readonly path: string;
@@ -5,7 +8,7 @@ export type LinkCard = {
   readonly description: string;
 };
 
-export const messages = {
+const messages = {
   title: "an engineering blog whose every result is rerun at deploy",
   description:
     "Articles and demos on batch admission, append-only ledgers and race conditions. Every result is rerun at deploy, and you can audit it.",
@@ -101,3 +104,6 @@ export const messages = {
 };
 
 export type HomeMessages = typeof messages;
+
+/** The text of the home page. */
+export const homeMessages = withFallback(messages, importTranslations("home"));

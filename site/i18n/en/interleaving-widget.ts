@@ -1,4 +1,7 @@
-export const messages = {
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
+const messages = {
   demo: "Scenario",
   edit: "Edit the sources",
   downloadSize: (kilobytes: number) =>
@@ -28,3 +31,8 @@ export const messages = {
 };
 
 export type InterleavingWidgetMessages = typeof messages;
+
+export const interleavingWidgetMessages = withFallback(
+  messages,
+  importTranslations("interleaving-widget"),
+);

@@ -1,9 +1,11 @@
 import type { InterleavingProperty } from "@receipts/formats/solver/interleaving.ts";
 import type { ConnectionConflict } from "@receipts/formats/solver/open-transactions.ts";
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
 
 type PropertyExpectation = Pick<InterleavingProperty, "expect" | "moment">;
 
-export const messages = {
+const messages = {
   /** Translates a name that appears in the model. English names need no translation. */
   translateName: (name: string): string => name,
   verdicts: { holds: "holds", violated: "violated", inconclusive: "inconclusive" },
@@ -80,3 +82,5 @@ export const messages = {
 };
 
 export type InterleavingMessages = typeof messages;
+
+export const interleavingMessages = withFallback(messages, importTranslations("interleaving"));

@@ -1,6 +1,8 @@
 import type { RunTally } from "../../data/run-tally.ts";
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
 
-export const messages = {
+const messages = {
   siteName: "Receipts",
   skipToContent: "Skip to content",
   siteNavigation: "Site",
@@ -42,3 +44,6 @@ export const messages = {
 };
 
 export type LayoutMessages = typeof messages;
+
+/** The messages of the header, footer and navigation. */
+export const layoutMessages = withFallback(messages, importTranslations("layout"));

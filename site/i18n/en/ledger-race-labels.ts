@@ -1,15 +1,8 @@
 import type { RaceLabels } from "../race-label-types.ts";
-import type { StatementLabels } from "./race.ts";
+import { type StatementLabels, statementLabel } from "./race.ts";
 
 // Labels for the races between the ledger's own functions. Their SQL statements read and write whole events, which are
 // too long for a label, so each label gives the statement's purpose instead of its result.
-
-export const statementLabel = (prefix: string, next: string, noRows = next): StatementLabels => ({
-  prefix,
-  next,
-  done: next,
-  noRows,
-});
 
 const statements: readonly StatementLabels[] = [
   statementLabel("select lock_group", "locks"),

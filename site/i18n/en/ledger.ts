@@ -1,9 +1,11 @@
 import type { JournalKind, PostingKind } from "@receipts/formats/ledger/ledger-values.ts";
 import type { DeepFindings } from "@receipts/formats/ledger/verification.ts";
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
 
 type DeepCheck = keyof DeepFindings;
 
-export const messages = {
+const messages = {
   journals: {
     EXPENSE: "Expense",
     EXPENSE_REVERSAL: "Expense reversal",
@@ -112,3 +114,5 @@ export const messages = {
 };
 
 export type LedgerMessages = typeof messages;
+
+export const ledgerMessages = withFallback(messages, importTranslations("ledger"));

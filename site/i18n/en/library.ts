@@ -1,4 +1,7 @@
-export const messages = {
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
+const messages = {
   title: "The Bosatsu library",
   description: "The types and functions that each library package exports.",
   lede: "Any Bosatsu program can import these packages. The pages are generated from source comments by the command shown here.",
@@ -9,3 +12,5 @@ export const messages = {
 };
 
 export type LibraryMessages = typeof messages;
+
+export const libraryMessages = withFallback(messages, importTranslations("library"));

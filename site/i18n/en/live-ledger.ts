@@ -1,8 +1,10 @@
 import type { Feed } from "@receipts/formats/ledger/feed.ts";
 import type { CorruptionName, TamperingName } from "../../islands/ledger-live/corruptions.ts";
 import type { TourStepName } from "../../islands/ledger-live/steps.ts";
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
 
-export const messages = {
+const messages = {
   snapshotMatches: (bytes: number) =>
     `This tab’s ledger matches the published book.json byte for byte (${bytes} bytes).`,
   snapshotDiffers: "This tab’s ledger differs from the published book.json.",
@@ -278,3 +280,5 @@ export const messages = {
 };
 
 export type LiveLedgerMessages = typeof messages;
+
+export const liveLedgerMessages = withFallback(messages, importTranslations("live-ledger"));

@@ -1,3 +1,6 @@
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
 const months = [
   "January",
   "February",
@@ -27,7 +30,7 @@ const numberWords = [
   "ten",
 ];
 
-export const messages = {
+const messages = {
   /** The name of the language in that language. */
   nativeName: "English",
   openGraphLocale: "en_GB",
@@ -53,3 +56,6 @@ export const messages = {
 };
 
 export type Locale = typeof messages;
+
+/** The name, formats and reading speed of each language. */
+export const locales = withFallback(messages, importTranslations("locale"));

@@ -1,4 +1,7 @@
-export const messages = {
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
+const messages = {
   table: "Eight transfers between four accounts",
   transfer: "transfer",
   amount: "amount",
@@ -26,3 +29,6 @@ export const messages = {
 };
 
 export type LockFreeMessages = typeof messages;
+
+/** The messages of the lock-free admission widget, in which a reader edits transfers. */
+export const lockFreeMessages = withFallback(messages, importTranslations("lock-free"));

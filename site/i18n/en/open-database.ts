@@ -1,4 +1,7 @@
-export const messages = {
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
+const messages = {
   open: (size: string) => `Open PostgreSQL in this tab (${size})`,
   downloadSize: (size: string) =>
     `This downloads ${size}. On a phone, you may want to wait for Wi-Fi.`,
@@ -20,3 +23,5 @@ export const messages = {
 };
 
 export type OpenDatabaseMessages = typeof messages;
+
+export const openDatabaseMessages = withFallback(messages, importTranslations("open-database"));

@@ -1,4 +1,7 @@
-export const messages = {
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
+const messages = {
   title: "Source of this number",
   printed: "The run printed:",
   wrote: (file: string) => `The run wrote to ${file}:`,
@@ -8,3 +11,6 @@ export const messages = {
 };
 
 export type OutputLineMessages = typeof messages;
+
+/** The messages of the popover that shows the output line behind a number. */
+export const outputLineMessages = withFallback(messages, importTranslations("output-line"));

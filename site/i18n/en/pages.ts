@@ -1,9 +1,11 @@
 import type { Verdict } from "@receipts/formats/engine/manifest.ts";
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
 
 /** The total number of runs, and how many of them need PostgreSQL or bubblewrap. */
 type RerunCounts = { readonly all: number; readonly postgres: number; readonly bubblewrap: number };
 
-export const messages = {
+const messages = {
   blog: {
     description:
       "Articles on ledgers, outboxes and concurrency control. Every result links to the run that produced it.",
@@ -68,3 +70,6 @@ export const messages = {
 };
 
 export type PageMessages = typeof messages;
+
+/** The text of the pages that are not written in MDX. */
+export const pageMessages = withFallback(messages, importTranslations("pages"));

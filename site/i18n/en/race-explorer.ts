@@ -1,4 +1,7 @@
-import type { StatementLabels } from "./race.ts";
+import type { Language } from "@receipts/formats/site/languages.ts";
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+import { type StatementLabels, statementLabel } from "./race.ts";
 
 /** The labels that describe the interleavings of one race. */
 export type ExplorerLabels = {
@@ -38,18 +41,7 @@ export type ExplorerMessages = {
   readonly labelsByRace: Readonly<Record<string, ExplorerLabels>>;
 };
 
-/**
- * Creates the labels for the statements that start with `prefix`. In a label, `#` stands for the values that the
- * statement returned.
- */
-export const statementLabel = (prefix: string, done: string, noRows = done): StatementLabels => ({
-  prefix,
-  next: done,
-  done,
-  noRows,
-});
-
-export const messages: ExplorerMessages = {
+const messages: ExplorerMessages = {
   failureCount: (failing, all) => `${failing} of ${all} fail`,
   variants: "How the relay reads new rows",
   steps: "Steps, in execution order",
@@ -122,3 +114,14 @@ export const messages: ExplorerMessages = {
   },
   sentenceSeparator: " ",
 };
+
+/** The messages of the explorer that steps through all interleavings of a race. */
+export const explorerMessages = withFallback(messages, importTranslations("race-explorer"));
+
+/** Returns the labels for a race, selected by the last segment of its run id. Throws if there are none. */
+export function getExplorerLabels(language: Language, run: string): ExplorerLabels {
+  const labels = explorerMessages[language].labelsByRace[run.slice(run.lastIndexOf("/") + 1)];
+  if (labels === undefined)
+    throw new Error(`site/i18n/en/race-explorer.ts has no labels for ${run}`);
+  return labels;
+}

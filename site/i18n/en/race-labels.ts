@@ -1,3 +1,6 @@
+import type { Language } from "@receipts/formats/site/languages.ts";
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
 import type { RaceLabels, WatchedColumn } from "../race-label-types.ts";
 import { ledgerRaceLabels } from "./ledger-race-labels.ts";
 
@@ -103,7 +106,7 @@ const anomalies: Readonly<Record<string, RaceLabels>> = {
   },
 };
 
-export const messages: Readonly<Record<string, RaceLabels>> = {
+const messages: Readonly<Record<string, RaceLabels>> = {
   ...anomalies,
   ...ledgerRaceLabels,
   "last-ticket": lastTicket,
@@ -178,3 +181,10 @@ export const messages: Readonly<Record<string, RaceLabels>> = {
     watchedColumns: [{ column: "accounts.balance", label: "balances" }],
   },
 };
+
+const raceLabels = withFallback(messages, importTranslations("race-labels"));
+
+/** Returns the labels for a race, selected by the last segment of its run id, such as `last-ticket`. */
+export function getRaceLabels(language: Language, run: string): RaceLabels | undefined {
+  return raceLabels[language][run.slice(run.lastIndexOf("/") + 1)];
+}

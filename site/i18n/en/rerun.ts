@@ -1,3 +1,6 @@
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
 /** Progress messages, by the name of the stage. */
 const stages: Readonly<Record<string, string>> = {
   fetching: "Fetching the inputs and the published result…",
@@ -15,7 +18,7 @@ const stages: Readonly<Record<string, string>> = {
   result: "Writing the result…",
 };
 
-export const messages = {
+const messages = {
   runWithSolver: (kilobytes: number) => `Run it here (downloads yichus, up to ${kilobytes} kB)`,
   runWithDatabase: (size: string) => `Run it here (downloads PostgreSQL, ${size})`,
   runAgain: "Run it again",
@@ -59,3 +62,5 @@ export const messages = {
 };
 
 export type RerunMessages = typeof messages;
+
+export const rerunMessages = withFallback(messages, importTranslations("rerun"));

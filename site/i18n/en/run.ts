@@ -1,6 +1,8 @@
 import type { Messages } from "@receipts/astro/language/english.ts";
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
 
-export const messages = {
+const messages = {
   /** Overrides or translates the text of the `@receipts/astro` components. */
   components: { audit: "Verify all runs in your browser" } as Partial<Messages>,
   indexDescription: "Every command behind this site’s results, grouped by subject.",
@@ -51,3 +53,5 @@ export const messages = {
 };
 
 export type RunMessages = typeof messages;
+
+export const runMessages = withFallback(messages, importTranslations("run"));

@@ -1,3 +1,6 @@
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
 export type SearchTerms = {
   /**
    * The characters of scripts that are written without spaces, as the contents of a regex character class. Search
@@ -13,4 +16,7 @@ export type SearchTerms = {
   readonly englishTerms: readonly (readonly [term: string, english: string])[];
 };
 
-export const messages: SearchTerms = { unspacedLetters: "", synonyms: [], englishTerms: [] };
+const messages: SearchTerms = { unspacedLetters: "", synonyms: [], englishTerms: [] };
+
+/** How search splits and normalizes the text of each language. */
+export const searchTerms = withFallback(messages, importTranslations("search-terms"));

@@ -1,4 +1,7 @@
-export const messages = {
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
+const messages = {
   description: "Search the documentation, posts and demos, including their code.",
   label: "Search this site",
   needsScript: "Search needs JavaScript.",
@@ -17,3 +20,5 @@ export const messages = {
 };
 
 export type SearchMessages = typeof messages;
+
+export const searchMessages = withFallback(messages, importTranslations("search"));

@@ -1,4 +1,7 @@
-export const messages = {
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
+const messages = {
   description: (path: string) => `The source of ${path}, with its digest and the runs that use it.`,
   usedBy: "Used by",
   notAnInput:
@@ -10,3 +13,5 @@ export const messages = {
 };
 
 export type SourceMessages = typeof messages;
+
+export const sourceMessages = withFallback(messages, importTranslations("source"));

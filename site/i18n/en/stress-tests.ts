@@ -1,4 +1,7 @@
-export const messages = {
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
+const messages = {
   title: "Robustness",
   lede: "Results of fuzzing, fault injection and mutation testing. Each table counts the attempts and the failures.",
   notAudited:
@@ -59,3 +62,5 @@ export const messages = {
 };
 
 export type StressTestMessages = typeof messages;
+
+export const stressTestMessages = withFallback(messages, importTranslations("stress-tests"));

@@ -1,5 +1,8 @@
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
 /** The messages of the audit page's demo, in which the reader edits a published file and sees its digest change. */
-export const messages = {
+const messages = {
   label: (file: string): readonly [string, string] => [file, ": a program’s output. Edit it."],
   unchanged: "Output matches",
   unchangedDetail: "The accepted output of the program has exactly these bytes.",
@@ -13,3 +16,6 @@ export const messages = {
 };
 
 export type TamperMessages = typeof messages;
+
+/** The messages of the audit page's demo, in which the reader edits a published file and sees its digest change. */
+export const tamperMessages = withFallback(messages, importTranslations("tamper"));

@@ -1,7 +1,12 @@
-export const messages = {
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
+const messages = {
   stop: "Stop",
   noReason: "no reason given",
   tookTooLong: (seconds: number) => `Timed out after ${seconds} seconds.`,
 };
 
 export type TaskMessages = typeof messages;
+
+export const taskMessages = withFallback(messages, importTranslations("task"));

@@ -1,4 +1,7 @@
-export const messages = {
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
+const messages = {
   table: "Test packages, with their passed and failed assertions",
   package: "Package",
   covers: "Covers",
@@ -10,3 +13,5 @@ export const messages = {
 };
 
 export type TestMessages = typeof messages;
+
+export const testMessages = withFallback(messages, importTranslations("test-table"));

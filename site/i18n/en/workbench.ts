@@ -1,5 +1,8 @@
 import type { Lesson } from "../../islands/workbench/lesson.ts";
 import type { InputChange } from "../../islands/workbench/texts.ts";
+import { importTranslations } from "../catalogues.ts";
+import { mapLanguages, withFallback } from "../fallback.ts";
+import { editingMessages } from "./editing.ts";
 
 /** The number of operations with each verdict. The page mentions refused operations only if there are any. */
 type VerdictCounts = Readonly<Record<"admitted" | "deferred" | "inconclusive" | "refused", number>>;
@@ -14,7 +17,7 @@ const changeLabels: Readonly<Record<InputChange, string>> = {
   "search bound": "the search bound",
 };
 
-export const messages = {
+const messages = {
   presetGroup: "Presets",
   presets: { hot: "Hot account", parity: "Parity", break: "Break the handler" },
   reset: "Reset",
@@ -161,3 +164,10 @@ export const messages = {
 };
 
 export type WorkbenchMessages = typeof messages;
+
+const ownMessages = withFallback(messages, importTranslations("workbench"));
+
+export const workbenchMessages = mapLanguages((language) => ({
+  ...editingMessages[language],
+  ...ownMessages[language],
+}));

@@ -1,5 +1,5 @@
-import { statementLabel } from "../en/ledger-race-labels.ts";
 import type { StatementLabels } from "../en/race.ts";
+import { statementLabel } from "../en/race.ts";
 import type { RaceLabels } from "../race-label-types.ts";
 
 const statements: readonly StatementLabels[] = [

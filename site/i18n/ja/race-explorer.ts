@@ -1,4 +1,5 @@
-import { type ExplorerMessages, statementLabel } from "../en/race-explorer.ts";
+import { statementLabel } from "../en/race.ts";
+import type { ExplorerMessages } from "../en/race-explorer.ts";
 
 const japaneseNames = ["支出", "訂正", "リレー"];
 

@@ -1,4 +1,4 @@
-import { auditMessages } from "../../i18n/messages/audit.ts";
+import { auditMessages } from "../../i18n/en/audit.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { element } from "../widget/elements.ts";
 

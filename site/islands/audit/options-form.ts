@@ -1,5 +1,5 @@
 import { databaseFiles } from "receipts:database-files";
-import { auditMessages } from "../../i18n/messages/audit.ts";
+import { auditMessages } from "../../i18n/en/audit.ts";
 import { formatMegabytes, getDownloadSize } from "../database/files.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { element } from "../widget/elements.ts";

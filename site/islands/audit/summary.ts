@@ -1,4 +1,4 @@
-import type { AuditMessages } from "../../i18n/messages/audit.ts";
+import type { AuditMessages } from "../../i18n/en/audit.ts";
 import type { RerunResult } from "../rerun/rerun.ts";
 import type { AuditModule } from "./audit-module.ts";
 import type { BrowserAuditResult } from "./run-checks.ts";

@@ -1,5 +1,5 @@
+import { auditMessages } from "../../i18n/en/audit.ts";
 import { runLink } from "../../i18n/links.ts";
-import { auditMessages } from "../../i18n/messages/audit.ts";
 import { createVerdictBadge } from "../../markup/markup.ts";
 import { columnHead, scrollAttributes, table } from "../../views/table.ts";
 import { createRerunPlan } from "../rerun/rerun-plan.ts";

@@ -1,4 +1,4 @@
-import { openDatabaseMessages } from "../../i18n/messages/open-database.ts";
+import { openDatabaseMessages } from "../../i18n/en/open-database.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { buttonRow, element, setContent } from "../widget/elements.ts";
 import { formatFailure, toTaskFailure } from "../widget/failure.ts";

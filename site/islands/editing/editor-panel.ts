@@ -1,5 +1,5 @@
 import type { CodeEditor, EditorDiagnostic } from "../../editor/open-editor.ts";
-import { editingMessages } from "../../i18n/messages/editing.ts";
+import { editingMessages } from "../../i18n/en/editing.ts";
 import type { CheckDiagnostics, SourceDiagnostic } from "../../workers/editor-messages.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { button, type Content, element, line, setContent } from "../widget/elements.ts";

@@ -1,7 +1,7 @@
 import type { LanguageCommands } from "../../editor/language-features.ts";
 import type { CodeEditor, TextChange } from "../../editor/open-editor.ts";
+import type { EditingMessages } from "../../i18n/en/editing.ts";
 import { pageLink } from "../../i18n/links.ts";
-import type { EditingMessages } from "../../i18n/messages/editing.ts";
 import { getEntryAnchor, getPackagePath } from "../../views/package-reference.ts";
 import type { SourceText, TypeAtOffset } from "../../workers/editor-messages.ts";
 import { pageLanguage } from "../widget/define.ts";

@@ -1,4 +1,4 @@
-import { editingMessages } from "../../i18n/messages/editing.ts";
+import { editingMessages } from "../../i18n/en/editing.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { getInsecureContextMessage } from "../widget/secure-origin.ts";
 

@@ -1,7 +1,4 @@
-import {
-  type InterleavingMessages,
-  interleavingMessages,
-} from "../../i18n/messages/interleaving.ts";
+import { type InterleavingMessages, interleavingMessages } from "../../i18n/en/interleaving.ts";
 import { getServerExecutions, renderHandlerLink, renderSchedule } from "../../views/schedule.ts";
 import type { ScheduleResponses } from "../../workers/schedules.messages.ts";
 import type { OpenDatabaseOptions } from "../database/open-options.ts";

@@ -1,6 +1,6 @@
 import { scriptBudgets } from "@receipts/formats/site/script-budgets.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
-import { interleavingWidgetMessages } from "../../i18n/messages/interleaving-widget.ts";
+import { interleavingWidgetMessages } from "../../i18n/en/interleaving-widget.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";
 import {
   button,

@@ -1,7 +1,7 @@
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
-import { editingMessages } from "../../i18n/messages/editing.ts";
-import { interleavingWidgetMessages } from "../../i18n/messages/interleaving-widget.ts";
-import { rerunMessages } from "../../i18n/messages/rerun.ts";
+import { editingMessages } from "../../i18n/en/editing.ts";
+import { interleavingWidgetMessages } from "../../i18n/en/interleaving-widget.ts";
+import { rerunMessages } from "../../i18n/en/rerun.ts";
 import type { EditorPanel } from "../editing/editor-panel.ts";
 import { createEditorWorker, type EditorWorker } from "../editing/editor-worker.ts";
 import { copyShareLink, saveToUrl } from "../editing/share-link.ts";

@@ -10,11 +10,8 @@ import {
 import { findConnectionConflict } from "@receipts/formats/solver/open-transactions.ts";
 import { parseScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
-import {
-  type InterleavingMessages,
-  interleavingMessages,
-} from "../../i18n/messages/interleaving.ts";
-import type { InterleavingWidgetMessages } from "../../i18n/messages/interleaving-widget.ts";
+import { type InterleavingMessages, interleavingMessages } from "../../i18n/en/interleaving.ts";
+import type { InterleavingWidgetMessages } from "../../i18n/en/interleaving-widget.ts";
 import { element as markup } from "../../markup/markup.ts";
 import { renderPropertyTable } from "../../views/property-table.ts";
 import { getServerExecutions, renderSchedule } from "../../views/schedule.ts";

@@ -1,5 +1,5 @@
 import { databaseFiles } from "receipts:database-files";
-import { interleavingMessages } from "../../i18n/messages/interleaving.ts";
+import { interleavingMessages } from "../../i18n/en/interleaving.ts";
 import { createOpenPanel } from "../database/open-panel.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { createStatusArea, element, setContent } from "../widget/elements.ts";

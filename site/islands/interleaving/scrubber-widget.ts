@@ -1,4 +1,4 @@
-import { interleavingMessages } from "../../i18n/messages/interleaving.ts";
+import { interleavingMessages } from "../../i18n/en/interleaving.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";
 import { button, buttonRow, element, setContent } from "../widget/elements.ts";
 import { openFolds } from "../widget/folds.ts";

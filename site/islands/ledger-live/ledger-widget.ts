@@ -1,5 +1,5 @@
 import { ledgerFiles } from "receipts:database-files";
-import { openDatabaseMessages } from "../../i18n/messages/open-database.ts";
+import { openDatabaseMessages } from "../../i18n/en/open-database.ts";
 import { createOpenPanel } from "../database/open-panel.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";
 import { element, line, setContent } from "../widget/elements.ts";

@@ -1,5 +1,5 @@
-import { ledgerMessages } from "../../i18n/messages/ledger.ts";
-import { liveLedgerMessages } from "../../i18n/messages/live-ledger.ts";
+import { ledgerMessages } from "../../i18n/en/ledger.ts";
+import { liveLedgerMessages } from "../../i18n/en/live-ledger.ts";
 import { pageLanguage } from "../widget/define.ts";
 
 export const messages = liveLedgerMessages[pageLanguage];

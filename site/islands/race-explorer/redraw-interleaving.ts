@@ -1,5 +1,5 @@
 import { decodeRace } from "@receipts/formats/solver/race.ts";
-import { explorerMessages } from "../../i18n/messages/race-explorer.ts";
+import { explorerMessages } from "../../i18n/en/race-explorer.ts";
 import {
   type CompletedInterleaving,
   findBestExampleIndex,

@@ -1,6 +1,6 @@
 import { databaseFiles } from "receipts:database-files";
 import { scriptBudgets } from "@receipts/formats/site/script-budgets.ts";
-import { rerunMessages } from "../../i18n/messages/rerun.ts";
+import { rerunMessages } from "../../i18n/en/rerun.ts";
 import { formatMegabytes, getDownloadSize } from "../database/files.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";
 import {

@@ -1,4 +1,4 @@
-import { rerunMessages } from "../../i18n/messages/rerun.ts";
+import { rerunMessages } from "../../i18n/en/rerun.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { type Content, downloadLink, element } from "../widget/elements.ts";
 import { formatFailure } from "../widget/failure.ts";

@@ -1,4 +1,4 @@
-import { searchMessages } from "../../i18n/messages/search.ts";
+import { searchMessages } from "../../i18n/en/search.ts";
 import {
   createSearch,
   getExcerpt,

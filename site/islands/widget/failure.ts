@@ -1,5 +1,5 @@
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
-import { taskMessages } from "../../i18n/messages/task.ts";
+import { taskMessages } from "../../i18n/en/task.ts";
 import { pageLanguage } from "./define.ts";
 
 /**

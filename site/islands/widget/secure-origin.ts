@@ -1,4 +1,4 @@
-import { secureOriginMessages } from "../../i18n/messages/secure-origin.ts";
+import { secureOriginMessages } from "../../i18n/en/secure-origin.ts";
 import { pageLanguage } from "./define.ts";
 
 /** Explains what browsers block on an insecure page. Returns undefined on a secure one. */

@@ -1,4 +1,4 @@
-import { taskMessages } from "../../i18n/messages/task.ts";
+import { taskMessages } from "../../i18n/en/task.ts";
 import { pageLanguage } from "./define.ts";
 import { element } from "./elements.ts";
 

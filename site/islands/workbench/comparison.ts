@@ -1,5 +1,5 @@
 import { findJsonDifferences } from "@receipts/formats/json/json-difference.ts";
-import { workbenchMessages } from "../../i18n/messages/workbench.ts";
+import { workbenchMessages } from "../../i18n/en/workbench.ts";
 import { createVerdictBadge, type Markup } from "../../markup/markup.ts";
 import { compareBytes } from "../rerun/compare-bytes.ts";
 import { pageLanguage } from "../widget/define.ts";

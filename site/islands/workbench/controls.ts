@@ -1,4 +1,4 @@
-import { workbenchMessages } from "../../i18n/messages/workbench.ts";
+import { workbenchMessages } from "../../i18n/en/workbench.ts";
 import { pageLanguage, queryRequired } from "../widget/define.ts";
 import { setContent } from "../widget/elements.ts";
 import { parseTrafficPattern } from "./generate-batch.ts";

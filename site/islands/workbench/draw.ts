@@ -1,5 +1,5 @@
-import { admissionMessages } from "../../i18n/messages/admission.ts";
-import { workbenchMessages } from "../../i18n/messages/workbench.ts";
+import { admissionMessages } from "../../i18n/en/admission.ts";
+import { workbenchMessages } from "../../i18n/en/workbench.ts";
 import {
   explainSelection,
   listTiles,

@@ -1,4 +1,4 @@
-import { workbenchMessages } from "../../i18n/messages/workbench.ts";
+import { workbenchMessages } from "../../i18n/en/workbench.ts";
 import { createVerdictBadge } from "../../markup/markup.ts";
 import type { AdmitResponse } from "../../workers/editor-messages.ts";
 import { pageLanguage, queryRequired } from "../widget/define.ts";

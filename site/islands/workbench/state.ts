@@ -1,5 +1,5 @@
 import type { ModelDrift } from "@receipts/formats/solver/admission.ts";
-import { workbenchMessages } from "../../i18n/messages/workbench.ts";
+import { workbenchMessages } from "../../i18n/en/workbench.ts";
 import type { AdmissionView } from "../../workers/admission-view.ts";
 import type { CheckDiagnostics } from "../../workers/editor-messages.ts";
 import { createEditorPanel, type EditorPanel } from "../editing/editor-panel.ts";

@@ -1,5 +1,5 @@
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
-import { workbenchMessages } from "../../i18n/messages/workbench.ts";
+import { workbenchMessages } from "../../i18n/en/workbench.ts";
 import { debounce } from "../editing/debounce.ts";
 import { copyShareLink, saveToUrl } from "../editing/share-link.ts";
 import { pageLanguage, queryRequired } from "../widget/define.ts";

@@ -11,7 +11,7 @@ import {
   narrowFrame,
   noteY,
 } from "../../charts/escrow-bands.ts";
-import type { EscrowChartMessages } from "../../i18n/messages/escrow-chart.ts";
+import type { EscrowChartMessages } from "../../i18n/en/escrow-chart.ts";
 import { element, type Markup } from "../../markup/markup.ts";
 import {
   bandCenterY,

@@ -3,7 +3,7 @@ import { languages } from "@receipts/formats/site/languages.ts";
 import { admissionSchema } from "@receipts/formats/solver/admission.ts";
 import { describe, expect, test } from "vitest";
 import { admit } from "yichus";
-import { admissionMessages } from "../../i18n/messages/admission.ts";
+import { admissionMessages } from "../../i18n/en/admission.ts";
 import { renderHtml } from "../../markup/html.ts";
 import type { Markup } from "../../markup/markup.ts";
 import { renderBands } from "../bands.ts";

@@ -1,6 +1,6 @@
 import type { Language } from "@receipts/formats/site/languages.ts";
-import { escrowChartMessages } from "../../i18n/messages/escrow-chart.ts";
-import { lockFreeMessages } from "../../i18n/messages/lock-free.ts";
+import { escrowChartMessages } from "../../i18n/en/escrow-chart.ts";
+import { lockFreeMessages } from "../../i18n/en/lock-free.ts";
 import { createVerdictBadge, element, type Markup } from "../../markup/markup.ts";
 import {
   decideTransfers,

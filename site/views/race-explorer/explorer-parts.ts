@@ -3,7 +3,7 @@ import {
   type ExplorerLabels,
   explorerMessages,
   getExplorerLabels,
-} from "../../i18n/messages/race-explorer.ts";
+} from "../../i18n/en/race-explorer.ts";
 import { element, type Markup } from "../../markup/markup.ts";
 import type { CompletedInterleaving, CompletedStep } from "./completed-interleavings.ts";
 

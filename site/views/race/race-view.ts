@@ -5,7 +5,7 @@ import {
   type ResolvedStep,
 } from "@receipts/formats/solver/race-graph.ts";
 import type { MarkAttributes } from "receipts/results/marks.ts";
-import type { RaceMessages } from "../../i18n/messages/race.ts";
+import type { RaceMessages } from "../../i18n/en/race.ts";
 import type { RaceLabels, WatchedColumn } from "../../i18n/race-label-types.ts";
 import {
   type InterleavingIndex,

@@ -2,8 +2,8 @@ import type { Language } from "@receipts/formats/site/languages.ts";
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { countInterleavings } from "@receipts/formats/solver/race-graph.ts";
 import { markFigure } from "receipts/results/marks.ts";
-import { raceMessages } from "../../i18n/messages/race.ts";
-import { getRaceLabels } from "../../i18n/messages/race-labels.ts";
+import { getRaceLabels } from "../../i18n/en/race-labels.ts";
+import { raceMessages } from "../../i18n/en/race-player.ts";
 import { showParameters } from "./parameters.ts";
 import { findChangingColumns, type RaceView } from "./race-view.ts";
 

@@ -4,7 +4,7 @@ import {
   getCommittedTables,
   type ResolvedStep,
 } from "@receipts/formats/solver/race-graph.ts";
-import type { StatementLabels } from "../../i18n/messages/race.ts";
+import type { StatementLabels } from "../../i18n/en/race.ts";
 import type { WatchedColumn } from "../../i18n/race-label-types.ts";
 import { getLevel, getRemainingCounts, type PlayerState, type RaceView } from "./race-view.ts";
 

@@ -1,10 +1,5 @@
 import type { Language } from "@receipts/formats/site/languages.ts";
-import { importTranslations } from "../catalogues.ts";
-import { messages } from "../en/locale.ts";
-import { withFallback } from "../fallback.ts";
-
-/** The name, formats and reading speed of each language. */
-export const locales = withFallback(messages, importTranslations("locale"));
+import { locales } from "./en/locale.ts";
 
 /** Formats a calendar date such as `2026-11-30` for readers, without using a clock, time zone or locale data. */
 export function formatDate(date: string, language: Language): string {
