@@ -1,4 +1,4 @@
-import { forgeryMessages } from "../i18n/en/forgery.ts";
+import { forgeryMessages } from "../i18n/en/forgeries.ts";
 import { type CorrectedBill, renderCorrection } from "../views/correction.ts";
 import { formatThousands } from "../views/yen.ts";
 import { defineWidget, pageLanguage, queryRequired } from "./widget/define.ts";

@@ -1,5 +1,5 @@
 import type { Language } from "@receipts/formats/site/languages.ts";
-import { forgeryMessages } from "../i18n/en/forgery.ts";
+import { forgeryMessages } from "../i18n/en/forgeries.ts";
 import type { Markup } from "../markup/markup.ts";
 import { accumulate, renderJournalPicture } from "./journal-picture.ts";
 

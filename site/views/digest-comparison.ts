@@ -1,4 +1,4 @@
-import type { TamperMessages } from "../i18n/en/tamper.ts";
+import type { TamperMessages } from "../i18n/en/tamper-file.ts";
 import { element, type Markup } from "../markup/markup.ts";
 
 /** A text and the accepted text, each with its hex SHA-256 digest. */

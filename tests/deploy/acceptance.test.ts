@@ -95,7 +95,7 @@ const checks: readonly (readonly [string, Readonly<Record<string, readonly strin
       "tests/site/reading.test.ts": ["a post is printed on white"],
       "tests/site/pages.test.ts": ["finds no violation on", "fits %i pixels"],
       "tests/site/files.test.ts": ["stay within their size budget"],
-      "tests/site/ledger-live.test.ts": ["loads nothing until the button is pressed"],
+      "tests/site/live-ledger.test.ts": ["loads nothing until the button is pressed"],
     },
   ],
 ];

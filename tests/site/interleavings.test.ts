@@ -369,7 +369,7 @@ test("SQL statements that differ from the model are detected in the browser", as
   expect(await figure.locator(".turns .further .bad:visible").count()).toBe(1);
 });
 
-// `ledger-live.test.ts` cancels the same download.
+// `live-ledger.test.ts` cancels the same download.
 if (includesNightly) {
   test("a stalled database download can be cancelled", async () => {
     const page = await open("ja", { fixture: unrenderedSite });

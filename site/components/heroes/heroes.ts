@@ -1,6 +1,6 @@
 import type { AstroComponentFactory } from "astro/runtime/server/index.js";
 import RebuildPicture from "../rebuild-picture.astro";
-import LockFreeAdmission from "./lock-free-admission.astro";
+import LockFreeAdmission from "./lock-free.astro";
 import RelayInterleavings from "./relay-interleavings.astro";
 import Workbench from "./workbench.astro";
 

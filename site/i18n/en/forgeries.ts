@@ -119,4 +119,4 @@ const messages: ForgeryMessages = {
 };
 
 /** The messages of the ledger demo in which the reader tries to forge a bill, and then corrects it properly. */
-export const forgeryMessages = withFallback(messages, importTranslations("forgery"));
+export const forgeryMessages = withFallback(messages, importTranslations("forgeries"));

@@ -1,6 +1,6 @@
 import type { Feed } from "@receipts/formats/ledger/feed.ts";
-import type { CorruptionName, TamperingName } from "../../islands/ledger-live/corruptions.ts";
-import type { TourStepName } from "../../islands/ledger-live/steps.ts";
+import type { CorruptionName, TamperingName } from "../../islands/live-ledger/corruptions.ts";
+import type { TourStepName } from "../../islands/live-ledger/steps.ts";
 import { importTranslations } from "../catalogues.ts";
 import { withFallback } from "../fallback.ts";
 

@@ -18,4 +18,4 @@ const messages = {
 export type TamperMessages = typeof messages;
 
 /** The messages of the audit page's demo, in which the reader edits a published file and sees its digest change. */
-export const tamperMessages = withFallback(messages, importTranslations("tamper"));
+export const tamperMessages = withFallback(messages, importTranslations("tamper-file"));

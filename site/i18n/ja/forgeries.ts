@@ -1,4 +1,4 @@
-import type { ForgeryMessages } from "../en/forgery.ts";
+import type { ForgeryMessages } from "../en/forgeries.ts";
 
 export const messages: ForgeryMessages = {
   bill: "旅館2泊と夕食（円）",

@@ -1,4 +1,4 @@
-import type { TamperMessages } from "../en/tamper.ts";
+import type { TamperMessages } from "../en/tamper-file.ts";
 
 export const messages: TamperMessages = {
   label: (file) => [file, "：プログラムの出力です。書き換えてみてください。"],

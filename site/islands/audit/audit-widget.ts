@@ -1,6 +1,6 @@
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { auditMessages } from "../../i18n/en/audit.ts";
-import { tamperMessages } from "../../i18n/en/tamper.ts";
+import { tamperMessages } from "../../i18n/en/tamper-file.ts";
 import { formatMegabytes } from "../database/files.ts";
 import { createCommandRunner } from "../rerun/run-in-worker.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";

@@ -1,5 +1,5 @@
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
-import { tamperMessages } from "../../i18n/en/tamper.ts";
+import { tamperMessages } from "../../i18n/en/tamper-file.ts";
 import { renderDigestDigits, renderDigestStatus } from "../../views/digest-comparison.ts";
 import { defineWidget, pageLanguage, queryRequired } from "../widget/define.ts";
 import { setContent } from "../widget/elements.ts";
