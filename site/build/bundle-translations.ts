@@ -10,7 +10,7 @@ export function bundleTranslations() {
     name: "bundle-translations",
     enforce: "pre" as const,
     transform(code: string, id: string) {
-      if (!id.includes("/site/i18n/")) return undefined;
+      if (!id.includes(`/site/i18n/${defaultLanguage}/`)) return undefined;
       const replaced = code.replaceAll(/importTranslations\("([\w-]+)"\)/g, (_, name: string) => {
         const files = languages
           .filter((language) => language !== defaultLanguage)
