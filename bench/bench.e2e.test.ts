@@ -11,6 +11,7 @@ import { afterAll, describe, expect, test } from "vitest";
 import { nightly } from "../tests/support/nightly.ts";
 import { runInProcess } from "../tests/support/run-in-process.ts";
 import { benchCommand } from "./command.ts";
+import { formerBenchmarks, selectBenchmarks } from "./harness/subjects.ts";
 
 const directory = mkdtempSync(path.join(os.tmpdir(), "receipts-bench-"));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
@@ -66,6 +67,15 @@ function writeScaledResults(factor: number): string {
   writeFileSync(file, encodeBenchmark(scaled));
   return file;
 }
+
+test("the name of a removed benchmark selects a current one, and npm run bench says which", async () => {
+  expect(await selectBenchmarks([...formerBenchmarks.values()])).toMatchObject({ ok: true });
+  const { status, stderr } = await runBench("interleaving/race-size", "--quick");
+  expect(stderr).toContain(
+    "race-size was removed. Measuring interleaving/isolationtester instead.",
+  );
+  expect(status).toBe(0);
+});
 
 describe("npm run bench with invalid arguments", () => {
   writeFileSync(toTempPath("old.json"), '{"schema": "receipts.benchmark/1"}');

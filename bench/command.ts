@@ -17,7 +17,7 @@ import { compareResults, formatComparison } from "./harness/compare.ts";
 import { measureAll } from "./harness/measure.ts";
 import { mergeResults } from "./harness/merge-results.ts";
 import { createProgressReporter } from "./harness/progress.ts";
-import { type SubjectSelection, selectBenchmarks } from "./harness/subjects.ts";
+import { formerBenchmarks, type SubjectSelection, selectBenchmarks } from "./harness/subjects.ts";
 import { formatFigureTable, formatTally } from "./harness/table.ts";
 
 type BenchArgs = {
@@ -97,7 +97,7 @@ async function runBenchCommand(args: BenchArgs): Promise<number> {
     return fail(`--out ${args.out} is not writable`);
   }
   // This check comes last because it imports the benchmarks.
-  const selection = await selectBenchmarks(args.names);
+  const selection = await selectBenchmarks(args.names.map(replaceFormerName));
   if (!selection.ok) return fail(selection.error);
   return measureAndReport(selection.value, {
     rounds,
@@ -106,6 +106,13 @@ async function runBenchCommand(args: BenchArgs): Promise<number> {
     compareWith: compareWith?.value,
     mergeInto: mergeInto?.value,
   });
+}
+
+function replaceFormerName(name: string): string {
+  const current = formerBenchmarks.get(name);
+  if (current !== undefined)
+    printError(`bench: ${name} was removed. Measuring ${current} instead.`);
+  return current ?? name;
 }
 
 async function measureAndReport(

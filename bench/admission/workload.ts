@@ -21,7 +21,7 @@ type Policy = "none" | "parity";
  * Returns the Bosatsu sources of the admission demo, rewritten to have `accountCount` accounts instead of four.
  * Account `a3` is the one with an upper limit on its balance.
  */
-export function createLedgerSources(
+function createLedgerSources(
   accountCount: number,
   { policy = "none", balance = 1000 }: { readonly policy?: Policy; readonly balance?: number } = {},
 ): readonly Source[] {

@@ -1,6 +1,5 @@
 // The application of the scan benchmark. Each route sells from its own table, and the odd ones forget to lock the row.
 // `setup` creates the tables, `visit N` sends a request to each of the first N routes, and `serve` starts the server.
-// `suite N` sends N requests that restock and read five shelves.
 import { createServer } from "node:http";
 import pg from "pg";
 
@@ -19,30 +18,14 @@ async function buy(shelf) {
   return stock > 0 ? 201 : 409;
 }
 
-async function restock(shelf) {
-  await pool.query(`update shelf${shelf} set stock = stock + 1`);
-  return 200;
-}
-
-async function look(shelf) {
-  await pool.query(`select stock from shelf${shelf}`);
-  return 200;
-}
-
 if (command === "setup") {
   for (let shelf = 0; shelf < routeCount; shelf += 1)
     await pool.query(`create table shelf${shelf} as select 1 as stock`);
 } else if (command === "visit") {
   for (let shelf = 0; shelf < Number(count); shelf += 1)
     await fetch(`${process.env.YICHUS_URL}/shelf${shelf}`, { method: "POST" });
-} else if (command === "suite") {
-  for (let index = 0; index < Number(count); index += 1) {
-    const method = index % 2 === 0 ? "PUT" : "GET";
-    await fetch(`${process.env.YICHUS_URL}/shelf${index % 5}`, { method });
-  }
 } else {
   createServer(async (request, response) => {
-    const handle = { POST: buy, PUT: restock, GET: look }[request.method];
-    response.writeHead(await handle(Number(request.url.replace("/shelf", "")))).end();
+    response.writeHead(await buy(Number(request.url.replace("/shelf", "")))).end();
   }).listen(process.env.PORT, "127.0.0.1");
 }

@@ -14,44 +14,30 @@ import { openPgledger } from "./pgledger.ts";
 import { type BenchServer, withLedgerServer } from "./server.ts";
 
 const clientCounts = [1, 8, 16] as const;
-const batchSize = 100;
 /** How long each workload runs in a round. */
 const trialSeconds = 1.5;
 
-const throughputFields = { unit: "per second", better: "more" } as const;
-
 /**
  * Compares appending a journal (one double-entry transaction) with a transfer in pgledger, another PostgreSQL ledger.
- * Each takes one function call and one durable commit. Also compares batched appends with single ones. The environment
- * variable PGLEDGER gives the path of a pgledger checkout.
+ * Each takes one function call and one durable commit. The environment variable PGLEDGER gives the path
+ * of a pgledger checkout.
  */
 export const appendBenchmark: BenchmarkDefinition = {
   name: "appending",
   slow: true,
-  figures: [
-    ...clientCounts.map(
-      (clients): FigurePlan => ({
-        id: `ledger/append-transfer-${clients}`,
-        title: createTitle(clients),
-        ...throughputFields,
-        reference: {
-          en: "pgledger's transfer function, with the same lock contention",
-          ja: "pgledger の振替関数の呼び出し 1 回（ロックの競合は同じ）",
-        },
-        target: { of: "ratio", limit: 1.3 },
-      }),
-    ),
-    {
-      id: "ledger/append-batch",
-      title: {
-        en: "appending journals in batches of 100, 1 client",
-        ja: "仕訳 100 件ずつの追記（クライアント 1）",
+  figures: clientCounts.map(
+    (clients): FigurePlan => ({
+      id: `ledger/append-transfer-${clients}`,
+      title: createTitle(clients),
+      unit: "per second",
+      better: "more",
+      reference: {
+        en: "pgledger's transfer function, with the same lock contention",
+        ja: "pgledger の振替関数の呼び出し 1 回（ロックの競合は同じ）",
       },
-      ...throughputFields,
-      reference: { en: "appending one journal at a time", ja: "1件ずつ" },
-      target: { of: "ratio", limit: 8 },
-    },
-  ],
+      target: { of: "ratio", limit: 1.3 },
+    }),
+  ),
   measure: (rounds) => withLedgerServer((server) => measureAppend(server, rounds)),
 };
 
@@ -62,29 +48,17 @@ function createTitle(clients: number): FigurePlan["title"] {
   };
 }
 
-/** A call to measure, and the number of journals or transfers that it writes. */
-type Workload = { readonly run: () => Promise<unknown>; readonly itemsPerCall: number };
+/** A call that writes one journal or transfer. */
+type Workload = () => Promise<unknown>;
 
 async function measureAppend({ ledger, url }: BenchServer, rounds: number): Promise<Measurements> {
   // The CLI and the library both append inside a transaction, so the measurement includes BEGIN and COMMIT.
-  const singleAppend = {
-    run: () =>
-      assertOk(
-        tryTransaction(ledger, "append", (session) =>
-          appendJournal(session, createRandomDraft(), idsAndClock),
-        ),
+  const append = () =>
+    assertOk(
+      tryTransaction(ledger, "append", (session) =>
+        appendJournal(session, createRandomDraft(), idsAndClock),
       ),
-    itemsPerCall: 1,
-  };
-  const batchAppend = {
-    run: () =>
-      assertOk(
-        tryTransaction(ledger, "append", (session) =>
-          appendAll(session, Array.from({ length: batchSize }, createRandomDraft), idsAndClock),
-        ),
-      ),
-    itemsPerCall: batchSize,
-  };
+    );
   // Create the balance rows before measuring, because pgledger's accounts also exist beforehand.
   await assertOk(
     tryTransaction(ledger, "append", (session) =>
@@ -93,9 +67,9 @@ async function measureAppend({ ledger, url }: BenchServer, rounds: number): Prom
   );
   const pgledgerCheckout = process.env["PGLEDGER"];
   const pgledger = pgledgerCheckout ? await openPgledger(pgledgerCheckout, url) : undefined;
-  const transfer = pgledger && { run: pgledger.transfer, itemsPerCall: 1 };
+  const transfer = pgledger?.transfer;
   try {
-    for (const workload of [transfer, singleAppend, batchAppend])
+    for (const workload of [transfer, append])
       if (workload !== undefined) await measureRate(workload, 8);
     await ledger.transaction("owner", (owner) => owner.script("analyze"));
     const figures: Record<string, Measurements["figures"][string]> = {};
@@ -103,12 +77,8 @@ async function measureAppend({ ledger, url }: BenchServer, rounds: number): Prom
       figures[`ledger/append-transfer-${clients}`] =
         transfer === undefined
           ? { why: "no-pgledger", detail: null }
-          : await compareWorkloads(singleAppend, transfer, { clients, rounds });
+          : await compareWorkloads(append, transfer, { clients, rounds });
     }
-    figures["ledger/append-batch"] = await compareWorkloads(batchAppend, singleAppend, {
-      clients: 1,
-      rounds,
-    });
     return { figures };
   } finally {
     await pgledger?.close();
@@ -135,14 +105,14 @@ async function compareWorkloads(
 }
 
 /** Returns the throughput in journals or transfers per second. */
-async function measureRate({ run, itemsPerCall }: Workload, clients: number): Promise<number> {
+async function measureRate(run: Workload, clients: number): Promise<number> {
   let completedItems = 0;
   const elapsedMs = await measureWallTime(async () => {
     const deadline = performance.now() + trialSeconds * 1000;
     const runClient = async () => {
       while (performance.now() < deadline) {
         await run();
-        completedItems += itemsPerCall;
+        completedItems += 1;
       }
     };
     await Promise.all(Array.from({ length: clients }, runClient));

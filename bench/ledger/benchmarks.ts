@@ -2,16 +2,12 @@ import type { BenchmarkDefinition } from "../harness/definition.ts";
 import { addCommandBenchmark } from "./add-command.ts";
 import { appendBenchmark } from "./append.ts";
 import { auditBenchmark } from "./audit.ts";
-import { deliveryBenchmark } from "./delivery.ts";
-import { importBenchmark } from "./import.ts";
 import { relayBenchmark } from "./relay.ts";
 
 /** The ledger benchmarks. Each one except the last starts its own PostgreSQL server, with durable commits. */
 export const benchmarks: readonly BenchmarkDefinition[] = [
   appendBenchmark,
-  deliveryBenchmark,
   relayBenchmark,
   auditBenchmark,
-  importBenchmark,
   addCommandBenchmark,
 ];

@@ -1,13 +1,12 @@
 import type { JournalDraft } from "../../ledger/journal/draft.ts";
 import { createIdsAndClock } from "../../ledger/journal/ids-and-clock.ts";
 import { createUuidv7Generator, seededBits } from "../../ledger/journal/uuidv7.ts";
-import type { Group as EventGroup } from "../../lib/formats/ledger/events.ts";
 import { toMinor } from "../../lib/formats/ledger/minor.ts";
 
 const randomBits = seededBits("bench");
 
 export const idsAndClock = createIdsAndClock(Date.now, randomBits);
-export const newId = createUuidv7Generator(Date.now, randomBits);
+const newId = createUuidv7Generator(Date.now, randomBits);
 
 /** Returns a random non-negative integer below `count`. */
 export function randomBelow(count: number): number {
@@ -31,15 +30,6 @@ function createGroup(): Group {
  */
 export function createRandomDraft(): JournalDraft {
   return createDraft(groups[randomBelow(groups.length)] ?? createGroup());
-}
-
-/** Returns the groups in the form in which an events file declares them. */
-export function listEventGroups(): EventGroup[] {
-  return groups.map(({ group, members }, groupIndex) => ({
-    id: group,
-    name: `Group ${groupIndex}`,
-    members: members.map((id, index) => ({ id, name: `Member ${index}` })),
-  }));
 }
 
 /** Returns a first journal for every group. Appending these creates each group's balance rows. */

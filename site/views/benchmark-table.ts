@@ -30,12 +30,6 @@ type RenderContext = {
   readonly models?: readonly ReferenceModel[];
 };
 
-/** The page sizes. Their baseline would be the whole site, which is not a meaningful comparison. */
-const figuresWithoutBaseline: ReadonlySet<string> = new Set([
-  "site/weight-reading",
-  "site/weight-scripts",
-]);
-
 /** Renders a row for each figure (one benchmark result), with its measurement and its reference measurement. */
 export function renderBenchmarkTable(
   title: string,
@@ -71,14 +65,12 @@ function renderRow(
   const { id, title, reference, outcome } = figure;
   const unit = translateUnit(figure.unit, language);
   const measurement = outcome.status === "measured" ? outcome : undefined;
-  const hasBaseline = !figuresWithoutBaseline.has(id);
-  const comparableMeasurement = hasBaseline ? measurement : undefined;
   const links = models
     .filter(({ figures }) => figures.includes(id))
     .map(({ name, href }) => [" · ", element("a", { href }, name)]);
   const rounds =
     measurement && element("span", { class: "range" }, messages.rounds(measurement.rounds));
-  const ratio = comparableMeasurement && renderRatio(comparableMeasurement, messages);
+  const ratio = measurement && renderRatio(measurement, messages);
   // On a phone each cell shows its column's name, and the header row is exposed only to screen readers.
   const { columns } = messages;
   const cell = (column: string, ...content: readonly Markup[]) =>
@@ -96,15 +88,13 @@ function renderRow(
         { class: "permalink", href: `#${getFigureAnchor(id)}`, "aria-label": messages.linkTo(id) },
         "#",
       ),
-      hasBaseline
-        ? element(
-            "span",
-            { class: "beside" },
-            messages.baselinePrefix,
-            renderInlineCode(localize(reference, language)),
-            links,
-          )
-        : undefined,
+      element(
+        "span",
+        { class: "beside" },
+        messages.baselinePrefix,
+        renderInlineCode(localize(reference, language)),
+        links,
+      ),
     ),
     cell(
       columns.measured,
@@ -113,10 +103,7 @@ function renderRow(
         : renderAbsence(outcome, messages),
       rounds,
     ),
-    cell(
-      columns.reference,
-      comparableMeasurement && formatWithUnit(unit, comparableMeasurement.reference.median),
-    ),
+    cell(columns.reference, measurement && formatWithUnit(unit, measurement.reference.median)),
     cell(columns.ratio, isCountUnit(figure.unit) ? undefined : ratio),
   );
 }

@@ -90,11 +90,11 @@ const messages = {
     admission:
       "The solver parses a batch, decides it, explains each deferral and replays the result. The greedy baseline is a lower bound: it starts from parsed numbers, and neither explains nor replays.",
     interleaving:
-      "Models are compared with SPIN on an equivalent Promela model, and races with running every interleaving. SPIN runs without partial-order reduction and with its default hash table; a smaller table makes it faster on small models.",
+      "Models are compared with SPIN on an equivalent Promela model, and races with PostgreSQL's isolationtester. SPIN runs without partial-order reduction and with its default hash table; a smaller table makes it faster on small models.",
     ledger:
       "Each append is one function call to a PostgreSQL server with durable commits. evenly and pgledger write to the same number of groups of accounts, and two writes wait for each other only if they choose the same group.",
     manifest: "Each run starts in an empty directory, and its outputs are compared byte for byte.",
-    site: "Measured in a fresh clone. Sizes are compressed, as served.",
+    site: "Measured in a fresh clone.",
   } satisfies SubjectLabels,
   curve: {
     describe: (xAxisLabel: string, lines: readonly string[]) =>

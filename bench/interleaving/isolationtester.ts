@@ -1,0 +1,77 @@
+import { execFileSync, spawnSync } from "node:child_process";
+import { existsSync, readFileSync } from "node:fs";
+import path from "node:path";
+import { findInstallation } from "@receipts/postgres/installations.ts";
+import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
+import { startServer } from "../../solver/race/database/start-server.ts";
+import {
+  type BenchmarkDefinition,
+  type Measurements,
+  MissingRequirementError,
+  pairSamples,
+} from "../harness/definition.ts";
+import { timeAlternatingWallClock } from "../harness/timing.ts";
+
+/**
+ * Measures the bundled `yichus race` command from its start to its exit, with its own server. An untimed command first
+ * fills the caches, as a user's first one does. The baseline is PostgreSQL's `isolationtester` on a running server.
+ */
+export const isolationTesterBenchmark: BenchmarkDefinition = {
+  name: "isolationtester",
+  slow: true,
+  roundsMax: 3,
+  figures: [
+    {
+      id: "interleaving/race-doctors",
+      title: {
+        en: "`yichus race` on 1,680 interleavings, with the start of its server",
+        ja: "1,680 通りのインターリービングの `yichus race`（サーバーの起動を含む）",
+      },
+      unit: "ms",
+      better: "less",
+      reference: { en: "PostgreSQL's `isolationtester`", ja: "PostgreSQL の `isolationtester`" },
+      target: { of: "ratio", limit: 0.2 },
+    },
+  ],
+  async measure(rounds): Promise<Measurements> {
+    const installation = findInstallation();
+    if (installation === undefined) throw new MissingRequirementError("no-server");
+    const testerPath = ["lib/pgxs", "lib/postgresql/pgxs"]
+      .map((pgxs) =>
+        path.join(installation.postgres, "../..", pgxs, "src/test/isolation/isolationtester"),
+      )
+      .find(existsSync);
+    if (testerPath === undefined) throw new MissingRequirementError("no-isolationtester");
+    const bundle = (await bundlePrograms(["yichus"])).get("yichus") ?? "";
+    const getFixturePath = (extension: string) =>
+      path.join(import.meta.dirname, `doctors3.${extension}`);
+    const server = await startServer(installation);
+    const runYichus = () => {
+      const { stdout } = spawnSync(process.execPath, [bundle, "race", getFixturePath("sql")], {
+        encoding: "utf8",
+      });
+      if (!stdout.includes("BROKEN in 1260 of 1680"))
+        throw new Error(`yichus race printed: ${stdout}`);
+    };
+    const runIsolationTester = () =>
+      execFileSync(
+        testerPath,
+        [`host='${server.directory}' port=5432 user=postgres dbname=postgres`],
+        {
+          input: readFileSync(getFixturePath("spec")),
+          stdio: ["pipe", "ignore", "ignore"],
+          env: {},
+        },
+      );
+    try {
+      runYichus();
+      const [yichusTimes, testerTimes] = await timeAlternatingWallClock(
+        [runYichus, runIsolationTester],
+        rounds,
+      );
+      return { figures: { "interleaving/race-doctors": pairSamples(yichusTimes, testerTimes) } };
+    } finally {
+      await server.stop();
+    }
+  },
+};
