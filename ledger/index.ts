@@ -5,7 +5,7 @@ import {
   type OperationResult,
   toPublicResult,
   withLedgerDatabase,
-} from "./api/result.ts";
+} from "./operations/result.ts";
 import { rebuildBalances } from "./audit/rebuild.ts";
 import { verifyLedger } from "./audit/verify.ts";
 import { declareGroups } from "./delivery/apply.ts";

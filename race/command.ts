@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import { command, type Flags } from "@receipts/command-line/command-table.ts";
 import { describeFsError } from "@receipts/disk/fs-error.ts";
-import { countMax, formatFlags, resultFlags } from "./command-line.ts";
-import { ignorableOrders } from "./race/common/ignored-orders.ts";
-import { runsMaxDefault, stepsMaxDefault } from "./race/common/limits.ts";
-import type { IsolationLevel, RaceCommandContext } from "./race/front-ends/command-options.ts";
-import { adapterNames } from "./race/front-ends/scan/adapters/names.ts";
+import { countMax, formatFlags, resultFlags } from "../solver/command-line.ts";
+import { ignorableOrders } from "./common/ignored-orders.ts";
+import { runsMaxDefault, stepsMaxDefault } from "./common/limits.ts";
+import type { IsolationLevel, RaceCommandContext } from "./front-ends/command-options.ts";
+import { adapterNames } from "./front-ends/scan/adapters/names.ts";
 
 const levelsByFlagValue: Readonly<Record<string, readonly IsolationLevel[]>> = {
   "read-committed": ["read committed"],
@@ -216,7 +216,7 @@ is written on exit code 2.`,
     ...formatFlags,
   },
   run: async ({ file, level, ...options }, { out, error, write, progress }) => {
-    const { runRaceCommand } = await import("./race/race-task.ts");
+    const { runRaceCommand } = await import("./race-task.ts");
     const { stdout } = process;
     return runRaceCommand(
       file,

@@ -14,15 +14,15 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
-import { nightly } from "../../tests/support/nightly.ts";
-import { runInProcess } from "../../tests/support/run-in-process.ts";
-import { shellProgram } from "../shell-commands.ts";
+import { nightly } from "../tests/support/nightly.ts";
+import { runInProcess } from "../tests/support/run-in-process.ts";
+import { shellProgram } from "../solver/shell-commands.ts";
 import { connect } from "./database/session.ts";
 
 /** These tests run the real program in its own temporary directory. */
 
-const mainPath = fileURLToPath(new URL("../main.ts", import.meta.url));
-const demosDirectory = fileURLToPath(new URL("../../content/demos/race/", import.meta.url));
+const mainPath = fileURLToPath(new URL("../solver/main.ts", import.meta.url));
+const demosDirectory = fileURLToPath(new URL("../content/demos/race/", import.meta.url));
 const directory = mkdtempSync(join(tmpdir(), "race-"));
 afterAll(() => rmSync(directory, { recursive: true }));
 copyFileSync(join(demosDirectory, "last-ticket.sql"), join(directory, "last-ticket.sql"));

@@ -2,9 +2,9 @@ import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { command } from "@receipts/command-line/command-table.ts";
 import { printLine } from "@receipts/command-line/terminal.ts";
-import { inRoot } from "../../scripts/common/paths.ts";
-import { runAsScript } from "../../scripts/common/run-command.ts";
-import { extensionFileName, packExtension } from "./archive.ts";
+import { inRoot } from "./common/paths.ts";
+import { runAsScript } from "./common/run-command.ts";
+import { extensionFileName, packExtension } from "./pack/vscode-extension.ts";
 
 await runAsScript(
   command({

@@ -97,7 +97,7 @@ const admit = command({
   commonFlags: ["batch", "explain", "result"],
   operands: { paths: pathsOperand },
   flags: admitFlags,
-  run: async (args, context) => (await import("./tasks/admit.ts")).admitBatch(args, context),
+  run: async (args, context) => (await import("./commands/admit.ts")).admitBatch(args, context),
 });
 
 const check = command({
@@ -112,7 +112,7 @@ replaces the library's.`,
   manual: "docs/bosatsu/",
   operands: { paths: pathsOperand },
   flags: { ...warnFlags, ...formatFlags },
-  run: async (args, context) => (await import("./tasks/check.ts")).runCheckCommand(args, context),
+  run: async (args, context) => (await import("./commands/check.ts")).runCheckCommand(args, context),
 });
 
 const evaluate = command({
@@ -142,7 +142,7 @@ name in the last file. A library name is imported automatically if exactly one p
     },
     format: { ...formatFlags.format, description: "print a Bosatsu literal, or JSON" },
   },
-  run: async (args, context) => (await import("./tasks/eval.ts")).evalValue(args, context),
+  run: async (args, context) => (await import("./commands/eval.ts")).evalValue(args, context),
 });
 
 const interleave = command({
@@ -185,7 +185,7 @@ that run concurrently, and "initial" maps cell names to initial values.
     ...warnFlags,
   },
   run: async (args, context) =>
-    (await import("./tasks/interleave.ts")).runInterleaveCommand(args, context),
+    (await import("./commands/interleave.ts")).runInterleaveCommand(args, context),
 });
 
 const test = command({
@@ -211,7 +211,7 @@ No result is written on exit code 2.`,
     },
     filter: { valueName: "text", description: "run only packages whose name contains this text" },
   },
-  run: async (args, context) => (await import("./tasks/test.ts")).runTests(args, context),
+  run: async (args, context) => (await import("./commands/test.ts")).runTests(args, context),
 });
 
 const fmt = command({
@@ -226,7 +226,7 @@ meaning are preserved. Prints the name of each file that changes.`,
   manual: "docs/bosatsu/",
   operands: { paths: pathsOperand },
   flags: { check: { description: "list the files that need formatting, without changing them" } },
-  run: async (args, context) => (await import("./tasks/fmt.ts")).formatSources(args, context),
+  run: async (args, context) => (await import("./commands/fmt.ts")).formatSources(args, context),
 });
 
 const doc = command({
@@ -246,7 +246,7 @@ const doc = command({
     result: { ...resultFlags.result, description: "output file (default: standard output)" },
     format: { ...formatFlags.format, description: "print Markdown or JSON" },
   },
-  run: async (args, context) => (await import("./tasks/doc.ts")).documentPackages(args, context),
+  run: async (args, context) => (await import("./commands/doc.ts")).documentPackages(args, context),
 });
 
 const run = command({
@@ -263,7 +263,7 @@ output and standard error. It has no access to files, processes, the clock or en
     args: { valueName: "arg", description: "arguments to pass to the program", many: "in a row" },
     ...warnFlags,
   },
-  run: async (args, context) => (await import("./tasks/run.ts")).runProgram(args, context),
+  run: async (args, context) => (await import("./commands/run.ts")).runProgram(args, context),
 });
 
 const verifyCertificate = command({
@@ -278,7 +278,7 @@ uses neither the solver nor the Bosatsu evaluator, and lists the claims that onl
   manual: "docs/admit/",
   operands: { file: { description: "a result file from `yichus admit --result`", reads: true } },
   run: async (args, context) =>
-    (await import("./tasks/verify-certificate.ts")).runVerifyCommand(args, context),
+    (await import("./commands/verify-certificate.ts")).runVerifyCommand(args, context),
 });
 
 /** The `yichus` commands that work both in a shell and in the browser. */

@@ -112,7 +112,7 @@ export async function evaluate(
   const problem = checkOptions("yichus evaluate", options, { lints: true, stepsMax: true });
   if (problem !== undefined) return createFailure("UnknownOption", problem.message);
   const { lints = "error", stepsMax } = options;
-  const { evaluateSources } = await import("./tasks/evaluate-sources.ts");
+  const { evaluateSources } = await import("./commands/evaluate-sources.ts");
   return evaluateSources(sources, value, { lints, stepsMax });
 }
 

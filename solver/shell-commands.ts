@@ -2,7 +2,7 @@ import { command, type Program } from "@receipts/command-line/command-table.ts";
 import { admitFlags, batchFlags, countMax, pathsOperand, yichus } from "./command-line.ts";
 import { templateNames } from "./init/templates.ts";
 import self from "./package.json" with { type: "json" };
-import { raceCommand } from "./race-command.ts";
+import { raceCommand } from "../race/command.ts";
 
 // The `yichus` commands that are not available in a browser: they need a server or an editor, or would enlarge every
 // page that bundles the solver.
@@ -147,8 +147,8 @@ No result is written on exit code 2. Exit code 3 means that the solver contradic
     !args.dryRun &&
     !args.abortOnFailure &&
     !args.noVersionColumn
-      ? (await import("./tasks/admit.ts")).admitBatch({ ...args, tables }, context)
-      : (await import("./postgres/command.ts")).admitToDatabase({ ...args, tables }, context),
+      ? (await import("./commands/admit.ts")).admitBatch({ ...args, tables }, context)
+      : (await import("./admission/postgres/command.ts")).admitToDatabase({ ...args, tables }, context),
 });
 
 const explain = command({
@@ -164,7 +164,7 @@ Accepts a full result or a --compact one. For a compact result, the reasons are 
     ids: { valueName: "id", description: "ids of the operations to explain", isVariadic: true },
   },
   run: async ({ result: file, ids }, context) =>
-    (await import("./tasks/explain.ts")).runExplainCommand({ result: file, ids }, context),
+    (await import("./commands/explain.ts")).runExplainCommand({ result: file, ids }, context),
 });
 
 const init = command({
@@ -210,7 +210,7 @@ Press Ctrl-C to stop.`,
   run: async (args, context) => {
     const [{ watchAndRun }, { admitBatch }] = await Promise.all([
       import("./init/watch.ts"),
-      import("./tasks/admit.ts"),
+      import("./commands/admit.ts"),
     ]);
     const displayOptions = { format: "text", explain: true, warn: true, replay: "all" } as const;
     const noOutputs = { result: undefined, carry: undefined };
@@ -251,7 +251,7 @@ of each transfer.`,
       writes: true,
     },
   },
-  run: async (args, context) => (await import("./tasks/export.ts")).exportBatch(args, context),
+  run: async (args, context) => (await import("./commands/export.ts")).exportBatch(args, context),
 });
 
 const hunt = command({
@@ -286,7 +286,7 @@ for \`yichus admit\`.`,
       writes: true,
     },
   },
-  run: async (args, context) => (await import("./tasks/hunt.ts")).huntDrift(args, context),
+  run: async (args, context) => (await import("./commands/hunt.ts")).huntDrift(args, context),
 });
 
 const lsp = command({

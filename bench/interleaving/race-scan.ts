@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { findInstallation } from "@receipts/postgres/installations.ts";
-import { noSandboxVariable } from "../../solver/race/front-ends/applications/sandbox.ts";
+import { noSandboxVariable } from "../../race/front-ends/applications/sandbox.ts";
 import {
   type BenchmarkDefinition,
   type Measurements,

@@ -17,7 +17,7 @@ import {
   id,
   testIdsAndClock,
 } from "../../ledger/testing/event-fixtures.ts";
-import type { RaceOfCalls } from "../../solver/race/front-ends/functions/types.ts";
+import type { RaceOfCalls } from "../../race/front-ends/functions/types.ts";
 
 /** A guarantee that the ledger makes about concurrent calls. */
 type Claim = {

@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
 import type { CommandContext } from "@receipts/command-line/context.ts";
-import { useServer } from "../../solver/race/database/use-server.ts";
-import { raceCalls } from "../../solver/race/front-ends/functions/race-calls.ts";
-import { encodeResult } from "../../solver/race/result/stored-result.ts";
-import { renderRaceText } from "../../solver/race/result/text/text.ts";
-import { isPassingLevel } from "../../solver/race/result/verdict.ts";
+import { useServer } from "../../race/database/use-server.ts";
+import { raceCalls } from "../../race/front-ends/functions/race-calls.ts";
+import { encodeResult } from "../../race/result/stored-result.ts";
+import { renderRaceText } from "../../race/result/text/text.ts";
+import { isPassingLevel } from "../../race/result/verdict.ts";
 import { claims } from "./claims.ts";
 
 const reportWidth = 100;

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, test } from "vitest";
 import * as evenly from "../index.ts";
 import { useSharedLedgers } from "../testing/shared-ledgers.testing.ts";
 import type { Ledger, Result } from "../types.ts";
-import { registerDatabase } from "./result.ts";
+import { registerDatabase } from "../operations/result.ts";
 
 const { add, addPeople, orThrow } = evenly;
 

@@ -37,7 +37,7 @@ import {
   type WriteInputs,
   writeOptions,
 } from "./options.ts";
-import { type OperationResult, withLedgerDatabase } from "./result.ts";
+import { type OperationResult, withLedgerDatabase } from "../operations/result.ts";
 
 // The library functions behind the everyday commands. They accept names and amounts as users type them. Each writes
 // its entry and updates the balances atomically.

@@ -18,7 +18,7 @@ import {
   type OperationResult,
   registerDatabase,
   toPublicResult,
-} from "./result.ts";
+} from "../operations/result.ts";
 
 /**
  * Opens an existing ledger without migrating it, or creates a new one in memory.

@@ -14,7 +14,7 @@ import type {
   TimestampAndSeed,
   WriteOptions,
 } from "../types.ts";
-import { apiFailure, type OperationResult } from "./result.ts";
+import { apiFailure, type OperationResult } from "../operations/result.ts";
 
 /** Returns a `shape` problem if an argument of the function `name` has a misspelled key or a wrong type. */
 export function checkArgument<Options>(

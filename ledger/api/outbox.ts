@@ -4,7 +4,7 @@ import { isEventRow } from "../delivery/relay.ts";
 import { formatForeignIdsProblem } from "../report/relay-text.ts";
 import type { Ledger, OutboxEvent, Result } from "../types.ts";
 import { checkArgument, text } from "./options.ts";
-import { apiFailure, withLedgerDatabase } from "./result.ts";
+import { apiFailure, withLedgerDatabase } from "../operations/result.ts";
 
 /**
  * Passes recorded events to your consumer in order, resuming where it last stopped, and returns their count.

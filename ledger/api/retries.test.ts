@@ -8,7 +8,7 @@ import { createSeededIdSource } from "../operations/seeded-ids.ts";
 import { eventsFile, expense, id } from "../testing/event-fixtures.ts";
 import { useSharedLedgers } from "../testing/shared-ledgers.testing.ts";
 import type { Ledger, Result, WriteOptions, WriteResult } from "../types.ts";
-import { registerDatabase, withLedgerDatabase } from "./result.ts";
+import { registerDatabase, withLedgerDatabase } from "../operations/result.ts";
 
 const { add, addPeople, orThrow, pay } = evenly;
 

@@ -3,16 +3,16 @@ import { encodeEvents } from "@receipts/formats/ledger/events.ts";
 import { decodeText } from "@receipts/formats/tables/decode-text.ts";
 import { sha256Hex } from "@receipts/formats/text/digest.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import { matchesStatedTotal } from "../exchange/column-sums.ts";
+import { matchesStatedTotal } from "../import-export/column-sums.ts";
 import {
   type GroupImportProblem,
   type ImportResult,
   importIntoGroup,
-} from "../exchange/import-into-group.ts";
-import { readExport } from "../exchange/read-export.ts";
-import type { ImportHints, ParsedExport } from "../exchange/read-splitwise.ts";
-import type { ChangeDecision } from "../exchange/resolve-rows.ts";
-import { exportToEvents } from "../exchange/splitwise.ts";
+} from "../import-export/import-into-group.ts";
+import { readExport } from "../import-export/read-export.ts";
+import type { ImportHints, ParsedExport } from "../import-export/read-splitwise.ts";
+import type { ChangeDecision } from "../import-export/resolve-rows.ts";
+import { exportToEvents } from "../import-export/splitwise.ts";
 import { getCurrencyExponent } from "../money/currency.ts";
 import {
   formatBalanceDifferences,

@@ -1,8 +1,8 @@
 import type { Event, Split } from "@receipts/formats/ledger/events.ts";
 import { labelSchema } from "@receipts/formats/ledger/events.ts";
 import { success } from "@receipts/formats/result.ts";
-import type { OperationResult } from "../api/result.ts";
-import { apiFailure } from "../api/result.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 import type { Database } from "../store/database.ts";
 import type { AddInput, ForgiveInput, PayInput, WriteOptions, WriteResult } from "../types.ts";
 import { getActiveMembers } from "./groups.ts";

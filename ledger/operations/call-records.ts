@@ -1,7 +1,7 @@
 import { success } from "@receipts/formats/result.ts";
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
-import type { OperationResult } from "../api/result.ts";
-import { apiFailure } from "../api/result.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 import { CALL_RECORD_TYPE } from "../delivery/relay.ts";
 import type { Session } from "../store/database.ts";
 import { getText } from "../store/row.ts";

@@ -1,5 +1,5 @@
 import { success } from "@receipts/formats/result.ts";
-import type { OperationResult } from "../api/result.ts";
+import type { OperationResult } from "./result.ts";
 import { createsPostings } from "../journal/build-postings.ts";
 import type { Database } from "../store/database.ts";
 import type { EntrySelector, WriteOptions, WriteResult } from "../types.ts";

@@ -1,5 +1,5 @@
 import { success } from "@receipts/formats/result.ts";
-import type { OperationResult } from "../api/result.ts";
+import type { OperationResult } from "./result.ts";
 import { readLedgerSnapshot } from "../reads/snapshot.ts";
 import { formatMoney } from "../report/problem-messages.ts";
 import type { Database } from "../store/database.ts";

@@ -1,8 +1,8 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { success } from "@receipts/formats/result.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import type { OperationResult } from "../api/result.ts";
-import { apiFailure } from "../api/result.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 import { parseEventPayload } from "../delivery/relay.ts";
 import type { Row } from "../store/database.ts";
 import { getBigInt, getBigIntOrNull, getText, getTextOrNull } from "../store/row.ts";

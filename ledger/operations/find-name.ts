@@ -1,8 +1,8 @@
 import { findClosestName } from "@receipts/command-line/closest-name.ts";
 import { success } from "@receipts/formats/result.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import type { OperationResult } from "../api/result.ts";
-import { apiFailure } from "../api/result.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 
 /** A group or a member. */
 export type NamedEntity = { readonly id: string; readonly name: string };

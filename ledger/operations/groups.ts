@@ -1,8 +1,8 @@
 import { idSchema } from "@receipts/formats/ledger/ledger-values.ts";
 import { success } from "@receipts/formats/result.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import type { OperationResult } from "../api/result.ts";
-import { apiFailure } from "../api/result.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 import type { Session } from "../store/database.ts";
 import { getText } from "../store/row.ts";
 import { findName, joinWithAnd, type NamedEntity, type NameMatching } from "./find-name.ts";

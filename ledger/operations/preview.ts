@@ -1,6 +1,6 @@
 import { failure, success } from "@receipts/formats/result.ts";
-import type { OperationResult } from "../api/result.ts";
-import { apiFailure } from "../api/result.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 import type { Database, Session, TransactionMode } from "../store/database.ts";
 import { getSqlState, SQL_STATE } from "../store/sql-state.ts";
 import { tryTransaction } from "../store/try-transaction.ts";

@@ -1,8 +1,8 @@
 import type { Event, EventsFile } from "@receipts/formats/ledger/events.ts";
 import type { SnapshotGroup } from "@receipts/formats/ledger/snapshot.ts";
 import { success } from "@receipts/formats/result.ts";
-import type { OperationResult } from "../api/result.ts";
-import { apiFailure } from "../api/result.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 import { applyEventsFile } from "../delivery/apply.ts";
 import type { DeliveryResult } from "../delivery/deliver.ts";
 import { deliverEvent } from "../delivery/deliver.ts";

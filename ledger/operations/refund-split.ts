@@ -1,8 +1,8 @@
 import type { Split } from "@receipts/formats/ledger/events.ts";
 import { formatDecimal } from "@receipts/formats/ledger/minor.ts";
 import { success } from "@receipts/formats/result.ts";
-import type { OperationResult } from "../api/result.ts";
-import { apiFailure } from "../api/result.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 import { getCurrencyExponent } from "../money/currency.ts";
 import { splitAmount } from "../money/split.ts";
 import type { Money } from "../types.ts";

@@ -1,6 +1,6 @@
 import { success } from "@receipts/formats/result.ts";
-import type { OperationResult } from "../api/result.ts";
-import { apiFailure } from "../api/result.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 import type { Session } from "../store/database.ts";
 import { getText } from "../store/row.ts";
 import { reusedSeedFailure } from "./call-records.ts";

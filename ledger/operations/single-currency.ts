@@ -1,8 +1,8 @@
 import type { Balances } from "@receipts/formats/ledger/balances.ts";
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { success } from "@receipts/formats/result.ts";
-import type { OperationResult } from "../api/result.ts";
-import { apiFailure } from "../api/result.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 import { convertAmount } from "../money/convert.ts";
 import { getCurrencyExponent } from "../money/currency.ts";
 import { planSettlement } from "../reads/settle-up.ts";

@@ -1,5 +1,5 @@
 import { success } from "@receipts/formats/result.ts";
-import type { OperationResult } from "../api/result.ts";
+import type { OperationResult } from "./result.ts";
 import type { GroupWithMembers } from "./groups.ts";
 import type { GroupHistory, HistoryStep } from "./history.ts";
 import { type Absence, writeMembership } from "./membership.ts";

@@ -1,7 +1,7 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { success } from "@receipts/formats/result.ts";
-import type { OperationResult } from "../api/result.ts";
-import { apiFailure } from "../api/result.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 import { getSubjectId } from "../delivery/event.ts";
 import type { Database, TransactionMode } from "../store/database.ts";
 import type { EntrySelector, WriteOptions, WriteResult } from "../types.ts";

@@ -1,8 +1,8 @@
 import type { Event, WriteOffRecorded } from "@receipts/formats/ledger/events.ts";
 import type { SnapshotGroup } from "@receipts/formats/ledger/snapshot.ts";
 import { success } from "@receipts/formats/result.ts";
-import type { OperationResult } from "../api/result.ts";
-import { apiFailure } from "../api/result.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 import { getEventMembers } from "../delivery/event.ts";
 import { formatMoney } from "../report/problem-messages.ts";
 import type { GroupWithMembers } from "./groups.ts";

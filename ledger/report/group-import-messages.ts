@@ -1,10 +1,10 @@
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import type { EntryContent } from "../exchange/entry-content.ts";
-import type { GroupImportProblem, ImportResult } from "../exchange/import-into-group.ts";
-import type { NameAmbiguity, Person } from "../exchange/match-people.ts";
-import type { RowChange } from "../exchange/resolve-rows.ts";
-import type { StoredEntry } from "../exchange/stored-entries.ts";
+import type { EntryContent } from "../import-export/entry-content.ts";
+import type { GroupImportProblem, ImportResult } from "../import-export/import-into-group.ts";
+import type { NameAmbiguity, Person } from "../import-export/match-people.ts";
+import type { RowChange } from "../import-export/resolve-rows.ts";
+import type { StoredEntry } from "../import-export/stored-entries.ts";
 import { formatRenamedProblem } from "./events-messages.ts";
 import { formatFileAmount, formatImportProblem } from "./import-messages.ts";
 import { formatMoney } from "./problem-messages.ts";

@@ -2,15 +2,15 @@ import { formatDecimal } from "@receipts/formats/ledger/minor.ts";
 import { normalizeDate } from "@receipts/formats/tables/normalize-date.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import { type CurrencySums, matchesStatedTotal } from "../exchange/column-sums.ts";
-import type { EntryContent } from "../exchange/entry-content.ts";
+import { type CurrencySums, matchesStatedTotal } from "../import-export/column-sums.ts";
+import type { EntryContent } from "../import-export/entry-content.ts";
 import type {
   BillProblem,
   ImportNote,
   ImportProblem,
   RowProblem,
-} from "../exchange/import-problem.ts";
-import type { ParsedExport } from "../exchange/read-splitwise.ts";
+} from "../import-export/import-problem.ts";
+import type { ParsedExport } from "../import-export/read-splitwise.ts";
 import { getCurrencyExponent } from "../money/currency.ts";
 import { formatMoney } from "./problem-messages.ts";
 

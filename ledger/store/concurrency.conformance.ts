@@ -2,7 +2,7 @@ import { countFindings } from "@receipts/formats/ledger/verification.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { includesNightly } from "../../tests/support/nightly.ts";
 import { add, addPeople, pay } from "../api/entries.ts";
-import { registerDatabase } from "../api/result.ts";
+import { registerDatabase } from "../operations/result.ts";
 import { rebuildBalances } from "../audit/rebuild.ts";
 import { verifyLedger } from "../audit/verify.ts";
 import { applyEventsFile } from "../delivery/apply.ts";

@@ -1,6 +1,6 @@
 import type pg from "pg";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { nightly } from "../../../tests/support/nightly.ts";
+import { nightly } from "../../tests/support/nightly.ts";
 import { raceCalls } from "../front-ends/functions/race-calls.ts";
 import { openDatabaseState, type RaceDatabaseState } from "../scheduler/database-state.ts";
 import { connect, type DatabaseAddress } from "./session.ts";

@@ -1,6 +1,6 @@
 import type pg from "pg";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { nightly } from "../../../tests/support/nightly.ts";
+import { nightly } from "../../tests/support/nightly.ts";
 import type { FailureKind } from "../common/violation.ts";
 import { type RaceServer, startServer } from "../database/start-server.ts";
 import { parseRaceFile } from "../front-ends/files/parse-file.ts";

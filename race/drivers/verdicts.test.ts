@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { nightly } from "../../../tests/support/nightly.ts";
+import { nightly } from "../../tests/support/nightly.ts";
 import { createEmptyDatabase } from "../database/create-database.ts";
 import { connect } from "../database/session.ts";
 import { type RaceServer, startServer } from "../database/start-server.ts";

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import type pg from "pg";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
+import { includesNightly, nightly } from "../../tests/support/nightly.ts";
 import { pollRepeatsMax, stepsMaxDefault } from "../common/limits.ts";
 import { type RaceServer, startServer } from "../database/start-server.ts";
 import { raceCalls } from "../front-ends/functions/race-calls.ts";

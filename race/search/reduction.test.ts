@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, test } from "vitest";
-import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
+import { includesNightly, nightly } from "../../tests/support/nightly.ts";
 import { type RaceServer, startServer } from "../database/start-server.ts";
 import { compareSearches } from "./compare-searches.testing.ts";
 import { createProgramArbitrary, type RaceProgram, snippetsByFeature } from "./programs.testing.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
+import { includesNightly, nightly } from "../../tests/support/nightly.ts";
 import { type RaceServer, startServer } from "../database/start-server.ts";
 import { compareSearches, withProgram } from "./compare-searches.testing.ts";
 import type { RaceProgram } from "./programs.testing.ts";

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import type pg from "pg";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
-import { nightly } from "../../../tests/support/nightly.ts";
+import { nightly } from "../../tests/support/nightly.ts";
 import { type RaceServer, startServer } from "../database/start-server.ts";
 import { parseRaceFile } from "../front-ends/files/parse-file.ts";
 import { type RaceFileOptions, raceFile } from "../front-ends/files/race-transactions.ts";

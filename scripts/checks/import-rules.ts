@@ -71,7 +71,7 @@ const deniedInRace = [
 ];
 const raceMessage =
   "The race checker is independent of Bosatsu and starts its own server. Only sql/ reads the tokens of SQL text.";
-/** The directories of solver/race/. Each may import only earlier ones. The last holds the entry points. */
+/** The directories of race/. Each may import only earlier ones. The last holds the entry points. */
 // biome-ignore format: one group per line
 const raceOrder = [
   "common", "sql", "database", "database/rows", "scheduler", "search",
@@ -97,7 +97,7 @@ const table: readonly RuleRow[] = [
   ["lib/command-line/run-in-shell.ts", ["@receipts/formats/**", ...programs, parentImports], "lib/command-line/ imports no program."],
 
   ["solver/{main,shell-commands}.ts", [...evenly, ...outsideSolver], "The solver does not import the ledger, the scripts or the site."],
-  ["solver/index.ts solver/command-line.ts solver/tasks/**", [...systemImports, shellModule, ...evenly, ...outsideSolver], "This module runs in a browser: no file system and no Node module."],
+  ["solver/index.ts solver/command-line.ts solver/commands/**", [...systemImports, shellModule, ...evenly, ...outsideSolver], "This module runs in a browser: no file system and no Node module."],
   ["solver/bosatsu/*.ts", [...nonLocalImports, parentImports], "These modules only connect the compiler phases."],
   ["solver/bosatsu/tree/**", [...nonLocalImports, parentImports], "tree/ defines data and imports nothing outside itself."],
   ["solver/bosatsu/{parse,resolve,check,evaluate,report,library}/**", [...nonLocalImports, parentImports, "!../tree/**", "!../../tree/**"], phaseMessage],
@@ -109,13 +109,13 @@ const table: readonly RuleRow[] = [
   ["solver/program/**", [...deniedInSolverCore, ...denyDirectories("admission", "interleaving", "orders")], "program/ reads compiled packages and decides nothing."],
   ["solver/admission/**", [...deniedInSolverCore, ...denyDirectories("interleaving")], "Admission imports only the formats, bosatsu/, program/ and orders/."],
   ["solver/interleaving/**", [...deniedInSolverCore, ...denyDirectories("admission")], "The interleaving checker imports only the formats, bosatsu/, program/ and orders/."],
-  ["solver/postgres/**", deniedInWriter, "The database writer imports only admission and the modules below it."],
-  ["solver/postgres/queue/**", deniedInWriterLayer, writerLayerMessage],
-  ["solver/postgres/commit/**", [...deniedInWriterLayer, "../queue/**"], writerLayerMessage],
-  ["solver/postgres/table/**", [...deniedInWriterLayer, "../queue/**", "../commit/**"], writerLayerMessage],
-  ["solver/postgres/{connection,error,session,types}.ts", [...deniedInWriter, "./{queue,commit,table}/**"], writerLayerMessage],
-  ["solver/race/**", deniedInRace, raceMessage],
-  ...orderDirectories("solver/race", raceOrder, deniedInRace, raceOrderMessage),
+  ["solver/admission/postgres/**", deniedInWriter, "The database writer imports only admission and the modules below it."],
+  ["solver/admission/postgres/queue/**", deniedInWriterLayer, writerLayerMessage],
+  ["solver/admission/postgres/commit/**", [...deniedInWriterLayer, "../queue/**"], writerLayerMessage],
+  ["solver/admission/postgres/table/**", [...deniedInWriterLayer, "../queue/**", "../commit/**"], writerLayerMessage],
+  ["solver/admission/postgres/{connection,error,session,types}.ts", [...deniedInWriter, "./{queue,commit,table}/**"], writerLayerMessage],
+  ["race/**", deniedInRace, raceMessage],
+  ...orderDirectories("race", raceOrder, deniedInRace, raceOrderMessage),
 
   ["ledger/**", [...systemImports, shellModule, ...programs, ...denyDirectories("solver", "scripts", "site")], "The ledger does not import the solver, and runs in a browser."],
   ["ledger/main.ts ledger/commands/** ledger/store/postgres.ts ledger/schedules/connect.ts", [...yichus, ...denyDirectories("solver", "scripts", "site")], "The ledger does not import the solver."],

@@ -24,7 +24,7 @@ import { readDirectoryFiles } from "./read-directory.ts";
 
 type Program = (typeof downloadablePrograms)[number];
 
-const adapterFiles = "solver/race/front-ends/scan/adapters/adapter-files";
+const adapterFiles = "race/front-ends/scan/adapters/adapter-files";
 
 /** Each program's directory, the dependencies and files that stay outside its bundle, its example, and the manuals in its README. */
 const packageConfigs = {

@@ -8,8 +8,8 @@ import { assembleReadme } from "../../scripts/pack/readme.ts";
 import { renderThirdPartyNotice } from "../../scripts/pack/third-party.ts";
 import { bosatsuTokens } from "../../site/highlight/bosatsu-tokens.ts";
 import { toTextMate } from "../../site/highlight/textmate.ts";
-import packageJson from "./package.json" with { type: "json" };
-import { type ArchiveEntry, buildVsixEntries } from "./vsix.ts";
+import packageJson from "../../integrations/vscode/package.json" with { type: "json" };
+import { type ArchiveEntry, buildVsixEntries } from "../../integrations/vscode/vsix.ts";
 
 type Bundle = { readonly text: string; readonly inputs: readonly string[] };
 

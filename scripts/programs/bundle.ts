@@ -37,7 +37,7 @@ export function getLibraryModules(program: BundledProgram): Readonly<Record<stri
   return {
     ...(existsSync(inRoot(index)) ? { index } : {}),
     ...(program === "yichus"
-      ? { postgres: "solver/postgres/index.ts", race: "solver/race/expect-no-race.ts" }
+      ? { postgres: "solver/admission/postgres/index.ts", race: "race/expect-no-race.ts" }
       : {}),
   };
 }

@@ -10,7 +10,7 @@ import {
 import { unpackTar } from "modern-tar";
 import type { RerunResult } from "receipts/runs/index.ts";
 import { sha256 } from "receipts/runs/index.ts";
-import { extensionFileName, packExtension } from "../../integrations/vscode/archive.ts";
+import { extensionFileName, packExtension } from "../pack/vscode-extension.ts";
 import { type NpmPackage, readPackageJson } from "../pack/npm-package.ts";
 import { hashFiles, type ProgramBuild } from "./program-build.ts";
 import { bundleRerunProgram, createRunArchive } from "./run-archive.ts";

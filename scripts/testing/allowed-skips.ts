@@ -34,7 +34,7 @@ export const bubblewrapTests: readonly Pick<AllowedSkip, "file" | "title">[] = [
     title: /^(?!without a tracer )/,
   },
   {
-    file: "solver/race/front-ends/applications/sandbox.e2e.test.ts",
+    file: "race/front-ends/applications/sandbox.e2e.test.ts",
     title: /the bubblewrap sandbox/,
   },
 ];
@@ -52,12 +52,12 @@ export const allowedSkips: readonly AllowedSkip[] = [
     when: ({ hasProgram }: Machine) => !hasProgram("actionlint") && !hasProgram("micromamba"),
   })),
   {
-    file: "solver/race/front-ends/files/race-transactions.test.ts",
+    file: "race/front-ends/files/race-transactions.test.ts",
     title: /^another installed PostgreSQL version gives byte-identical results$/,
     reason: "It needs two PostgreSQL versions.",
   },
   {
-    file: "solver/race/front-ends/files/isolation-specs.test.ts",
+    file: "race/front-ends/files/isolation-specs.test.ts",
     title: /PostgreSQL's isolation spec/,
     reason: "They need PostgreSQL's sources (ISOLATION_SPECS), and some specs are not about races.",
   },

@@ -117,7 +117,7 @@ test.for([
     githubRunner,
   ],
   [
-    "solver/race/front-ends/applications/sandbox.e2e.test.ts",
+    "race/front-ends/applications/sandbox.e2e.test.ts",
     "inside the bubblewrap sandbox, x",
     { ...debianRoot, bubblewrap: blockedBubblewrap },
     githubRunner,
@@ -144,14 +144,14 @@ test.for([
       { fullName: "inside the bubblewrap sandbox, y", status: "passed" },
       { fullName: "another test", status: "skipped" },
     ];
-    const name = inRoot("solver/race/front-ends/applications/sandbox.e2e.test.ts");
+    const name = inRoot("race/front-ends/applications/sandbox.e2e.test.ts");
     const report = { success: true, testResults: [{ name, status: "passed", assertionResults }] };
     expect(getBubblewrapHint([report], root, machine) ?? "no hint").toMatch(hint);
   },
 );
 
 test("an entry in allowedSkips does not match another file, another title or a todo test", () => {
-  const file = "solver/race/front-ends/files/race-transactions.test.ts";
+  const file = "race/front-ends/files/race-transactions.test.ts";
   const title = "another installed PostgreSQL version gives byte-identical results";
   expect(getSummaryLine(file, title, debianRoot)).toBe(allowedSummary);
   expect(getSummaryLine("tests/faults/faults.e2e.test.ts", title, debianRoot)).toBe(

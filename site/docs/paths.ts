@@ -27,8 +27,8 @@ export function getPagePath(file: string): string | undefined {
 
 /** Maps each library's source directory to its generated API reference. The first match applies. */
 const referencePages = [
-  ["solver/race/", "yichus-race-api"],
-  ["solver/postgres/", "yichus-postgres-api"],
+  ["race/", "yichus-race-api"],
+  ["solver/admission/postgres/", "yichus-postgres-api"],
   ["solver/", "yichus-api"],
   ["ledger/", "evenly-api"],
   ["integrations/astro/", "receipts-astro-api"],

@@ -1,6 +1,6 @@
 import type { Compilation } from "../bosatsu/compile.ts";
 import type { MeterOptions } from "../bosatsu/evaluate/step-meter.ts";
-import type { Rules } from "../declared/rules.ts";
+import type { Rules } from "./rules/rules.ts";
 import { type AdmissionDecision, type AdmissionMode, decide } from "./decide/decide.ts";
 import type { AdmissionProblem } from "./decide/question.ts";
 import type { InputFile } from "./input-file.ts";

@@ -1,5 +1,5 @@
 import type { Source } from "../bosatsu/tree/source.ts";
-import type { Rules } from "../declared/rules.ts";
+import type { Rules } from "./rules/rules.ts";
 
 /**
  * An input file. `sha256` is the digest of the original bytes, and is set only when `text` was decoded or generated

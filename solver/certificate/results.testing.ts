@@ -14,7 +14,7 @@ import {
   withFile,
   withoutPositiveAmountRule,
 } from "../admission/cases/demo.testing.ts";
-import { convertRules } from "../declared/convert-rules.ts";
+import { convertRules } from "../admission/rules/convert-rules.ts";
 
 /**
  * Fixtures: results of all kinds from the real `admit`. Certificate verification must accept them and reject tampered

@@ -1,6 +1,6 @@
 import { runInMemory } from "@receipts/command-line/run-in-memory.ts";
 import { describe, expect, test } from "vitest";
-import { generateProgram } from "../declared/generate-program.ts";
+import { generateProgram } from "../admission/rules/generate-program.ts";
 import { shellProgram } from "../shell-commands.ts";
 
 type Files = Readonly<Record<string, string>>;

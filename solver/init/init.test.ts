@@ -8,7 +8,7 @@ import { huntForDrift } from "../admission/hunt/hunt.ts";
 import { compile } from "../bosatsu/compile.ts";
 import { format } from "../bosatsu/format/format.ts";
 import { admit } from "../index.ts";
-import { runYichus } from "../tasks/yichus.testing.ts";
+import { runYichus } from "../commands/yichus.testing.ts";
 import { getTemplateFiles, templateNames } from "./templates.ts";
 import { watchAndRun } from "./watch.ts";
 

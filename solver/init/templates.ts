@@ -1,5 +1,5 @@
-import type { RulesDeclaration } from "../declared/declaration.ts";
-import { generateProgram, type ProgramOptions } from "../declared/generate-program.ts";
+import type { RulesDeclaration } from "../admission/rules/declaration.ts";
+import { generateProgram, type ProgramOptions } from "../admission/rules/generate-program.ts";
 
 /** The initial contents of a project directory. */
 type Template = {

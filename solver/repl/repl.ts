@@ -2,7 +2,7 @@ import { createInterface, type Interface } from "node:readline";
 import type { CommandContext } from "@receipts/command-line/context.ts";
 import { emptySource } from "../bosatsu/expression/compile-expression.ts";
 import { handleReplLine, type ReplSession } from "../bosatsu/expression/session.ts";
-import { readSources } from "../tasks/sources.ts";
+import { readSources } from "../commands/sources.ts";
 import { getHistoryPath, readHistory, writeHistory } from "./history.ts";
 
 const historyMax = 1000;

@@ -4,9 +4,9 @@ import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
 import { describe, test } from "vitest";
 import { inRoot } from "../../scripts/common/paths.ts";
 import type { TestProgram } from "../../scripts/install/test-programs.ts";
-import { useServer } from "../../solver/race/database/use-server.ts";
-import { raceApplication } from "../../solver/race/front-ends/applications/race-application.ts";
-import { parseSettingsFlags } from "../../solver/race/front-ends/applications/settings.ts";
+import { useServer } from "../../race/database/use-server.ts";
+import { raceApplication } from "../../race/front-ends/applications/race-application.ts";
+import { parseSettingsFlags } from "../../race/front-ends/applications/settings.ts";
 import { canSandbox } from "../support/can-sandbox.ts";
 import { includesNightly } from "../support/nightly.ts";
 

@@ -3,7 +3,7 @@ import { decodeBatch } from "@receipts/formats/solver/batch.ts";
 import { decodeDeferred } from "@receipts/formats/solver/deferred.ts";
 import { verifyCertificate } from "../../solver/certificate/certificate.ts";
 import { admit } from "../../solver/index.ts";
-import { runVerifyCommand } from "../../solver/tasks/verify-certificate.ts";
+import { runVerifyCommand } from "../../solver/commands/verify-certificate.ts";
 import { readRepositoryFile, readRepositoryFiles } from "./corpus.ts";
 import { mutatedTexts } from "./mutate.ts";
 import { assertThat, type FuzzSubject } from "./subject.ts";

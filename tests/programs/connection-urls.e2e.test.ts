@@ -9,7 +9,7 @@ import { openPostgres } from "../../ledger/store/postgres.ts";
 import { findClientPrograms } from "../../scripts/servers/client-programs.ts";
 import { findFreePort } from "../../scripts/servers/free-port.ts";
 import { startServer } from "../../scripts/servers/postgres.ts";
-import { createLazyConnection } from "../../solver/postgres/connection.ts";
+import { createLazyConnection } from "../../solver/admission/postgres/connection.ts";
 import { includesNightly } from "../support/nightly.ts";
 
 // For each connection URL, each of this project's PostgreSQL clients must open the same session as psql does, or fail

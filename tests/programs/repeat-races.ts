@@ -4,10 +4,10 @@ import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { inRoot } from "../../scripts/common/paths.ts";
 import { runAsScript } from "../../scripts/common/run-command.ts";
-import { startServer } from "../../solver/race/database/start-server.ts";
-import { parseRaceFile } from "../../solver/race/front-ends/files/parse-file.ts";
-import { raceFile } from "../../solver/race/front-ends/files/race-transactions.ts";
-import { encodeResult } from "../../solver/race/result/stored-result.ts";
+import { startServer } from "../../race/database/start-server.ts";
+import { parseRaceFile } from "../../race/front-ends/files/parse-file.ts";
+import { raceFile } from "../../race/front-ends/files/race-transactions.ts";
+import { encodeResult } from "../../race/result/stored-result.ts";
 
 await runAsScript(
   command({

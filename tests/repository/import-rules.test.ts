@@ -26,7 +26,7 @@ const violations = [
   ["lib/command-line/b.ts", "node:fs", "runs in a browser"],
   ["lib/command-line/run-in-shell.ts", "../../ledger/main.ts", "imports no program"],
   ["solver/admission/c.ts", "@receipts/disk/read.ts", "Admission imports only"],
-  ["solver/tasks/b.ts", "@receipts/disk/read.ts", "no file system"],
+  ["solver/commands/b.ts", "@receipts/disk/read.ts", "no file system"],
   ["ledger/journal/b.ts", "@receipts/disk/read.ts", "does not import the solver"],
   ["solver/bosatsu/parse/a.ts", "../check/check.ts", "Phases meet"],
   ["solver/bosatsu/check/types/a.ts", "../../parse/parse.ts", "Phases meet"],
@@ -39,28 +39,28 @@ const violations = [
   ["solver/admission/b.ts", "@receipts/command-line/context.ts", "Admission imports only"],
   ["solver/interleaving/a.ts", "../admission/admit.ts", "interleaving checker imports only"],
   ["solver/interleaving/b.ts", "node:fs", "interleaving checker imports only"],
-  ["solver/race/scheduler/a.ts", "../../bosatsu/compile.ts", "independent of Bosatsu"],
-  ["solver/race/database/a.ts", "../../../scripts/servers/postgres.ts", "starts its own server"],
-  ["solver/race/a.ts", "./sql/tokens.ts", "Only sql/ reads"],
-  ["solver/race/front-ends/proxy/a.ts", "../../sql/tokens.ts", "Only sql/ reads"],
-  ["solver/race/sql/a.ts", "../database/session.ts", "order of raceOrder"],
-  ["solver/race/database/b.ts", "./rows/plan.ts", "order of raceOrder"],
-  ["solver/race/result/diagnosis/a.ts", "../text/text.ts", "order of raceOrder"],
-  ["solver/race/front-ends/applications/a.ts", "../scan/scan.ts", "order of raceOrder"],
-  ["solver/race/front-ends/files/a.ts", "../race-input.ts", "order of raceOrder"],
-  ["solver/race/front-ends/a.ts", "../race-task.ts", "order of raceOrder"],
-  ["solver/race/drivers/suggest/a.ts", "../../expect-no-race.ts", "order of raceOrder"],
-  ["solver/postgres/a.ts", "../race/race-level.ts", "database writer imports only"],
-  ["solver/postgres/queue/a.ts", "../index.ts", "imports go one way"],
-  ["solver/postgres/commit/a.ts", "../queue/batcher.ts", "imports go one way"],
-  ["solver/postgres/table/a.ts", "../commit/model.ts", "imports go one way"],
-  ["solver/postgres/session.ts", "./table/table.ts", "imports go one way"],
+  ["race/scheduler/a.ts", "../../bosatsu/compile.ts", "independent of Bosatsu"],
+  ["race/database/a.ts", "../../../scripts/servers/postgres.ts", "starts its own server"],
+  ["race/a.ts", "./sql/tokens.ts", "Only sql/ reads"],
+  ["race/front-ends/proxy/a.ts", "../../sql/tokens.ts", "Only sql/ reads"],
+  ["race/sql/a.ts", "../database/session.ts", "order of raceOrder"],
+  ["race/database/b.ts", "./rows/plan.ts", "order of raceOrder"],
+  ["race/result/diagnosis/a.ts", "../text/text.ts", "order of raceOrder"],
+  ["race/front-ends/applications/a.ts", "../scan/scan.ts", "order of raceOrder"],
+  ["race/front-ends/files/a.ts", "../race-input.ts", "order of raceOrder"],
+  ["race/front-ends/a.ts", "../race-task.ts", "order of raceOrder"],
+  ["race/drivers/suggest/a.ts", "../../expect-no-race.ts", "order of raceOrder"],
+  ["solver/admission/postgres/a.ts", "../race/race-level.ts", "database writer imports only"],
+  ["solver/admission/postgres/queue/a.ts", "../index.ts", "imports go one way"],
+  ["solver/admission/postgres/commit/a.ts", "../queue/batcher.ts", "imports go one way"],
+  ["solver/admission/postgres/table/a.ts", "../commit/model.ts", "imports go one way"],
+  ["solver/admission/postgres/session.ts", "./table/table.ts", "imports go one way"],
   ["solver/program/a.ts", "../orders/groups.ts", "decides nothing"],
   ["solver/certificate/a.ts", "../admission/admit.ts", "trusts no part of the solver"],
   ["solver/certificate/b.ts", "node:fs", "trusts no part of the solver"],
   ["solver/main.ts", "../../ledger/main.ts", "does not import the ledger"],
   ["solver/index.ts", "node:fs", "no file system"],
-  ["solver/tasks/a.ts", "@receipts/command-line/run-in-shell.ts", "no file system"],
+  ["solver/commands/a.ts", "@receipts/command-line/run-in-shell.ts", "no file system"],
   ["ledger/a.ts", "../../solver/index.ts", "does not import the solver"],
   ["ledger/journal/a.ts", "node:fs", "does not import the solver"],
   ["scripts/a.ts", "yichus/command-line.ts", "does not import them"],
@@ -86,10 +86,10 @@ const violations = [
 
 const allowedImports = [
   ["engine/a.test.ts", "yichus"],
-  ["solver/race/sql/a.testing.ts", "../race-task.ts"],
-  ["solver/race/database/rows/a.ts", "../session.ts"],
-  ["solver/race/front-ends/b.ts", "./scan/scan.ts"],
-  ["solver/race/front-ends/scan/a.ts", "../applications/settings.ts"],
+  ["race/sql/a.testing.ts", "../race-task.ts"],
+  ["race/database/rows/a.ts", "../session.ts"],
+  ["race/front-ends/b.ts", "./scan/scan.ts"],
+  ["race/front-ends/scan/a.ts", "../applications/settings.ts"],
 ] as const;
 
 // In each cycle, `first.ts` imports `second.ts` with a different kind of import. `second.ts` always uses an ordinary
@@ -150,7 +150,7 @@ test.for(allowedImports)("%s may import %s", ([file]) => {
 });
 
 test("every directory with sources of the race checker has a place in the order", () => {
-  const sources = globSync("solver/race/*/**/*.ts", { cwd: inRoot(".") });
+  const sources = globSync("race/*/**/*.ts", { cwd: inRoot(".") });
   const ordered = importRules.flatMap(({ files }) => files);
   expect(sources).not.toEqual([]);
   expect(sources.filter((file) => !ordered.includes(`${path.dirname(file)}/*.ts`))).toEqual([]);

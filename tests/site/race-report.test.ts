@@ -7,13 +7,13 @@ import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from "vitest";
 import { inRoot } from "../../scripts/common/paths.ts";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
-import { renderRacePage } from "../../solver/race/result/page/race-page.ts";
+import { renderRacePage } from "../../race/result/page/race-page.ts";
 import {
   buildDecidedRace,
   ruleName,
   sampleResults,
-} from "../../solver/race/result/page/sample-results.testing.ts";
-import type { RaceResult } from "../../solver/race/result/race-result.ts";
+} from "../../race/result/page/sample-results.testing.ts";
+import type { RaceResult } from "../../race/result/race-result.ts";
 import { nightly } from "../support/nightly.ts";
 import { type SiteFixture, setUpSite } from "./support/site-fixture.ts";
 

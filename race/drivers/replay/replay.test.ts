@@ -1,6 +1,6 @@
 import type pg from "pg";
 import { afterEach, beforeAll, expect, test, vi } from "vitest";
-import { nightly } from "../../../../tests/support/nightly.ts";
+import { nightly } from "../../../tests/support/nightly.ts";
 import { expectNoRace, raceDatabase } from "../../expect-no-race.ts";
 import type { RaceOptions } from "../../front-ends/functions/types.ts";
 import { createCommandRunner, createCounterFile, createShopFlags } from "./command.testing.ts";

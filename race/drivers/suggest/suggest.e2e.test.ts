@@ -1,6 +1,6 @@
 import pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
-import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
+import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
 import { expectNoRace } from "../../expect-no-race.ts";
 import type { RaceCommandContext, RaceCommandOptions } from "../../front-ends/command-options.ts";
 import { createRerunOptions, raceInput } from "../../front-ends/command-race.ts";

@@ -1,6 +1,6 @@
 import pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
-import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
+import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
 import { expectNoRace } from "../../expect-no-race.ts";
 import type { RaceOptions } from "../../front-ends/functions/types.ts";
 import { openBrieflyWatchedDatabase } from "../replay/command.testing.ts";

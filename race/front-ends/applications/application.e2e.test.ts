@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
-import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
+import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
 import type { RaceResult } from "../../result/race-result.ts";
 import { getRaceNotes } from "../../result/text/notes.ts";

@@ -1,6 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
-import { includesNightly } from "../../../../tests/support/nightly.ts";
+import { includesNightly } from "../../../tests/support/nightly.ts";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
 import type { RaceResult } from "../../result/race-result.ts";
 import { renderRaceText } from "../../result/text/text.ts";

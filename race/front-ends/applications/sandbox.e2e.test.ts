@@ -17,11 +17,11 @@ import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { findInstallation } from "@receipts/postgres/installations.ts";
 import { afterAll, expect, test, vi } from "vitest";
-import { canSandbox } from "../../../../tests/support/can-sandbox.ts";
-import { nightly } from "../../../../tests/support/nightly.ts";
+import { canSandbox } from "../../../tests/support/can-sandbox.ts";
+import { nightly } from "../../../tests/support/nightly.ts";
 import { rerunInSandbox } from "./sandbox.ts";
 
-const mainPath = fileURLToPath(new URL("../../../main.ts", import.meta.url));
+const mainPath = fileURLToPath(new URL("../../../solver/main.ts", import.meta.url));
 const shopPath = fileURLToPath(new URL("fixture/shop.mjs", import.meta.url));
 const nodeCommand = `'${process.execPath}'`;
 

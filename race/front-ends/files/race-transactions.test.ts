@@ -3,7 +3,7 @@ import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { findInstallations } from "@receipts/postgres/installations.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
+import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
 import type { RaceResult } from "../../result/race-result.ts";
@@ -13,7 +13,7 @@ import { type RaceFileOptions, raceFile } from "./race-transactions.ts";
 
 /** These tests run real transactions on one shared PostgreSQL server. */
 
-const demos = new URL("../../../../content/demos/race/", import.meta.url);
+const demos = new URL("../../../content/demos/race/", import.meta.url);
 const readDemo = (name: string) => readFileSync(new URL(`${name}.sql`, demos), "utf8");
 
 let server: RaceServer;

@@ -1,6 +1,6 @@
 import type pg from "pg";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { nightly } from "../../../../tests/support/nightly.ts";
+import { nightly } from "../../../tests/support/nightly.ts";
 import { expectNoRace } from "../../expect-no-race.ts";
 import type { RaceOptions } from "./types.ts";
 

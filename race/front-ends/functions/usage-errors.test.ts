@@ -1,6 +1,6 @@
 import pg from "pg";
 import { expect, test } from "vitest";
-import { nightly } from "../../../../tests/support/nightly.ts";
+import { nightly } from "../../../tests/support/nightly.ts";
 import { expectNoRace } from "../../expect-no-race.ts";
 import type { RaceOptions } from "./types.ts";
 

@@ -4,7 +4,7 @@ import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import pg from "pg";
 import { serialize } from "pg-protocol";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
-import { nightly } from "../../../../tests/support/nightly.ts";
+import { nightly } from "../../../tests/support/nightly.ts";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
 import { step } from "../../expect-no-race.ts";
 import { raceCalls } from "../functions/race-calls.ts";

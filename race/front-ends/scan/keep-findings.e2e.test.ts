@@ -10,7 +10,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { nightly } from "../../../../tests/support/nightly.ts";
+import { nightly } from "../../../tests/support/nightly.ts";
 import { runsMaxDefault } from "../../common/limits.ts";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
 import { runRaceCommand } from "../../race-task.ts";
@@ -181,7 +181,7 @@ test.for<[string, string | undefined, Partial<RaceCommandOptions>, string]>([
     "a scan that expects a race",
     undefined,
     {
-      expect: join(import.meta.dirname, "../../../../lib/formats/solver/golden/races/outbox.json"),
+      expect: join(import.meta.dirname, "../../../lib/formats/solver/golden/races/outbox.json"),
     },
     "the result of a single race, not of a scan",
   ],

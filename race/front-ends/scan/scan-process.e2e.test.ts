@@ -6,10 +6,10 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { canSandbox } from "../../../../tests/support/can-sandbox.ts";
+import { canSandbox } from "../../../tests/support/can-sandbox.ts";
 import { createOfficeFlags } from "./office.testing.ts";
 
-const mainPath = join(import.meta.dirname, "../../../main.ts");
+const mainPath = join(import.meta.dirname, "../../../solver/main.ts");
 
 const toArgs = (flags: Record<string, string>) =>
   Object.entries(flags).flatMap(([name, value]) => [`--${name}`, value]);

@@ -1,6 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
-import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
+import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
 import { runsMaxDefault } from "../../common/limits.ts";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
 import { runRaceCommand } from "../../race-task.ts";

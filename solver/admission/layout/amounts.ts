@@ -6,7 +6,7 @@ import {
   type ValueTypes,
 } from "../../bosatsu/evaluate/value-types.ts";
 import type { Type } from "../../bosatsu/tree/type.ts";
-import type { RuleOperation } from "../../declared/rules.ts";
+import type { RuleOperation } from "../rules/rules.ts";
 import { createInputError } from "../../program/input-error.ts";
 import { normalizeName } from "../../program/normalize-name.ts";
 import { type CellResult, formatTooManyDecimals } from "../../program/table-cells.ts";

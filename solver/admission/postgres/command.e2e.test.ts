@@ -1,8 +1,8 @@
 import { decodeAdmission } from "@receipts/formats/solver/admission.ts";
 import { describe, expect, test } from "vitest";
-import { findPgbouncer, startPooler } from "../../scripts/servers/pgbouncer.ts";
-import { verifyCertificate } from "../index.ts";
-import { getTemplateFiles } from "../init/templates.ts";
+import { findPgbouncer, startPooler } from "../../../scripts/servers/pgbouncer.ts";
+import { verifyCertificate } from "../../index.ts";
+import { getTemplateFiles } from "../../init/templates.ts";
 import { accountsTableSql, createRulesFile, transfer, useTestServer } from "./database.testing.ts";
 
 const { server, admin, createDatabase } = await useTestServer();

@@ -3,18 +3,18 @@ import { encodeDeferred } from "@receipts/formats/solver/deferred.ts";
 import type { LazyAdmission } from "@receipts/formats/solver/encode-admission.ts";
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
-import { digestInputFiles, isClean } from "../admission/admit.ts";
-import type { BatchDecision } from "../admission/decide-batch.ts";
-import { getAge } from "../admission/program/requests.ts";
-import { buildSerialResult } from "../admission/result/serial-result.ts";
-import { getDeferredOperations } from "../admission/state/queue.ts";
+import { digestInputFiles, isClean } from "../admit.ts";
+import type { BatchDecision } from "../decide-batch.ts";
+import { getAge } from "../program/requests.ts";
+import { buildSerialResult } from "../result/serial-result.ts";
+import { getDeferredOperations } from "../state/queue.ts";
 import {
   type AdmitFlags,
   type AdmitInputs,
   readAdmitInputs,
   reportAdmission,
-} from "../tasks/admit.ts";
-import { reportErrors } from "../tasks/task-result.ts";
+} from "../../commands/admit.ts";
+import { reportErrors } from "../../commands/task-result.ts";
 import { type BatchFiles, readBatchFiles } from "./batch-files.ts";
 import { announceWarnings } from "./commit/commit-batch.ts";
 import { compileModel } from "./commit/compile-model.ts";

@@ -5,8 +5,8 @@ import {
   listInstallations,
   type PostgresServer,
   startServer,
-} from "../../scripts/servers/postgres.ts";
-import { shellProgram } from "../shell-commands.ts";
+} from "../../../scripts/servers/postgres.ts";
+import { shellProgram } from "../../shell-commands.ts";
 import { AdmissionError, type AdmitterOptions, openAdmitter, type Verdict } from "./index.ts";
 
 /** Returns JSON rules for transfers without overdrafts, with `overrides` merged in. */

@@ -3,10 +3,10 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join, resolve } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { parseCodeBlocks } from "../../tests/packages/code-blocks.ts";
-import { followGuide } from "../../tests/packages/follow-guide.ts";
-import { nightly } from "../../tests/support/nightly.ts";
-import type { Operation } from "../index.ts";
+import { parseCodeBlocks } from "../../../tests/packages/code-blocks.ts";
+import { followGuide } from "../../../tests/packages/follow-guide.ts";
+import { nightly } from "../../../tests/support/nightly.ts";
+import type { Operation } from "../../index.ts";
 import { collectOutcomes, useTestServer } from "./database.testing.ts";
 import type { Admitter } from "./index.ts";
 

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
-import { includesNightly, nightly } from "../../tests/support/nightly.ts";
+import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
 import { createRulesFile, transfer, useTestServer } from "./database.testing.ts";
 import { runJob } from "./fault-worker.testing.ts";
 

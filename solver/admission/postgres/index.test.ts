@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { getTemplateFiles } from "../init/templates.ts";
+import { getTemplateFiles } from "../../init/templates.ts";
 import {
   accountsTableSql,
   collectOutcomes,

@@ -1,7 +1,7 @@
 import { checkOptions } from "@receipts/formats/options.ts";
-import { convertRuleSources } from "../declared/convert-rules.ts";
-import type { Operation } from "../index.ts";
-import { searchBoundDefault } from "../limits.ts";
+import { convertRuleSources } from "../rules/convert-rules.ts";
+import type { Operation } from "../../index.ts";
+import { searchBoundDefault } from "../../limits.ts";
 import { compileModel } from "./commit/compile-model.ts";
 import { openTarget } from "./commit/open-target.ts";
 import { asAdmissionError } from "./commit/solver-errors.ts";
@@ -13,7 +13,7 @@ import type { Admitter, AdmitterOptions, SubmitOptions } from "./types.ts";
 
 // The public API of `yichus/postgres`.
 
-export type { Operation, Source } from "../index.ts";
+export type { Operation, Source } from "../../index.ts";
 // biome-ignore lint/performance/noBarrelFile: this is the package's entry point.
 export { AdmissionError, type AdmissionErrorCode } from "./error.ts";
 export type {

@@ -1,8 +1,8 @@
 import { decodeAdmission } from "@receipts/formats/solver/admission.ts";
 import { describe, expect, test } from "vitest";
-import { nightly } from "../../tests/support/nightly.ts";
-import { verifyCertificate } from "../index.ts";
-import { getTemplateFiles } from "../init/templates.ts";
+import { nightly } from "../../../tests/support/nightly.ts";
+import { verifyCertificate } from "../../index.ts";
+import { getTemplateFiles } from "../../init/templates.ts";
 import {
   accountsTableSql,
   collectOutcomes,

@@ -1,6 +1,6 @@
 import type { OptionTable, ValueCheck } from "@receipts/formats/options.ts";
-import type { Operation } from "../index.ts";
-import { searchBoundMax } from "../limits.ts";
+import type { Operation } from "../../index.ts";
+import { searchBoundMax } from "../../limits.ts";
 import type { AdmitterOptions } from "./types.ts";
 
 export const admitterOptions: OptionTable<AdmitterOptions> = {

@@ -1,6 +1,6 @@
 import pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
-import { findPgbouncer, startPooler } from "../../scripts/servers/pgbouncer.ts";
+import { findPgbouncer, startPooler } from "../../../scripts/servers/pgbouncer.ts";
 import { collectOutcomes, transfer, useTestServer } from "./database.testing.ts";
 
 const { server, createDatabase } = await useTestServer();

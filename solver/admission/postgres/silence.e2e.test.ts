@@ -2,8 +2,8 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { findPgbouncer, startPooler } from "../../scripts/servers/pgbouncer.ts";
-import { includesNightly, nightly } from "../../tests/support/nightly.ts";
+import { findPgbouncer, startPooler } from "../../../scripts/servers/pgbouncer.ts";
+import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
 import { collectOutcomes, transfer, useTestServer } from "./database.testing.ts";
 import type { WriteCallback } from "./index.ts";
 

@@ -1,4 +1,4 @@
-import type { Operation, Source } from "../index.ts";
+import type { Operation, Source } from "../../index.ts";
 
 /** The options of `openAdmitter`. */
 export type AdmitterOptions = {

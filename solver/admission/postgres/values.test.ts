@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { includesNightly } from "../../tests/support/nightly.ts";
-import { verifyCertificate } from "../certificate/certificate.ts";
+import { includesNightly } from "../../../tests/support/nightly.ts";
+import { verifyCertificate } from "../../certificate/certificate.ts";
 import { collectOutcomes, createRulesFile, transfer, useTestServer } from "./database.testing.ts";
 import type { Operation } from "./index.ts";
 

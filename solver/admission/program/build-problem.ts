@@ -1,7 +1,7 @@
 import type { ExactJson } from "@receipts/formats/json/exact-json.ts";
 import { add, type Int } from "../../bosatsu/evaluate/int.ts";
 import type { Value } from "../../bosatsu/tree/value.ts";
-import { findFailedRequirement } from "../../declared/legs.ts";
+import { findFailedRequirement } from "../rules/legs.ts";
 import { createSourceError } from "../../program/input-error.ts";
 import { expectInt, toList } from "../../program/values.ts";
 import type {

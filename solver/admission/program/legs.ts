@@ -1,7 +1,7 @@
 import { subtract } from "../../bosatsu/evaluate/int.ts";
 import type { Value } from "../../bosatsu/tree/value.ts";
-import { splitKeyParts } from "../../declared/composite-key.ts";
-import { type Leg, listRuleLegs } from "../../declared/legs.ts";
+import { splitKeyParts } from "../rules/composite-key.ts";
+import { type Leg, listRuleLegs } from "../rules/legs.ts";
 import { expectInt } from "../../program/values.ts";
 import type { AdmissionProgram } from "./program.ts";
 

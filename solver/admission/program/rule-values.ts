@@ -1,5 +1,5 @@
 import { type ExactJson, isJsonArray } from "@receipts/formats/json/exact-json.ts";
-import type { InputField } from "../../declared/rules.ts";
+import type { InputField } from "../rules/rules.ts";
 
 // The program that JSON rules generate takes every key and note as a string.
 

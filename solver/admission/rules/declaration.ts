@@ -1,7 +1,7 @@
 import { readPlainJson } from "@receipts/formats/json/plain-json.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
 import * as z from "zod";
-import { parseJsonAmount } from "../admission/layout/amounts.ts";
+import { parseJsonAmount } from "../layout/amounts.ts";
 import { isRowExpression } from "./rules.ts";
 
 const name = "[a-z][A-Za-z0-9_]*";

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { admitWithText } from "../admission/cases/demo.testing.ts";
-import { compile } from "../bosatsu/compile.ts";
-import { verifyCertificate } from "../certificate/certificate.ts";
+import { admitWithText } from "../cases/demo.testing.ts";
+import { compile } from "../../bosatsu/compile.ts";
+import { verifyCertificate } from "../../certificate/certificate.ts";
 import { convertRules } from "./convert-rules.ts";
 import { readDeclaration } from "./declaration.ts";
 
@@ -33,7 +33,7 @@ test("operations declared as JSON rules are decided, explained and certified wit
     batch,
     state: { path: "s.csv", text: "key,balance\na,10\nb,3\n" },
     nextState: "next.csv",
-    tables: () => import("../admission/tables.ts"),
+    tables: () => import("../tables.ts"),
     options: { lints: "error", searchBound: 8 },
   } as const;
   const outcome = await admitWithText(submission);
@@ -222,7 +222,7 @@ test.each([
       state: { path: "s.csv", text: "key,balance\ntea,3.0\njam,1.0\nair,0.0\n$.{sold},0.0\n" },
       nextState: "next.csv",
       layout,
-      tables: () => import("../admission/tables.ts"),
+      tables: () => import("../tables.ts"),
       options: { lints: "error", searchBound: 8 },
     });
     expect(outcome).toMatchObject({

@@ -1,6 +1,6 @@
-import { fromBigInt, type Int, subtract } from "../bosatsu/evaluate/int.ts";
-import type { Value } from "../bosatsu/tree/value.ts";
-import { expectData, expectInt, getDataField, listToArray, toList } from "../program/values.ts";
+import { fromBigInt, type Int, subtract } from "../../bosatsu/evaluate/int.ts";
+import type { Value } from "../../bosatsu/tree/value.ts";
+import { expectData, expectInt, getDataField, listToArray, toList } from "../../program/values.ts";
 import { joinKeyParts } from "./composite-key.ts";
 import type { FieldReference, KeyPart, Movement, RuleOperation } from "./rules.ts";
 

@@ -1,7 +1,7 @@
-import { listLegs } from "../../admission/program/legs.ts";
-import { restoreNotes } from "../../admission/program/rule-values.ts";
-import { add, type Int } from "../../bosatsu/evaluate/int.ts";
-import { splitKeyParts } from "../../declared/composite-key.ts";
+import { listLegs } from "../../program/legs.ts";
+import { restoreNotes } from "../../program/rule-values.ts";
+import { add, type Int } from "../../../bosatsu/evaluate/int.ts";
+import { splitKeyParts } from "../../rules/composite-key.ts";
 import { formatUnits } from "../table/column-types.ts";
 import type { BalanceTable } from "../table/table.ts";
 import type { AdmittedOperation } from "../types.ts";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 import { expect, test } from "vitest";
-import { verifyAdmission } from "../../certificate/certificate.ts";
+import { verifyAdmission } from "../../../certificate/certificate.ts";
 import { collectOutcomes, createRulesFile, useTestServer } from "../database.testing.ts";
 import type { Operation } from "../index.ts";
 
@@ -25,7 +25,7 @@ const cart = (id: string, seatsByTier: Record<string, number>, operation = "buy"
   return { id, operation, input: { items } };
 };
 
-const manual = readFileSync(new URL("../../../docs/admit/rules.md", import.meta.url), "utf8");
+const manual = readFileSync(new URL("../../../../docs/admit/rules.md", import.meta.url), "utf8");
 const manualSql = /"sql": "(\(select seats [^"]*)"/.exec(manual)?.[1] ?? "";
 const salesSql = "(select 10 - coalesce(sum(seats), 0) from sales where tier <> tiers.id)";
 const recordSales = "insert into sales select id, delta from admitted";

@@ -1,12 +1,12 @@
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import { breaksLimit, getLimitedSide, getLimitHeadroom } from "../../admission/decide/escrow.ts";
+import { breaksLimit, getLimitedSide, getLimitHeadroom } from "../../decide/escrow.ts";
 import {
   type AdmissionProblem,
   type BlockingReason,
   getSide,
-} from "../../admission/decide/question.ts";
-import { add, type Int } from "../../bosatsu/evaluate/int.ts";
-import { isRowBound, type RuleBound } from "../../declared/rules.ts";
+} from "../../decide/question.ts";
+import { add, type Int } from "../../../bosatsu/evaluate/int.ts";
+import { isRowBound, type RuleBound } from "../../rules/rules.ts";
 import type { QueryRows } from "../session.ts";
 import { formatUnits, parseUnits } from "../table/column-types.ts";
 import type { RowSnapshot } from "./decide-rows.ts";

@@ -7,7 +7,7 @@ import type { BatchEntry } from "./model.ts";
 import { transact } from "./retry.ts";
 import { refreshSchema } from "./schema.ts";
 import { computeScope } from "./scope.ts";
-import { formatSerialNotice } from "./serial-cause.ts";
+import { formatSerialNotice } from "../inspect/serial-cause.ts";
 import { runSerially } from "./serial-steps.ts";
 import { type DecidedStep, runTogether } from "./steps.ts";
 import type { CommitTarget } from "./target.ts";

@@ -14,7 +14,7 @@ import {
   type PlanNode,
   parsePlans,
   readsNode,
-} from "./query-plan.ts";
+} from "../inspect/query-plan.ts";
 import { TransactionConflict } from "./retry.ts";
 
 // Deciding operations one at a time does not separate the legs of one operation, and legs can reach an `update` through

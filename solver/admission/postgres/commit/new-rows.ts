@@ -1,4 +1,4 @@
-import type { Int } from "../../bosatsu/evaluate/int.ts";
+import type { Int } from "../../../bosatsu/evaluate/int.ts";
 import { type QueryRequest, type QueryRows, type QuerySession, sendRequests } from "../session.ts";
 import { formatUnits } from "../table/column-types.ts";
 import * as sql from "../table/statements.ts";

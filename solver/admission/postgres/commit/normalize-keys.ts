@@ -1,8 +1,8 @@
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import type { OperationRequest } from "../../admission/program/build-problem.ts";
-import { listLegKeys } from "../../admission/program/legs.ts";
-import { splitKeyParts } from "../../declared/composite-key.ts";
-import { mapKeyFields } from "../../declared/legs.ts";
+import type { OperationRequest } from "../../program/build-problem.ts";
+import { listLegKeys } from "../../program/legs.ts";
+import { splitKeyParts } from "../../rules/composite-key.ts";
+import { mapKeyFields } from "../../rules/legs.ts";
 import { quoteIdentifier } from "../table/catalog.ts";
 import type { BalanceTable } from "../table/table.ts";
 import { normalizeKeyPart, temporalTypes } from "../table/temporal-keys.ts";

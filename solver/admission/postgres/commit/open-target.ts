@@ -1,5 +1,5 @@
 import type { ConnectionSetting } from "@receipts/postgres/parameters.ts";
-import { findAmountFieldsByOperation } from "../../admission/layout/amounts.ts";
+import { findAmountFieldsByOperation } from "../../layout/amounts.ts";
 import { createLazyConnection } from "../connection.ts";
 import { AdmissionError } from "../error.ts";
 import { QueryFailure, type QuerySession } from "../session.ts";
@@ -15,7 +15,7 @@ import type { DecisionSettings } from "./decide-rows.ts";
 import { inspectDependencies } from "./dependencies.ts";
 import type { TableModel } from "./model.ts";
 import { hasSameColumns, inspectColumns, inspectWrites } from "./schema.ts";
-import { formatSerialNotice, listReadColumns } from "./serial-cause.ts";
+import { formatSerialNotice, listReadColumns } from "../inspect/serial-cause.ts";
 import { asAdmissionError } from "./solver-errors.ts";
 import type { CommitTarget } from "./target.ts";
 

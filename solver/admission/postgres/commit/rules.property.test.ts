@@ -1,9 +1,9 @@
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { includesNightly } from "../../../tests/support/nightly.ts";
-import { verifyCertificate } from "../../certificate/certificate.ts";
-import { assertAsyncProperty } from "../../property.testing.ts";
+import { includesNightly } from "../../../../tests/support/nightly.ts";
+import { verifyCertificate } from "../../../certificate/certificate.ts";
+import { assertAsyncProperty } from "../../../property.testing.ts";
 import { createRulesFile, useTestServer } from "../database.testing.ts";
 
 const { createDatabase } = await useTestServer();

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { verifyCertificate } from "../../certificate/certificate.ts";
-import { getTemplateFiles } from "../../init/templates.ts";
+import { verifyCertificate } from "../../../certificate/certificate.ts";
+import { getTemplateFiles } from "../../../init/templates.ts";
 import { createRulesFile, transfer, useTestServer } from "../database.testing.ts";
 
 const { createDatabase } = await useTestServer();

@@ -1,4 +1,4 @@
-import type { AdmissionProgram } from "../../admission/program/program.ts";
+import type { AdmissionProgram } from "../../program/program.ts";
 import type { BatchEntry } from "./model.ts";
 
 /** The part of the table and of the specification that a batch depends on. */

@@ -2,9 +2,9 @@ import type { Admission } from "@receipts/formats/solver/admission.ts";
 import { compactSchema, expandCompact } from "@receipts/formats/solver/compact.ts";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
-import { verifyAdmission } from "../../certificate/certificate.ts";
-import { assertAsyncProperty } from "../../property.testing.ts";
+import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
+import { verifyAdmission } from "../../../certificate/certificate.ts";
+import { assertAsyncProperty } from "../../../property.testing.ts";
 import { collectOutcomes, createRulesFile, transfer, useTestServer } from "../database.testing.ts";
 import type { Admitter, WriteCallback } from "../index.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { findPgbouncer, startPooler } from "../../../scripts/servers/pgbouncer.ts";
+import { findPgbouncer, startPooler } from "../../../../scripts/servers/pgbouncer.ts";
 import {
   accountsTableSql,
   collectOutcomes,
@@ -9,7 +9,7 @@ import {
 } from "../database.testing.ts";
 import { QueryFailure, type SqlStatement } from "../session.ts";
 import { createGuardedWriter } from "./guarded-write.ts";
-import { openObservedTarget, settle } from "./paths.testing.ts";
+import { openObservedTarget, settle } from "../commit/paths.testing.ts";
 
 const { server, admin, createDatabase } = await useTestServer();
 

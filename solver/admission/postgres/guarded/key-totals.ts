@@ -1,8 +1,8 @@
-import { listLegs } from "../../admission/program/legs.ts";
-import type { AdmissionProgram } from "../../admission/program/program.ts";
-import { add, type Int, subtract } from "../../bosatsu/evaluate/int.ts";
-import { findFailedRequirement, type Leg } from "../../declared/legs.ts";
-import type { BatchEntry } from "./model.ts";
+import { listLegs } from "../../program/legs.ts";
+import type { AdmissionProgram } from "../../program/program.ts";
+import { add, type Int, subtract } from "../../../bosatsu/evaluate/int.ts";
+import { findFailedRequirement, type Leg } from "../../rules/legs.ts";
+import type { BatchEntry } from "../commit/model.ts";
 
 /**
  * The sums of the operations' net debits and net credits on one key. A side is undefined if its bounds and conditions

@@ -1,6 +1,6 @@
 import { type QuerySession, selectJson } from "../session.ts";
-import { quoteIdentifier } from "./catalog.ts";
-import { type ReachedCode, traceCode } from "./user-code.ts";
+import { quoteIdentifier } from "../table/catalog.ts";
+import { type ReachedCode, traceCode } from "../table/user-code.ts";
 
 // Follows a transaction's writes through inheritance, foreign keys, triggers and functions.
 

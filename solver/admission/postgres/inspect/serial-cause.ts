@@ -1,5 +1,5 @@
 import { quoteIdentifier } from "../table/catalog.ts";
-import type { Changes } from "../table/changes.ts";
+import type { Changes } from "./changes.ts";
 import type { Reads } from "../table/reach.ts";
 import type { BalanceTable } from "../table/table.ts";
 import { mentions } from "../table/user-code.ts";

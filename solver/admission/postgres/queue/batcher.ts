@@ -1,5 +1,5 @@
 import { setTimeout as delay, setImmediate } from "node:timers/promises";
-import { createGuardedWriter } from "../commit/guarded-write.ts";
+import { createGuardedWriter } from "../guarded/guarded-write.ts";
 import type { CommitTarget } from "../commit/target.ts";
 import { AdmissionError } from "../error.ts";
 import { createFundingWaits, takeReleased } from "./funding-waits.ts";

@@ -4,15 +4,15 @@ import {
   getReserved,
   type Reservations,
   reserveEffect,
-} from "../../admission/decide/escrow.ts";
+} from "../../decide/escrow.ts";
 import type {
   AdmissionProblem,
   KeyEffect,
   ProblemOperation,
-} from "../../admission/decide/question.ts";
-import { listLegs } from "../../admission/program/legs.ts";
-import type { AdmissionProgram } from "../../admission/program/program.ts";
-import { add, type Int, subtract } from "../../bosatsu/evaluate/int.ts";
+} from "../../decide/question.ts";
+import { listLegs } from "../../program/legs.ts";
+import type { AdmissionProgram } from "../../program/program.ts";
+import { add, type Int, subtract } from "../../../bosatsu/evaluate/int.ts";
 import type { BatchEntry } from "../commit/model.ts";
 import type { DecidedStep } from "../commit/steps.ts";
 import { listBalancesAfterWrite } from "./retry-deferred.ts";

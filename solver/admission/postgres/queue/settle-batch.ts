@@ -1,6 +1,6 @@
 import { bisect } from "../commit/bisect.ts";
 import { announceWarnings, type CommitOutcome, commitBatch } from "../commit/commit-batch.ts";
-import { attemptGuardedWrite, type GuardedWriter } from "../commit/guarded-write.ts";
+import { attemptGuardedWrite, type GuardedWriter } from "../guarded/guarded-write.ts";
 import { asAdmissionError } from "../commit/solver-errors.ts";
 import type { DecidedStep } from "../commit/steps.ts";
 import type { CommitTarget } from "../commit/target.ts";

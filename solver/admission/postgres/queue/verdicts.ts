@@ -1,8 +1,8 @@
 import { explainOperation, formatDrift } from "@receipts/formats/solver/admission-messages.ts";
-import { indexHolders } from "../../admission/decide/holders.ts";
-import type { BatchDecision } from "../../admission/decide-batch.ts";
-import { createOperationEntryBuilder } from "../../admission/result/operations.ts";
-import { toReplayEntry } from "../../admission/result/result.ts";
+import { indexHolders } from "../../decide/holders.ts";
+import type { BatchDecision } from "../../decide-batch.ts";
+import { createOperationEntryBuilder } from "../../result/operations.ts";
+import { toReplayEntry } from "../../result/result.ts";
 import type { DecidedStep } from "../commit/steps.ts";
 import type { Verdict } from "../types.ts";
 

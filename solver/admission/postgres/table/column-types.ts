@@ -1,5 +1,5 @@
 import { formatScaledNumber } from "@receipts/formats/tables/scaled-number.ts";
-import { fromBigInt, type Int } from "../../bosatsu/evaluate/int.ts";
+import { fromBigInt, type Int } from "../../../bosatsu/evaluate/int.ts";
 import type { CatalogColumn } from "./catalog.ts";
 import { normalizeTemporalKey, temporalTypes } from "./temporal-keys.ts";
 

@@ -1,4 +1,4 @@
-import { splitKeyParts } from "../../declared/composite-key.ts";
+import { splitKeyParts } from "../../rules/composite-key.ts";
 import { AdmissionError } from "../error.ts";
 import { type QuerySession, selectJson } from "../session.ts";
 import type { AdmitterOptions } from "../types.ts";

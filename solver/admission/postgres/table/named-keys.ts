@@ -1,8 +1,8 @@
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import type { AdmissionProgram } from "../../admission/program/program.ts";
-import { getDefaultBalance } from "../../admission/program/sparse-problem.ts";
-import { splitKeyParts } from "../../declared/composite-key.ts";
-import { isRowBound, isRowExpression } from "../../declared/rules.ts";
+import type { AdmissionProgram } from "../../program/program.ts";
+import { getDefaultBalance } from "../../program/sparse-problem.ts";
+import { splitKeyParts } from "../../rules/composite-key.ts";
+import { isRowBound, isRowExpression } from "../../rules/rules.ts";
 import { AdmissionError } from "../error.ts";
 import type { QuerySession } from "../session.ts";
 import { readRows } from "./statements.ts";

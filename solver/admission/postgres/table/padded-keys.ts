@@ -1,9 +1,9 @@
-import type { AdmissionProblem } from "../../admission/decide/question.ts";
+import type { AdmissionProblem } from "../../decide/question.ts";
 import {
   findLookalikeKey,
   formatLookalike,
   trimKey,
-} from "../../admission/state/lookalike-keys.ts";
+} from "../../state/lookalike-keys.ts";
 import { AdmissionError } from "../error.ts";
 import type { QuerySession } from "../session.ts";
 import type { BalanceTable } from "./table.ts";

@@ -1,5 +1,5 @@
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import { isRowBound, isRowExpression, type Rules } from "../../declared/rules.ts";
+import { isRowBound, isRowExpression, type Rules } from "../../rules/rules.ts";
 import { AdmissionError } from "../error.ts";
 import { QueryFailure, type QuerySession, type SqlStatement } from "../session.ts";
 import { type CatalogColumn, quoteIdentifier } from "./catalog.ts";

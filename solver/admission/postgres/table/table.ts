@@ -1,6 +1,6 @@
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import type { Rules } from "../../declared/rules.ts";
+import type { Rules } from "../../rules/rules.ts";
 import { AdmissionError } from "../error.ts";
 import type { QuerySession } from "../session.ts";
 import type { AdmitterOptions } from "../types.ts";

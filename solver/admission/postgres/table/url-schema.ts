@@ -1,5 +1,5 @@
 import { type ConnectionSetting, searchPathHint } from "@receipts/postgres/parameters.ts";
-import type { Rules } from "../../declared/rules.ts";
+import type { Rules } from "../../rules/rules.ts";
 import { AdmissionError } from "../error.ts";
 import type { QuerySession } from "../session.ts";
 import type { AdmitterOptions } from "../types.ts";
