@@ -1,11 +1,5 @@
 import { success } from "@receipts/formats/result.ts";
 import { checkArgument, date, deliverOptions, optionalText } from "./api/options.ts";
-import {
-  apiFailure,
-  type OperationResult,
-  toPublicResult,
-  withLedgerDatabase,
-} from "./operations/result.ts";
 import { rebuildBalances } from "./audit/rebuild.ts";
 import { verifyLedger } from "./audit/verify.ts";
 import { declareGroups } from "./delivery/apply.ts";
@@ -18,6 +12,12 @@ import { relayRound } from "./delivery/relay.ts";
 import { createIdsAndClock } from "./journal/ids-and-clock.ts";
 import { seededBits } from "./journal/uuidv7.ts";
 import { resolveGroupId } from "./operations/explain-balance.ts";
+import {
+  apiFailure,
+  type OperationResult,
+  toPublicResult,
+  withLedgerDatabase,
+} from "./operations/result.ts";
 import { readBalances } from "./reads/balances.ts";
 import { readNames } from "./reads/names.ts";
 import { buildSettleUpReport } from "./reads/settle-up.ts";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { command, type Flags } from "@receipts/command-line/command-table.ts";
+import { countMax, formatFlags, resultFlags } from "@receipts/command-line/common-flags.ts";
 import { describeFsError } from "@receipts/disk/fs-error.ts";
-import { countMax, formatFlags, resultFlags } from "../solver/command-line.ts";
 import { ignorableOrders } from "./common/ignored-orders.ts";
 import { runsMaxDefault, stepsMaxDefault } from "./common/limits.ts";
 import type { IsolationLevel, RaceCommandContext } from "./front-ends/command-options.ts";

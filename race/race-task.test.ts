@@ -14,9 +14,9 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
+import { shellProgram } from "../solver/shell-commands.ts";
 import { nightly } from "../tests/support/nightly.ts";
 import { runInProcess } from "../tests/support/run-in-process.ts";
-import { shellProgram } from "../solver/shell-commands.ts";
 import { connect } from "./database/session.ts";
 
 /** These tests run the real program in its own temporary directory. */

@@ -4,14 +4,12 @@ import {
   type Operand,
   type Program,
 } from "@receipts/command-line/command-table.ts";
+import { countMax, formatFlags, resultFlags } from "@receipts/command-line/common-flags.ts";
 import { boundDefault, searchBoundDefault, searchBoundMax } from "./limits.ts";
 import self from "./package.json" with { type: "json" };
 
-// The command table of `yichus`: each command's arguments, inputs and outputs. The implementations are in `tasks/` and
+// The command table of `yichus`: each command's arguments, inputs and outputs. The implementations are in `commands/` and
 // load on demand. Commands that cannot run in a browser are in `shell-commands.ts`.
-
-/** The largest value that a flag for a count, such as `--steps`, accepts. */
-export const countMax = 999_999_999;
 
 export const pathsOperand = {
   valueName: "path",
@@ -29,29 +27,12 @@ const warnFlags = {
   warn: { description: "report lint warnings without failing" },
 } as const satisfies Flags;
 
-export const formatFlags = {
-  format: {
-    valueName: "format",
-    description: "output format",
-    choices: ["text", "json"],
-    default: "text",
-  },
-} as const satisfies Flags;
-
 export const batchFlags = {
   batch: {
     valueName: "file",
     description: "the operations, as JSON",
     isRequired: true,
     reads: true,
-  },
-} as const satisfies Flags;
-
-export const resultFlags = {
-  result: {
-    valueName: "file",
-    description: "write the result to this file, as JSON",
-    writes: true,
   },
 } as const satisfies Flags;
 
@@ -112,7 +93,8 @@ replaces the library's.`,
   manual: "docs/bosatsu/",
   operands: { paths: pathsOperand },
   flags: { ...warnFlags, ...formatFlags },
-  run: async (args, context) => (await import("./commands/check.ts")).runCheckCommand(args, context),
+  run: async (args, context) =>
+    (await import("./commands/check.ts")).runCheckCommand(args, context),
 });
 
 const evaluate = command({

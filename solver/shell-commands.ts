@@ -1,8 +1,9 @@
 import { command, type Program } from "@receipts/command-line/command-table.ts";
-import { admitFlags, batchFlags, countMax, pathsOperand, yichus } from "./command-line.ts";
+import { countMax } from "@receipts/command-line/common-flags.ts";
+import { raceCommand } from "@receipts/race/command.ts";
+import { admitFlags, batchFlags, pathsOperand, yichus } from "./command-line.ts";
 import { templateNames } from "./init/templates.ts";
 import self from "./package.json" with { type: "json" };
-import { raceCommand } from "../race/command.ts";
 
 // The `yichus` commands that are not available in a browser: they need a server or an editor, or would enlarge every
 // page that bundles the solver.
@@ -148,7 +149,10 @@ No result is written on exit code 2. Exit code 3 means that the solver contradic
     !args.abortOnFailure &&
     !args.noVersionColumn
       ? (await import("./commands/admit.ts")).admitBatch({ ...args, tables }, context)
-      : (await import("./admission/postgres/command.ts")).admitToDatabase({ ...args, tables }, context),
+      : (await import("./admission/postgres/command.ts")).admitToDatabase(
+          { ...args, tables },
+          context,
+        ),
 });
 
 const explain = command({

@@ -1,7 +1,7 @@
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import type pg from "pg";
-import { getTemplateFiles } from "../../solver/init/templates.ts";
 import { type Admitter, openAdmitter, type Source } from "../../solver/admission/postgres/index.ts";
+import { getTemplateFiles } from "../../solver/init/templates.ts";
 import type {
   BenchmarkDefinition,
   BilingualText,

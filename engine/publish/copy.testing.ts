@@ -1,16 +1,26 @@
 import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
-import { collectSiteExtras } from "../../scripts/pages/site-extras.ts";
 import type { Execution } from "../runs/execution/execution.ts";
 import { describeThisBuilder } from "./builders.ts";
+import type { ProjectFiles } from "./index.ts";
 import { compareWithPreviousDeploy } from "./previous-deploy.ts";
 import { publish } from "./publish.ts";
 
-const own = await collectSiteExtras(new Map());
+/** Files that a project publishes beside its results. */
+const sampleFiles: ProjectFiles = {
+  name: "Receipts",
+  files: new Map([
+    ["second_opinion.py", Buffer.from("print('checked')\n")],
+    ["schemas/evenly.book-1.json", Buffer.from("{}\n")],
+  ]),
+  formerFiles: new Map(),
+  packages: ["zod"],
+};
 
-/** Publishes executions as a first deploy of this site would, and returns their manifest. */
+/** Publishes executions as a first deploy would, and returns their manifest. */
 export async function publishCopy(
   directory: string,
   runs: readonly (readonly [Run, Execution])[],
+  own = sampleFiles,
 ): Promise<Manifest> {
   const after: Manifest = { schema: "receipts.manifest/1", runs: runs.map(([run]) => run) };
   const executions = new Map(runs.map(([{ id }, execution]) => [id, execution]));

@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import * as evenly from "../index.ts";
+import { registerDatabase } from "../operations/result.ts";
 import { useSharedLedgers } from "../testing/shared-ledgers.testing.ts";
 import type { Ledger, Result } from "../types.ts";
-import { registerDatabase } from "../operations/result.ts";
 
 const { add, addPeople, orThrow } = evenly;
 

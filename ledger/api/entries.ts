@@ -8,6 +8,7 @@ import {
   rename as renameGroupOrMember,
 } from "../operations/people.ts";
 import type { CallOptions } from "../operations/preview.ts";
+import { type OperationResult, withLedgerDatabase } from "../operations/result.ts";
 import { settleGroup } from "../operations/settle.ts";
 import { undoCommandOrEntry } from "../operations/undo.ts";
 import type { Database } from "../store/database.ts";
@@ -37,7 +38,6 @@ import {
   type WriteInputs,
   writeOptions,
 } from "./options.ts";
-import { type OperationResult, withLedgerDatabase } from "../operations/result.ts";
 
 // The library functions behind the everyday commands. They accept names and amounts as users type them. Each writes
 // its entry and updates the balances atomically.

@@ -1,6 +1,14 @@
 import { success } from "@receipts/formats/result.ts";
 import { migrationSources } from "../migrations/sources.ts";
 import {
+  apiFailure,
+  catchServerErrors,
+  getProblemLocation,
+  type OperationResult,
+  registerDatabase,
+  toPublicResult,
+} from "../operations/result.ts";
+import {
   formatFindLedgerProblem,
   formatMigrationDenied,
   formatMigrationProblem,
@@ -11,14 +19,6 @@ import { migrate as migrateDatabase } from "../store/migrate.ts";
 import { getSqlState, SQL_STATE } from "../store/sql-state.ts";
 import type { Client, Ledger, LedgerLocation, LedgerOptions, Result } from "../types.ts";
 import { checkArgument, checkLocation, ledgerOptions } from "./options.ts";
-import {
-  apiFailure,
-  catchServerErrors,
-  getProblemLocation,
-  type OperationResult,
-  registerDatabase,
-  toPublicResult,
-} from "../operations/result.ts";
 
 /**
  * Opens an existing ledger without migrating it, or creates a new one in memory.

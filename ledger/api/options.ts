@@ -1,4 +1,5 @@
 import { checkOptions, type OptionTable, type ValueCheck } from "@receipts/formats/options.ts";
+import { apiFailure, type OperationResult } from "../operations/result.ts";
 import type {
   AddInput,
   AddPeopleInput,
@@ -14,7 +15,6 @@ import type {
   TimestampAndSeed,
   WriteOptions,
 } from "../types.ts";
-import { apiFailure, type OperationResult } from "../operations/result.ts";
 
 /** Returns a `shape` problem if an argument of the function `name` has a misspelled key or a wrong type. */
 export function checkArgument<Options>(

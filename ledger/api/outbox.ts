@@ -1,10 +1,10 @@
 import { success } from "@receipts/formats/result.ts";
 import { checkTransactionIds, relayBatch } from "../delivery/outbox.ts";
 import { isEventRow } from "../delivery/relay.ts";
+import { apiFailure, withLedgerDatabase } from "../operations/result.ts";
 import { formatForeignIdsProblem } from "../report/relay-text.ts";
 import type { Ledger, OutboxEvent, Result } from "../types.ts";
 import { checkArgument, text } from "./options.ts";
-import { apiFailure, withLedgerDatabase } from "../operations/result.ts";
 
 /**
  * Passes recorded events to your consumer in order, resuming where it last stopped, and returns their count.

@@ -4,11 +4,11 @@ import * as evenly from "../index.ts";
 import { addExpense } from "../operations/add.ts";
 import { identifyCall, readCallResult, writeCallResult } from "../operations/call-records.ts";
 import * as operations from "../operations/people.ts";
+import { registerDatabase, withLedgerDatabase } from "../operations/result.ts";
 import { createSeededIdSource } from "../operations/seeded-ids.ts";
 import { eventsFile, expense, id } from "../testing/event-fixtures.ts";
 import { useSharedLedgers } from "../testing/shared-ledgers.testing.ts";
 import type { Ledger, Result, WriteOptions, WriteResult } from "../types.ts";
-import { registerDatabase, withLedgerDatabase } from "../operations/result.ts";
 
 const { add, addPeople, orThrow, pay } = evenly;
 

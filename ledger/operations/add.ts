@@ -1,8 +1,6 @@
 import type { Event, Split } from "@receipts/formats/ledger/events.ts";
 import { labelSchema } from "@receipts/formats/ledger/events.ts";
 import { success } from "@receipts/formats/result.ts";
-import type { OperationResult } from "./result.ts";
-import { apiFailure } from "./result.ts";
 import type { Database } from "../store/database.ts";
 import type { AddInput, ForgiveInput, PayInput, WriteOptions, WriteResult } from "../types.ts";
 import { getActiveMembers } from "./groups.ts";
@@ -12,6 +10,8 @@ import { parseDateInput } from "./parse-date.ts";
 import { createEqualSplit, parsePayers, parseSplit } from "./portions.ts";
 import type { EntryContext } from "./record-entry.ts";
 import { recordEntry } from "./record-entry.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 import { describeLateArrivals } from "./validation.ts";
 
 /** Records an expense. */

@@ -1,11 +1,11 @@
 import { success } from "@receipts/formats/result.ts";
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
-import type { OperationResult } from "./result.ts";
-import { apiFailure } from "./result.ts";
 import { CALL_RECORD_TYPE } from "../delivery/relay.ts";
 import type { Session } from "../store/database.ts";
 import { getText } from "../store/row.ts";
 import type { WriteResult } from "../types.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 import { createSeededIdSource } from "./seeded-ids.ts";
 
 // A library call stores its result under its seed and its function's name, in the transaction that it writes in. A

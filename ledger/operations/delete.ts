@@ -1,11 +1,11 @@
 import { success } from "@receipts/formats/result.ts";
-import type { OperationResult } from "./result.ts";
 import { createsPostings } from "../journal/build-postings.ts";
 import type { Database } from "../store/database.ts";
 import type { EntrySelector, WriteOptions, WriteResult } from "../types.ts";
 import { findLoggedEntry } from "./find-entry.ts";
 import { readGroupHistory } from "./history.ts";
 import { recordEntry } from "./record-entry.ts";
+import type { OperationResult } from "./result.ts";
 import { buildReversal } from "./revise.ts";
 import { buildUndoEvents, getEntrySteps } from "./undo.ts";
 

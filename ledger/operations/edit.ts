@@ -1,7 +1,5 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { success } from "@receipts/formats/result.ts";
-import type { OperationResult } from "./result.ts";
-import { apiFailure } from "./result.ts";
 import type { Database } from "../store/database.ts";
 import type { EditInput, WriteOptions, WriteResult } from "../types.ts";
 import { parseTitle } from "./add.ts";
@@ -11,6 +9,8 @@ import { parseDateInput } from "./parse-date.ts";
 import { parsePayers, parseSplit } from "./portions.ts";
 import type { EntryContext } from "./record-entry.ts";
 import { recordEntry } from "./record-entry.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 import {
   buildAmendment,
   buildReversal,

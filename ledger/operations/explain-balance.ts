@@ -1,5 +1,4 @@
 import { success } from "@receipts/formats/result.ts";
-import type { OperationResult } from "./result.ts";
 import { readLedgerSnapshot } from "../reads/snapshot.ts";
 import { formatMoney } from "../report/problem-messages.ts";
 import type { Database } from "../store/database.ts";
@@ -7,6 +6,7 @@ import type { BalanceExplanation, Entry, Log, WhyQuery } from "../types.ts";
 import { findName, type NameRule } from "./find-name.ts";
 import { findGroup, identifyGroup } from "./groups.ts";
 import { buildLogs } from "./log-entries.ts";
+import type { OperationResult } from "./result.ts";
 
 /** Reads the log of one group or of all groups, newest first. */
 export async function readLog(

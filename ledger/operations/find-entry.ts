@@ -1,13 +1,13 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { success } from "@receipts/formats/result.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import type { OperationResult } from "./result.ts";
-import { apiFailure } from "./result.ts";
 import { parseEventPayload } from "../delivery/relay.ts";
 import type { Row } from "../store/database.ts";
 import { getBigInt, getBigIntOrNull, getText, getTextOrNull } from "../store/row.ts";
 import { findName, type NamedEntity } from "./find-name.ts";
 import type { WriteContext } from "./record-entry.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 
 /** A log entry and its event. */
 export type LoggedEntry = {

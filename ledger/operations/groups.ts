@@ -1,12 +1,12 @@
 import { idSchema } from "@receipts/formats/ledger/ledger-values.ts";
 import { success } from "@receipts/formats/result.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import type { OperationResult } from "./result.ts";
-import { apiFailure } from "./result.ts";
 import type { Session } from "../store/database.ts";
 import { getText } from "../store/row.ts";
 import { findName, joinWithAnd, type NamedEntity, type NameMatching } from "./find-name.ts";
 import { readAbsences } from "./membership.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 
 /** A group of people who share expenses, with its members ordered by name. */
 export type GroupWithMembers = NamedEntity & { readonly members: readonly GroupMember[] };

@@ -2,13 +2,13 @@ import { isMinor, type Minor } from "@receipts/formats/ledger/minor.ts";
 import { success } from "@receipts/formats/result.ts";
 import { getAmbiguousReadings, parseScaledNumber } from "@receipts/formats/tables/scaled-number.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import type { OperationResult } from "./result.ts";
-import { apiFailure } from "./result.ts";
 import { formatAmount, parseAmount } from "../money/amount.ts";
 import { getCurrencyExponent } from "../money/currency.ts";
 import type { MoneyProblem } from "../money/problem.ts";
 import { currencySymbols } from "../money/symbols.ts";
 import { formatMoneyProblem } from "../report/problem-messages.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 
 /** A parsed amount within the ledger's range. */
 export type ParsedAmount = { readonly currency: string; readonly minor: Minor };

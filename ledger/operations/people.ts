@@ -2,8 +2,6 @@ import type { Group } from "@receipts/formats/ledger/events.ts";
 import { labelSchema } from "@receipts/formats/ledger/events.ts";
 import { success } from "@receipts/formats/result.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import type { OperationResult } from "./result.ts";
-import { apiFailure } from "./result.ts";
 import { declareGroups } from "../delivery/apply.ts";
 import { formatMoney } from "../report/problem-messages.ts";
 import type { Database, Session } from "../store/database.ts";
@@ -24,6 +22,8 @@ import { getLocalDay, parseDateInput } from "./parse-date.ts";
 import { type CallOptions, runWrite, type WriteSummary } from "./preview.ts";
 import { lockGroupForWrite } from "./record-entry.ts";
 import { renameMember, setGroupName } from "./rename.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 import { createSeededIdSource } from "./seeded-ids.ts";
 
 /**

@@ -4,14 +4,14 @@ import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { success } from "@receipts/formats/result.ts";
 import { getAmbiguousReadings } from "@receipts/formats/tables/scaled-number.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import type { OperationResult } from "./result.ts";
-import { apiFailure } from "./result.ts";
 import { apportion } from "../money/apportion.ts";
 import type { Money } from "../types.ts";
 import { joinWithAnd, type NamedEntity } from "./find-name.ts";
 import { splitNameList } from "./name-list.ts";
 import { parseAmountOrZero } from "./parse-amount.ts";
 import { chooseRefundSplit } from "./refund-split.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 
 /**
  * One item of a comma-separated list of payers or sharers: a name with an optional part.

@@ -1,6 +1,4 @@
 import { failure, success } from "@receipts/formats/result.ts";
-import type { OperationResult } from "./result.ts";
-import { apiFailure } from "./result.ts";
 import type { Database, Session, TransactionMode } from "../store/database.ts";
 import { getSqlState, SQL_STATE } from "../store/sql-state.ts";
 import { tryTransaction } from "../store/try-transaction.ts";
@@ -13,6 +11,8 @@ import {
   writeCallResult,
 } from "./call-records.ts";
 import type { NameMatching, NameRule } from "./find-name.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 import { isTimestamp } from "./timestamps.ts";
 
 /** Wraps a preview's result as a failure, because `tryTransaction` rolls back only when its callback returns a failure. */

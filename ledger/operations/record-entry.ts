@@ -1,8 +1,6 @@
 import type { Event, EventsFile } from "@receipts/formats/ledger/events.ts";
 import type { SnapshotGroup } from "@receipts/formats/ledger/snapshot.ts";
 import { success } from "@receipts/formats/result.ts";
-import type { OperationResult } from "./result.ts";
-import { apiFailure } from "./result.ts";
 import { applyEventsFile } from "../delivery/apply.ts";
 import type { DeliveryResult } from "../delivery/deliver.ts";
 import { deliverEvent } from "../delivery/deliver.ts";
@@ -26,6 +24,8 @@ import { getLocalDay } from "./parse-date.ts";
 import type { MemberFinder } from "./portions.ts";
 import { type CallOptions, runWrite, type WriteSummary } from "./preview.ts";
 import { formatRejection } from "./rejection-messages.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 import { createSeededIdSource } from "./seeded-ids.ts";
 import { checkActiveMembership, checkWriteOff, getFormerMemberWarnings } from "./validation.ts";
 

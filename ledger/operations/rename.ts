@@ -1,6 +1,4 @@
 import { success } from "@receipts/formats/result.ts";
-import type { OperationResult } from "./result.ts";
-import { apiFailure } from "./result.ts";
 import type { Session } from "../store/database.ts";
 import { getText } from "../store/row.ts";
 import { reusedSeedFailure } from "./call-records.ts";
@@ -8,6 +6,8 @@ import { isSameName, type NamedEntity } from "./find-name.ts";
 import { findGroupIgnoringCase } from "./groups.ts";
 import { writeNote } from "./notes.ts";
 import type { WriteContext } from "./record-entry.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 
 /**
  * Renames the context's group, and returns the id of the outbox event that records the change. Requires a transaction

@@ -2,8 +2,6 @@ import type { Balances } from "@receipts/formats/ledger/balances.ts";
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { success } from "@receipts/formats/result.ts";
-import type { OperationResult } from "./result.ts";
-import { apiFailure } from "./result.ts";
 import { readBalances } from "../reads/balances.ts";
 import { planSettlement, type PlannedPayment as Settlement } from "../reads/settle-up.ts";
 import { formatGreedyPlanWarning } from "../report/settle-text.ts";
@@ -14,6 +12,8 @@ import { commaPattern } from "./name-list.ts";
 import { parseDateInput } from "./parse-date.ts";
 import type { WriteContext } from "./record-entry.ts";
 import { recordEntry } from "./record-entry.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 import { type ConvertedDebt, convertToSingleCurrency } from "./single-currency.ts";
 
 /**

@@ -1,11 +1,11 @@
 import { success } from "@receipts/formats/result.ts";
-import type { OperationResult } from "./result.ts";
 import type { GroupWithMembers } from "./groups.ts";
 import type { GroupHistory, HistoryStep } from "./history.ts";
 import { type Absence, writeMembership } from "./membership.ts";
 import type { OutboxNote } from "./notes.ts";
 import type { WriteContext } from "./record-entry.ts";
 import { setGroupName, setMemberName } from "./rename.ts";
+import type { OperationResult } from "./result.ts";
 
 export function isRename(step: HistoryStep): boolean {
   return step.kind === "note" && step.note.type.endsWith(".renamed");

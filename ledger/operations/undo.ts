@@ -1,7 +1,5 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { success } from "@receipts/formats/result.ts";
-import type { OperationResult } from "./result.ts";
-import { apiFailure } from "./result.ts";
 import { getSubjectId } from "../delivery/event.ts";
 import type { Database, TransactionMode } from "../store/database.ts";
 import type { EntrySelector, WriteOptions, WriteResult } from "../types.ts";
@@ -16,6 +14,8 @@ import {
 import { writeNote } from "./notes.ts";
 import { runWrite, type WriteSummary } from "./preview.ts";
 import { lockGroupForWrite, recordEvents, type WriteContext } from "./record-entry.ts";
+import type { OperationResult } from "./result.ts";
+import { apiFailure } from "./result.ts";
 import { getCurrentEvent, reviseThread } from "./revise.ts";
 import { describeUndoneNotes, isRename, undoNotes } from "./undo-notes.ts";
 

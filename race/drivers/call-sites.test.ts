@@ -77,11 +77,11 @@ test.for([
   [`at buy (${root}/app/(shop)/buy.ts:4:1)`, "app/(shop)/buy.ts:4"],
   ["at buy (/home/ana/other/buy.ts:4:1)", "buy.ts:4"],
   [`at run (${root}/node_modules/knex/runner.js:4:1)`, undefined],
-  [`at run (${root}/solver/race/front-ends/functions/run-call.ts:4:1)`, undefined],
+  [`at run (${root}/race/front-ends/functions/run-call.ts:4:1)`, undefined],
   ["at process.processTicksAndRejections (node:internal/process/task_queues:4:1)", undefined],
   ["at new Promise (<anonymous>)", undefined],
 ])("the stack frame `%s` gives the location %s", ([frame, location]) => {
-  const ownFrame = `at captureStack (${root}/solver/race/drivers/call-sites.ts:1:1)`;
+  const ownFrame = `at captureStack (${root}/race/drivers/call-sites.ts:1:1)`;
   expect(findApplicationFrame(`Error\n    ${ownFrame}\n    ${frame}`)).toBe(location);
 });
 

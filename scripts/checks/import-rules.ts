@@ -25,12 +25,19 @@ const denyDirectories = (...names: readonly string[]) => [
   "!@receipts/formats/**",
 ];
 const outsideSolver = denyDirectories("ledger", "scripts", "site");
-const programSources = [...programs, ...denyDirectories("solver", "ledger")];
+/** The sources of race/. Other directories have this name too, so its contents are listed. */
+const raceSources = [
+  "@receipts/race/**",
+  "**/race/{common,database,drivers,front-ends,result,scheduler,search,sql}/**",
+  "**/race/{command,expect-no-race,race-task}.ts",
+];
+const programSources = [...programs, ...raceSources, ...denyDirectories("solver", "ledger")];
 /** The imports denied to the solver's decision procedures, which run in a browser and must not import its entry points. */
 const deniedInSolverCore = [
   ...systemImports,
   ...programs,
   ...outsideSolver,
+  ...raceSources,
   "@receipts/command-line/**",
   "**/main.ts",
   "**/index.ts",
@@ -48,7 +55,7 @@ const deniedInWriterLayer = [
   "!../{backends,connection,error,session,silence,types}.ts",
 ];
 const writerLayerMessage =
-  "The database writer's imports go one way: entry points, queue/, commit/, table/, the connection, and then admission.";
+  "The database writer's imports go one way: entry points, queue/, guarded/, commit/, inspect/, table/, the connection, and then admission.";
 const outsideEngine = [...programSources, ...denyDirectories("scripts", "site")];
 const engineMessage = "The engine runs any program: it imports none of ours, and no page.";
 /** The standalone auditor, and the files of runs/ that its stages share. */
@@ -66,7 +73,7 @@ const deniedInRace = [
   "@receipts/command-line/**",
   ...programs,
   ...outsideSolver,
-  ...denyDirectories("admission", "bosatsu", "interleaving"),
+  ...denyDirectories("solver"),
   "**/sql/{tokens,sql-tree}.ts",
 ];
 const raceMessage =
@@ -107,26 +114,30 @@ const table: readonly RuleRow[] = [
   ["solver/orders/**", [...nonLocalImports, parentImports], "The order engine is independent of Bosatsu, batches and the file system."],
   ["solver/certificate/**", [...systemImports, ...programs, parentImports], "The certificate checker trusts no part of the solver: it imports only the formats."],
   ["solver/program/**", [...deniedInSolverCore, ...denyDirectories("admission", "interleaving", "orders")], "program/ reads compiled packages and decides nothing."],
-  ["solver/admission/**", [...deniedInSolverCore, ...denyDirectories("interleaving")], "Admission imports only the formats, bosatsu/, program/ and orders/."],
+  ["solver/admission/**", [...deniedInSolverCore, ...denyDirectories("interleaving", "postgres")], "Admission imports only the formats, bosatsu/, program/ and orders/."],
   ["solver/interleaving/**", [...deniedInSolverCore, ...denyDirectories("admission")], "The interleaving checker imports only the formats, bosatsu/, program/ and orders/."],
   ["solver/admission/postgres/**", deniedInWriter, "The database writer imports only admission and the modules below it."],
   ["solver/admission/postgres/queue/**", deniedInWriterLayer, writerLayerMessage],
-  ["solver/admission/postgres/commit/**", [...deniedInWriterLayer, "../queue/**"], writerLayerMessage],
-  ["solver/admission/postgres/table/**", [...deniedInWriterLayer, "../queue/**", "../commit/**"], writerLayerMessage],
-  ["solver/admission/postgres/{connection,error,session,types}.ts", [...deniedInWriter, "./{queue,commit,table}/**"], writerLayerMessage],
+  ["solver/admission/postgres/guarded/**", [...deniedInWriterLayer, "../queue/**"], writerLayerMessage],
+  ["solver/admission/postgres/commit/**", [...deniedInWriterLayer, "../{queue,guarded}/**"], writerLayerMessage],
+  ["solver/admission/postgres/inspect/**", [...deniedInWriterLayer, "../{queue,guarded,commit}/**"], writerLayerMessage],
+  ["solver/admission/postgres/table/**", [...deniedInWriterLayer, "../{queue,guarded,commit,inspect}/**"], writerLayerMessage],
+  ["solver/admission/postgres/{connection,error,session,types}.ts", [...deniedInWriter, "./{queue,guarded,commit,inspect,table}/**"], writerLayerMessage],
   ["race/**", deniedInRace, raceMessage],
   ...orderDirectories("race", raceOrder, deniedInRace, raceOrderMessage),
+  ["race/command.ts", [...programs, ...outsideSolver, ...denyDirectories("solver")], raceMessage],
 
-  ["ledger/**", [...systemImports, shellModule, ...programs, ...denyDirectories("solver", "scripts", "site")], "The ledger does not import the solver, and runs in a browser."],
-  ["ledger/main.ts ledger/commands/** ledger/store/postgres.ts ledger/schedules/connect.ts", [...yichus, ...denyDirectories("solver", "scripts", "site")], "The ledger does not import the solver."],
+  ["ledger/**", [...systemImports, shellModule, ...programs, ...raceSources, ...denyDirectories("solver", "scripts", "site")], "The ledger does not import the solver, and runs in a browser."],
+  ["ledger/main.ts ledger/commands/** ledger/store/postgres.ts ledger/schedules/connect.ts", [...yichus, ...raceSources, ...denyDirectories("solver", "scripts", "site")], "The ledger does not import the solver."],
 
   ["engine/**", outsideEngine, engineMessage],
   ...orderDirectories("engine", engineOrder, [...outsideEngine, ...sharedInEngine], engineOrderMessage),
   ["engine/{audit,runs,runs/programs}/index.ts", outsideEngine, engineMessage],
   ["integrations/astro/**", [...programSources, ...denyDirectories("scripts", "site")], "The integration works for any site: it imports only the engine and lib/."],
+  ["integrations/vscode/**", denyDirectories("scripts", "site"), "The extension imports no script and no page."],
   ["scripts/**", [...programSources, ...denyDirectories("site")], "A script starts programs as processes and does not import them."],
   ["site/**", [...programSources, ...denyDirectories("scripts")], "Pages read results. Only site/workers/ imports the programs."],
-  ["site/workers/**", ["yichus/**", "!yichus/command-line.ts", "!yichus/editor.ts", "evenly/**", "!evenly/command-line.ts", "!evenly/in-page.ts", "!evenly/worker.ts", "!evenly/schedules/single-connection.ts", ...denyDirectories("solver", "scripts")], "A worker imports only the browser entry points of the programs, and no script."],
+  ["site/workers/**", ["yichus/**", "!yichus/command-line.ts", "!yichus/editor.ts", "evenly/**", "!evenly/command-line.ts", "!evenly/in-page.ts", "!evenly/worker.ts", "!evenly/schedules/single-connection.ts", ...raceSources, ...denyDirectories("solver", "scripts")], "A worker imports only the browser entry points of the programs, and no script."],
 ];
 
 export const importRules: readonly ImportRule[] = table.map(([files, deny, message]) => ({

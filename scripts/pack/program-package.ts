@@ -58,7 +58,7 @@ const packageInputs = [
   "package-lock.json",
   "tsconfig.json",
   "LICENSE",
-  "{solver,ledger,lib,scripts/pack,scripts/programs}/**/*.{ts,mjs,json,md,sql}",
+  "{race,solver,ledger,lib,scripts/pack,scripts/programs}/**/*.{ts,mjs,json,md,sql}",
   `${adapterFiles}/**/*.*`,
   "content/demos/{admission,ledger/kyoto}/**/*.*",
 ];

@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { unzipSync } from "fflate";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { packExtension } from "./vscode-extension.ts";
 import packageJson from "../../integrations/vscode/package.json" with { type: "json" };
 import { createFakeVscode } from "../../integrations/vscode/vscode-api.testing.ts";
+import { packExtension } from "./vscode-extension.ts";
 
 type Extension = { activate(): Promise<void>; deactivate(): Promise<void> };
 

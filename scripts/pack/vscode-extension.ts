@@ -1,15 +1,14 @@
 import { readFile } from "node:fs/promises";
-import path from "node:path";
 import { build } from "esbuild";
 import { strToU8, zipSync } from "fflate";
+import { bosatsuTokens } from "../../integrations/vscode/grammar/bosatsu-tokens.ts";
+import { toTextMate } from "../../integrations/vscode/grammar/textmate.ts";
+import packageJson from "../../integrations/vscode/package.json" with { type: "json" };
+import { type ArchiveEntry, buildVsixEntries } from "../../integrations/vscode/vsix.ts";
 import { inRoot } from "../../scripts/common/paths.ts";
 import { getRepositoryUrl } from "../../scripts/pack/npm-package.ts";
 import { assembleReadme } from "../../scripts/pack/readme.ts";
 import { renderThirdPartyNotice } from "../../scripts/pack/third-party.ts";
-import { bosatsuTokens } from "../../site/highlight/bosatsu-tokens.ts";
-import { toTextMate } from "../../site/highlight/textmate.ts";
-import packageJson from "../../integrations/vscode/package.json" with { type: "json" };
-import { type ArchiveEntry, buildVsixEntries } from "../../integrations/vscode/vsix.ts";
 
 type Bundle = { readonly text: string; readonly inputs: readonly string[] };
 
@@ -17,7 +16,7 @@ export const extensionFileName = `${packageJson.name}-${packageJson.version}.vsi
 
 /** Returns the `.vsix` archive of the extension, with the language server inside. */
 export async function packExtension(): Promise<Uint8Array> {
-  const resolveLocal = (name: string) => path.join(import.meta.dirname, name);
+  const resolveLocal = (name: string) => inRoot("integrations", "vscode", name);
   const readLocalFile = (name: string) => readFile(resolveLocal(name), "utf8");
   const { peerDependencies: _, private: __, ...manifest } = packageJson;
   const [client, server] = await Promise.all([

@@ -19,9 +19,9 @@ const sharedDirectories = ["lib", "scripts/programs"];
 
 /** The source directories of each program. Changes to npm packages are detected through the lock file. */
 const sourceDirectories: Readonly<Record<BundledProgram, readonly string[]>> = {
-  yichus: [...sharedDirectories, "solver"],
+  yichus: [...sharedDirectories, "race", "solver"],
   evenly: [...sharedDirectories, "ledger"],
-  "race-ledger": [...sharedDirectories, "solver", "ledger", "examples/ledger-races"],
+  "race-ledger": [...sharedDirectories, "race", "ledger", "examples/ledger-races"],
   "convert-money": [...sharedDirectories, "ledger", "examples/ledger-conversion"],
 };
 

@@ -5,7 +5,7 @@ import { inRoot, root } from "../common/paths.ts";
  * The path of the bundled widget that steps through a race report. The bundle is committed, because the solver imports
  * nothing from the site and runs without a build step.
  */
-export const playerFile = inRoot("solver", "race", "result", "page", "player.generated.json");
+export const playerFile = inRoot("race", "result", "page", "player.generated.json");
 
 /**
  * Returns the contents of `playerFile`: the script and the styles of a race report. Each is stored as an array of

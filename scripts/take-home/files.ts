@@ -10,8 +10,8 @@ import {
 import { unpackTar } from "modern-tar";
 import type { RerunResult } from "receipts/runs/index.ts";
 import { sha256 } from "receipts/runs/index.ts";
-import { extensionFileName, packExtension } from "../pack/vscode-extension.ts";
 import { type NpmPackage, readPackageJson } from "../pack/npm-package.ts";
+import { extensionFileName, packExtension } from "../pack/vscode-extension.ts";
 import { hashFiles, type ProgramBuild } from "./program-build.ts";
 import { bundleRerunProgram, createRunArchive } from "./run-archive.ts";
 import { packSiteAudit } from "./site-audit-archive.ts";

@@ -9,7 +9,8 @@ export type TestSet = (typeof testSets)[number];
 
 /** Lists the project's test files, sorted and relative to the repository. */
 export function listTestFiles(): readonly string[] {
-  const pattern = "{bench,engine,integrations,ledger,lib,scripts,site,solver,tests}/**/*.test.ts";
+  const pattern =
+    "{bench,engine,integrations,ledger,lib,race,scripts,site,solver,tests}/**/*.test.ts";
   const exclude = (file: string) => path.basename(file) === "node_modules";
   return globSync(pattern, { cwd: inRoot(), exclude })
     .map((file) => file.replaceAll(path.sep, "/"))

@@ -1,8 +1,8 @@
 import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
 import type { Extension } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
+import type { TokenClass } from "../../integrations/vscode/grammar/tokens.ts";
 import { roleByTokenClass } from "../highlight/roles.ts";
-import type { TokenClass } from "../highlight/tokens.ts";
 import { tagByTokenClass } from "./token-language.ts";
 
 // The editor's theme. It uses the site's CSS variables, so it follows light and dark mode.

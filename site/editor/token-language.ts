@@ -1,7 +1,7 @@
 import { StreamLanguage } from "@codemirror/language";
 import { type Tag, tags } from "@lezer/highlight";
+import type { Grammar, TokenClass } from "../../integrations/vscode/grammar/tokens.ts";
 import { type HighlightToken, type OpenRules, tokenizeLine } from "../highlight/tokenize.ts";
-import type { Grammar, TokenClass } from "../highlight/tokens.ts";
 
 /** The editor's highlighting tag for each token class. */
 export const tagByTokenClass: Readonly<Record<TokenClass, Tag>> = {

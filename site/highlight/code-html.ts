@@ -1,6 +1,6 @@
 import { createShikiHighlighter } from "@astrojs/markdown-remark/shiki";
+import { bosatsuTokens } from "../../integrations/vscode/grammar/bosatsu-tokens.ts";
 import { renderHtml } from "../markup/html.ts";
-import { bosatsuTokens } from "./bosatsu-tokens.ts";
 import { codeTheme, codeTransformers, getCodeLanguage, lineNumbers } from "./code.ts";
 import { renderCodeMarkup } from "./code-markup.ts";
 import { jsonTokens } from "./json-tokens.ts";

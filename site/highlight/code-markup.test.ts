@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { bosatsuTokens } from "../../integrations/vscode/grammar/bosatsu-tokens.ts";
 import { renderHtml } from "../markup/html.ts";
 import type { Markup, MarkupElement } from "../markup/markup.ts";
-import { bosatsuTokens } from "./bosatsu-tokens.ts";
 import { renderCodeMarkup } from "./code-markup.ts";
 import { jsonTokens } from "./json-tokens.ts";
 

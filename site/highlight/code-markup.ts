@@ -1,7 +1,7 @@
+import type { Grammar } from "../../integrations/vscode/grammar/tokens.ts";
 import { element, type Markup } from "../markup/markup.ts";
 import { type HighlightRole, roleByTokenClass } from "./roles.ts";
 import { type HighlightToken, type OpenRules, tokenizeLine } from "./tokenize.ts";
-import type { Grammar } from "./tokens.ts";
 
 /**
  * Renders a block of code with the editor's tokenizer. Pages show megabytes of JSON and Bosatsu, and this tokenizer is

@@ -1,4 +1,4 @@
-import { type Grammar, match } from "./tokens.ts";
+import { type Grammar, match } from "../../integrations/vscode/grammar/tokens.ts";
 
 const stringPattern = '"(?:[^"\\\\]|\\\\.)*"?';
 

@@ -1,6 +1,5 @@
 import type { Compilation } from "../bosatsu/compile.ts";
 import type { MeterOptions } from "../bosatsu/evaluate/step-meter.ts";
-import type { Rules } from "./rules/rules.ts";
 import { type AdmissionDecision, type AdmissionMode, decide } from "./decide/decide.ts";
 import type { AdmissionProblem } from "./decide/question.ts";
 import type { InputFile } from "./input-file.ts";
@@ -21,6 +20,7 @@ import { createSparseProblemBuilder } from "./program/sparse-problem.ts";
 import { blockDeclinedOperations } from "./replay/declined-operations.ts";
 import type { ReplayMode } from "./replay/orders.ts";
 import { type ReplayResult, replayDecision } from "./replay/replay.ts";
+import type { Rules } from "./rules/rules.ts";
 import { assertNoLookalikeKeys } from "./state/lookalike-keys.ts";
 
 export type DecideOptions = MeterOptions & {

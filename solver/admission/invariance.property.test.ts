@@ -2,7 +2,7 @@ import type { Admission } from "@receipts/formats/solver/admission.ts";
 import { encodeAdmission } from "@receipts/formats/solver/encode-admission.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { assertProperty } from "../property.testing.ts";
+import { assertProperty } from "../../tests/support/property.ts";
 import {
   compileFiles,
   type DemoFiles,

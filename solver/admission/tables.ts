@@ -1,8 +1,8 @@
 import { streamCompactJson } from "@receipts/formats/solver/compact.ts";
 import { decodeText } from "@receipts/formats/tables/decode-text.ts";
 import { sha256Hex } from "@receipts/formats/text/digest.ts";
-import { convertRuleSources } from "./rules/convert-rules.ts";
 import { createBatchReader } from "./batch/batch-formats.ts";
+import { convertRuleSources } from "./rules/convert-rules.ts";
 import { createStateIo } from "./state/state-io.ts";
 
 /**

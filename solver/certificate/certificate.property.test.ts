@@ -1,10 +1,10 @@
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { assertProperty } from "../../tests/support/property.ts";
 import { compileFiles, encodeDecision } from "../admission/cases/demo.testing.ts";
 import { decidePreparedBatch, prepareProgram } from "../admission/decide-batch.ts";
 import { readQueue } from "../admission/state/queue.ts";
-import { assertProperty } from "../property.testing.ts";
 import { verifyCertificate } from "./certificate.ts";
 import { ledgerVariants } from "./results.testing.ts";
 

@@ -7,8 +7,8 @@ import { withUserPackages } from "../admission/decide-batch.ts";
 import { huntForDrift } from "../admission/hunt/hunt.ts";
 import { compile } from "../bosatsu/compile.ts";
 import { format } from "../bosatsu/format/format.ts";
-import { admit } from "../index.ts";
 import { runYichus } from "../commands/yichus.testing.ts";
+import { admit } from "../index.ts";
 import { getTemplateFiles, templateNames } from "./templates.ts";
 import { watchAndRun } from "./watch.ts";
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { assertProperty } from "../../tests/support/property.ts";
 import { compile } from "../bosatsu/compile.ts";
-import { assertProperty } from "../property.testing.ts";
 import { buildModel } from "./check.ts";
 import { exploreGroups } from "./explore.ts";
 import { wrapInPackage } from "./small-model.testing.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { assertProperty } from "../property.testing.ts";
+import { assertProperty } from "../../tests/support/property.ts";
 import { findConnectedGroups } from "./groups.ts";
 
 test("property: two elements share a group exactly when a chain of links connects them", () => {

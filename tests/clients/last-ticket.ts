@@ -2,11 +2,11 @@ import { execFile } from "node:child_process";
 import path from "node:path";
 import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
 import { describe, test } from "vitest";
-import { inRoot } from "../../scripts/common/paths.ts";
-import type { TestProgram } from "../../scripts/install/test-programs.ts";
 import { useServer } from "../../race/database/use-server.ts";
 import { raceApplication } from "../../race/front-ends/applications/race-application.ts";
 import { parseSettingsFlags } from "../../race/front-ends/applications/settings.ts";
+import { inRoot } from "../../scripts/common/paths.ts";
+import type { TestProgram } from "../../scripts/install/test-programs.ts";
 import { canSandbox } from "../support/can-sandbox.ts";
 import { includesNightly } from "../support/nightly.ts";
 

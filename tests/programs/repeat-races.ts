@@ -2,12 +2,12 @@ import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
-import { inRoot } from "../../scripts/common/paths.ts";
-import { runAsScript } from "../../scripts/common/run-command.ts";
 import { startServer } from "../../race/database/start-server.ts";
 import { parseRaceFile } from "../../race/front-ends/files/parse-file.ts";
 import { raceFile } from "../../race/front-ends/files/race-transactions.ts";
 import { encodeResult } from "../../race/result/stored-result.ts";
+import { inRoot } from "../../scripts/common/paths.ts";
+import { runAsScript } from "../../scripts/common/run-command.ts";
 
 await runAsScript(
   command({

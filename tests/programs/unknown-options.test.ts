@@ -11,10 +11,10 @@ import { checkProps, numberFormatOptions } from "../../integrations/astro/contex
 import { resolveSettings } from "../../integrations/astro/integration/settings.ts";
 import * as evenly from "../../ledger/index.ts";
 import { encodeManifest } from "../../lib/formats/engine/manifest.ts";
-import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
-import * as yichus from "../../solver/index.ts";
-import { openAdmitter } from "../../solver/admission/postgres/index.ts";
 import { expectNoRace } from "../../race/expect-no-race.ts";
+import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
+import { openAdmitter } from "../../solver/admission/postgres/index.ts";
+import * as yichus from "../../solver/index.ts";
 
 // Every options object of the public APIs. Each entry is a valid call, into which the tests spread further keys.
 

@@ -97,7 +97,7 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
   ],
 ];
 
-const programs = ["lib/disk", "lib/formats", "ledger", "solver"];
+const programs = ["lib/disk", "lib/formats", "ledger", "race", "solver"];
 
 /** Lists the paths of the programs' modules, excluding tests and test helpers. */
 function listModules(): readonly string[] {

@@ -8,7 +8,14 @@ test.skipIf(findCloneProblem("."))(
   () => {
     const page = readFileSync("docs/troubleshooting.md", "utf8");
     const messages = [...page.matchAll(/^\| `([^`]+)` \|/gm)].map(([, message = ""]) => message);
-    const patterns = ["solver/*.ts", "ledger/*.ts", "engine/*.ts", "lib/*.ts", ":!*.test*.ts"];
+    const patterns = [
+      "solver/*.ts",
+      "race/*.ts",
+      "ledger/*.ts",
+      "engine/*.ts",
+      "lib/*.ts",
+      ":!*.test*.ts",
+    ];
     const sources = execFileSync("git", ["ls-files", "-z", ...patterns], { encoding: "utf8" })
       .split("\0")
       .filter(Boolean)

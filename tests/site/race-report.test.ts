@@ -5,8 +5,6 @@ import path from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from "vitest";
-import { inRoot } from "../../scripts/common/paths.ts";
-import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { renderRacePage } from "../../race/result/page/race-page.ts";
 import {
   buildDecidedRace,
@@ -14,6 +12,8 @@ import {
   sampleResults,
 } from "../../race/result/page/sample-results.testing.ts";
 import type { RaceResult } from "../../race/result/race-result.ts";
+import { inRoot } from "../../scripts/common/paths.ts";
+import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { nightly } from "../support/nightly.ts";
 import { type SiteFixture, setUpSite } from "./support/site-fixture.ts";
 

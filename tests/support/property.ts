@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { includesNightly } from "../tests/support/nightly.ts";
+import { includesNightly } from "./nightly.ts";
 
 /** Fixed seeds, so that a failure repeats on every machine. */
 const seeds = [1, 1986];

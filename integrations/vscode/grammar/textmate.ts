@@ -1,8 +1,27 @@
-import type { ShikiConfig } from "@astrojs/markdown-remark";
 import type { Grammar, GrammarRule, TokenClass } from "./tokens.ts";
 
-export type LanguageDefinition = Exclude<NonNullable<ShikiConfig["langs"]>[number], string>;
-type Pattern = NonNullable<LanguageDefinition["patterns"]>[number];
+/** The parts of a TextMate grammar that we use. */
+export type LanguageDefinition = {
+  name: string;
+  scopeName: string;
+  patterns: Pattern[];
+  repository: Record<string, Pattern>;
+};
+
+type Captures = Record<string, { name: string }>;
+
+type Pattern = {
+  name?: string;
+  contentName?: string;
+  include?: string;
+  match?: string;
+  begin?: string;
+  end?: string;
+  captures?: Captures;
+  beginCaptures?: Captures;
+  endCaptures?: Captures;
+  patterns?: Pattern[];
+};
 
 /** The TextMate scope of each token class. */
 const scopes: Readonly<Record<TokenClass, string>> = {
@@ -19,7 +38,7 @@ const scopes: Readonly<Record<TokenClass, string>> = {
   punctuation: "punctuation.separator",
 };
 
-/** Converts a grammar to TextMate form, for the build's highlighter. */
+/** Converts a grammar to TextMate form, for editors and highlighters. */
 export function toTextMate({ name, rules }: Grammar): LanguageDefinition {
   const repository: Record<string, Pattern> = {};
   const keyByRules = new Map<readonly GrammarRule[], string>();

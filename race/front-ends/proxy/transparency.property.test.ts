@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { serialize } from "pg-protocol";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { includesNightly } from "../../../tests/support/nightly.ts";
-import { assertAsyncProperty } from "../../../solver/property.testing.ts";
+import { assertAsyncProperty } from "../../../tests/support/property.ts";
 import { connect } from "../../database/session.ts";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
 import { createPersistentDatabase } from "../../database/temporary-database.ts";

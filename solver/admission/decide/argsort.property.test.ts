@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { assertProperty } from "../../../tests/support/property.ts";
 import { fromBigInt, type Int } from "../../bosatsu/evaluate/int.ts";
-import { assertProperty } from "../../property.testing.ts";
 import { argsort } from "./argsort.ts";
 
 /** Sorts by selection, as a reference: repeatedly takes the smallest remaining amount, the earliest among equals. */

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { assertProperty } from "../../../tests/support/property.ts";
 import { fromBigInt, type Int, toBigInt } from "../../bosatsu/evaluate/int.ts";
 import { listElements } from "../../orders/subset-table.ts";
-import { assertProperty } from "../../property.testing.ts";
 import { buildBalanceTable } from "./balance-table.ts";
 import type { AdmissionProblem, BalanceProperty } from "./question.ts";
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { assertProperty } from "../../../tests/support/property.ts";
 import { add, fromBigInt, type Int, modulo } from "../../bosatsu/evaluate/int.ts";
-import { assertProperty } from "../../property.testing.ts";
 import { type AdmissionDecision, decide } from "./decide.ts";
 import { type BoundViolation, createExplainer, type Deferral } from "./explain.ts";
 import { type HolderIndex, indexHolders } from "./holders.ts";

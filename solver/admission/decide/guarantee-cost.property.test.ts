@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { assertProperty } from "../../../tests/support/property.ts";
 import { add, type Int } from "../../bosatsu/evaluate/int.ts";
-import { assertProperty } from "../../property.testing.ts";
 import { decide } from "./decide.ts";
 import { computeGuaranteeCost } from "./guarantee-cost.ts";
 import { tableOperationsMax } from "./maximum.ts";

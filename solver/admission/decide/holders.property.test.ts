@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { assertProperty } from "../../property.testing.ts";
+import { assertProperty } from "../../../tests/support/property.ts";
 import { findFewestHolders } from "./holders.ts";
 
 /** Lists every subset, ordered by size and then by the positions of the members. */

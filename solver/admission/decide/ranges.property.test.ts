@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { assertProperty } from "../../../tests/support/property.ts";
 import { add, type Int, subtract } from "../../bosatsu/evaluate/int.ts";
-import { assertProperty } from "../../property.testing.ts";
 import { decide } from "./decide.ts";
 import { createExplainer } from "./explain.ts";
 import { indexHolders } from "./holders.ts";

@@ -6,12 +6,12 @@ import {
   type ValueTypes,
 } from "../../bosatsu/evaluate/value-types.ts";
 import type { Type } from "../../bosatsu/tree/type.ts";
-import type { RuleOperation } from "../rules/rules.ts";
 import { createInputError } from "../../program/input-error.ts";
 import { normalizeName } from "../../program/normalize-name.ts";
 import { type CellResult, formatTooManyDecimals } from "../../program/table-cells.ts";
 import { getStruct } from "../program/flat-input.ts";
 import type { AdmissionProgram } from "../program/program.ts";
+import type { RuleOperation } from "../rules/rules.ts";
 import { getEntryType } from "../state/columns.ts";
 import type { FileLayout } from "./layout.ts";
 

@@ -1,12 +1,12 @@
 import type { BatchOperation } from "@receipts/formats/solver/batch.ts";
 import { type DeferredOperation, decodeDeferred } from "@receipts/formats/solver/deferred.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
+import type { Source } from "../../bosatsu/tree/source.ts";
+import { createInputError, createPointerError, InputError } from "../../program/input-error.ts";
 import type { AdmissionSubmission } from "../admit.ts";
 import { createBatchReader } from "../batch/batch-formats.ts";
 import type { FileLayout } from "../layout/layout.ts";
 import { readQueue } from "../state/queue.ts";
-import type { Source } from "../../bosatsu/tree/source.ts";
-import { createInputError, createPointerError, InputError } from "../../program/input-error.ts";
 import {
   type BatchEntry,
   createBatchEntry,

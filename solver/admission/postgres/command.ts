@@ -3,11 +3,6 @@ import { encodeDeferred } from "@receipts/formats/solver/deferred.ts";
 import type { LazyAdmission } from "@receipts/formats/solver/encode-admission.ts";
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
-import { digestInputFiles, isClean } from "../admit.ts";
-import type { BatchDecision } from "../decide-batch.ts";
-import { getAge } from "../program/requests.ts";
-import { buildSerialResult } from "../result/serial-result.ts";
-import { getDeferredOperations } from "../state/queue.ts";
 import {
   type AdmitFlags,
   type AdmitInputs,
@@ -15,6 +10,11 @@ import {
   reportAdmission,
 } from "../../commands/admit.ts";
 import { reportErrors } from "../../commands/task-result.ts";
+import { digestInputFiles, isClean } from "../admit.ts";
+import type { BatchDecision } from "../decide-batch.ts";
+import { getAge } from "../program/requests.ts";
+import { buildSerialResult } from "../result/serial-result.ts";
+import { getDeferredOperations } from "../state/queue.ts";
 import { type BatchFiles, readBatchFiles } from "./batch-files.ts";
 import { announceWarnings } from "./commit/commit-batch.ts";
 import { compileModel } from "./commit/compile-model.ts";

@@ -1,7 +1,7 @@
 import { checkOptions } from "@receipts/formats/options.ts";
-import { convertRuleSources } from "../rules/convert-rules.ts";
 import type { Operation } from "../../index.ts";
 import { searchBoundDefault } from "../../limits.ts";
+import { convertRuleSources } from "../rules/convert-rules.ts";
 import { compileModel } from "./commit/compile-model.ts";
 import { openTarget } from "./commit/open-target.ts";
 import { asAdmissionError } from "./commit/solver-errors.ts";

@@ -1,7 +1,6 @@
 import type { ExactJson } from "@receipts/formats/json/exact-json.ts";
 import { add, type Int } from "../../bosatsu/evaluate/int.ts";
 import type { Value } from "../../bosatsu/tree/value.ts";
-import { findFailedRequirement } from "../rules/legs.ts";
 import { createSourceError } from "../../program/input-error.ts";
 import { expectInt, toList } from "../../program/values.ts";
 import type {
@@ -13,6 +12,7 @@ import type {
   KeyState,
   ProblemOperation,
 } from "../decide/question.ts";
+import { findFailedRequirement } from "../rules/legs.ts";
 import { listLegs } from "./legs.ts";
 import type { AdmissionProgram } from "./program.ts";
 import type { DeclaredOperation, DeclaredProperty } from "./specification.ts";

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { assertProperty } from "../../../tests/support/property.ts";
 import { compile } from "../../bosatsu/compile.ts";
 import { evaluate } from "../../bosatsu/evaluate/evaluate.ts";
 import { createLibraryExternals } from "../../bosatsu/evaluate/externals.ts";
 import { predef } from "../../bosatsu/tree/type.ts";
 import type { Data, Value } from "../../bosatsu/tree/value.ts";
 import { ioExternals } from "../../program/actions.ts";
-import { assertProperty } from "../../property.testing.ts";
 import { diffDicts, getDictEntries } from "./dict-changes.ts";
 
 /**

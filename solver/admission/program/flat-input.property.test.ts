@@ -1,10 +1,10 @@
 import type { ExactJson } from "@receipts/formats/json/exact-json.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { assertProperty } from "../../../tests/support/property.ts";
 import { valueFromJson } from "../../bosatsu/evaluate/value-from-json.ts";
 import { loadTestProgram } from "../../bosatsu/run.testing.ts";
 import { toResultJson } from "../../program/result-json.ts";
-import { assertProperty } from "../../property.testing.ts";
 import { createFlatInputCodec } from "./flat-input.ts";
 
 const { types, type } = loadTestProgram(`

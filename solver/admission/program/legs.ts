@@ -1,8 +1,8 @@
 import { subtract } from "../../bosatsu/evaluate/int.ts";
 import type { Value } from "../../bosatsu/tree/value.ts";
+import { expectInt } from "../../program/values.ts";
 import { splitKeyParts } from "../rules/composite-key.ts";
 import { type Leg, listRuleLegs } from "../rules/legs.ts";
-import { expectInt } from "../../program/values.ts";
 import type { AdmissionProgram } from "./program.ts";
 
 type Request = { readonly handler: string; readonly input: Value };

@@ -1,9 +1,9 @@
 import type { Evaluation } from "../../bosatsu/evaluate/evaluate.ts";
 import type { MeterOptions } from "../../bosatsu/evaluate/step-meter.ts";
 import type { CheckedPackage } from "../../bosatsu/tree/checked.ts";
-import type { Rules } from "../rules/rules.ts";
 import { createEvaluation } from "../../program/evaluation.ts";
 import { findHandlers, type Handler } from "../../program/handlers.ts";
+import type { Rules } from "../rules/rules.ts";
 import { type BalanceView, createBalanceView } from "./balances.ts";
 import { findCell, type StateCell } from "./cell.ts";
 import { checkDeclaredInputs } from "./declared-inputs.ts";

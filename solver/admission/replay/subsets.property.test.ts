@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { assertProperty } from "../../../tests/support/property.ts";
 import { add, type Int } from "../../bosatsu/evaluate/int.ts";
 import type { Value } from "../../bosatsu/tree/value.ts";
-import { assertProperty } from "../../property.testing.ts";
 import { compileFiles } from "../cases/demo.testing.ts";
 import { prepareProgram } from "../decide-batch.ts";
 import type { CellStore } from "../program/actions.ts";

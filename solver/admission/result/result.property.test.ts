@@ -6,7 +6,7 @@ import {
 } from "@receipts/formats/solver/admission.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { assertProperty } from "../../property.testing.ts";
+import { assertProperty } from "../../../tests/support/property.ts";
 import {
   compileFiles,
   type DemoFiles,

@@ -1,9 +1,9 @@
 import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
-import type { InputFile } from "../input-file.ts";
-import type { FileLayout } from "../layout/layout.ts";
 import { compile } from "../../bosatsu/compile.ts";
 import type { Source } from "../../bosatsu/tree/source.ts";
+import type { InputFile } from "../input-file.ts";
+import type { FileLayout } from "../layout/layout.ts";
 import { readDeclaration } from "./declaration.ts";
 import { generateRulesProgram } from "./generate-program.ts";
 import { findNameClash } from "./name-clash.ts";

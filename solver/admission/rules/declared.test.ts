@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { admitWithText } from "../cases/demo.testing.ts";
 import { compile } from "../../bosatsu/compile.ts";
 import { verifyCertificate } from "../../certificate/certificate.ts";
+import { admitWithText } from "../cases/demo.testing.ts";
 import { convertRules } from "./convert-rules.ts";
 import { readDeclaration } from "./declaration.ts";
 

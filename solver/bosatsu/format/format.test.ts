@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { assertProperty } from "../../property.testing.ts";
+import { assertProperty } from "../../../tests/support/property.ts";
 import { librarySources } from "../library/sources.ts";
 import { format } from "./format.ts";
 

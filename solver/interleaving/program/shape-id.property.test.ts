@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { assertProperty } from "../../../tests/support/property.ts";
 import { toList } from "../../bosatsu/evaluate/data.ts";
 import type { Value } from "../../bosatsu/tree/value.ts";
-import { assertProperty } from "../../property.testing.ts";
 import { createShapeInterner } from "./shape-id.ts";
 
 /**

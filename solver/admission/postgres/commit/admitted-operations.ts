@@ -1,6 +1,6 @@
+import { add, type Int } from "../../../bosatsu/evaluate/int.ts";
 import { listLegs } from "../../program/legs.ts";
 import { restoreNotes } from "../../program/rule-values.ts";
-import { add, type Int } from "../../../bosatsu/evaluate/int.ts";
 import { splitKeyParts } from "../../rules/composite-key.ts";
 import { formatUnits } from "../table/column-types.ts";
 import type { BalanceTable } from "../table/table.ts";

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
 import { type ExactJson, readExactJson } from "@receipts/formats/json/exact-json.ts";
 import { formatScaledNumber } from "@receipts/formats/tables/scaled-number.ts";
-import { type AmountFields, mapAmounts } from "../../layout/amounts.ts";
 import { createInputError, InputError } from "../../../program/input-error.ts";
+import { type AmountFields, mapAmounts } from "../../layout/amounts.ts";
 import { formatUnits, parseUnits } from "../table/column-types.ts";
 import type { BalanceTable } from "../table/table.ts";
 import { type BatchEntry, getStoredInput, type TableModel } from "./model.ts";

@@ -1,6 +1,7 @@
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import type { Int } from "../../../bosatsu/evaluate/int.ts";
 import { AdmissionError } from "../error.ts";
+import { findBalanceWriteWarning } from "../inspect/balance-writes.ts";
 import { QueryFailure, type QueryRequest, type QueryRows, sendRequests } from "../session.ts";
 import { formatUnits, parseUnits } from "../table/column-types.ts";
 import type { IdsTable } from "../table/ids-table.ts";
@@ -8,7 +9,6 @@ import { addPaddedKeys } from "../table/padded-keys.ts";
 import * as sql from "../table/statements.ts";
 import type { BalanceTable } from "../table/table.ts";
 import type { EncodedOperation } from "./admitted-operations.ts";
-import { findBalanceWriteWarning } from "../inspect/balance-writes.ts";
 import { restartAfterRepeatedMatch } from "./lost-legs.ts";
 import { createRows } from "./new-rows.ts";
 import { TransactionConflict } from "./retry.ts";

@@ -1,11 +1,7 @@
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import { breaksLimit, getLimitedSide, getLimitHeadroom } from "../../decide/escrow.ts";
-import {
-  type AdmissionProblem,
-  type BlockingReason,
-  getSide,
-} from "../../decide/question.ts";
 import { add, type Int } from "../../../bosatsu/evaluate/int.ts";
+import { breaksLimit, getLimitedSide, getLimitHeadroom } from "../../decide/escrow.ts";
+import { type AdmissionProblem, type BlockingReason, getSide } from "../../decide/question.ts";
 import { isRowBound, type RuleBound } from "../../rules/rules.ts";
 import type { QueryRows } from "../session.ts";
 import { formatUnits, parseUnits } from "../table/column-types.ts";

@@ -1,5 +1,6 @@
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import { IdConflictError } from "../error.ts";
+import { formatSerialNotice } from "../inspect/serial-cause.ts";
 import type { QueryRows, QuerySession } from "../session.ts";
 import { formatRecordedInput, isSameInput } from "./applied-inputs.ts";
 import { lockAndRead } from "./lock-and-read.ts";
@@ -7,7 +8,6 @@ import type { BatchEntry } from "./model.ts";
 import { transact } from "./retry.ts";
 import { refreshSchema } from "./schema.ts";
 import { computeScope } from "./scope.ts";
-import { formatSerialNotice } from "../inspect/serial-cause.ts";
 import { runSerially } from "./serial-steps.ts";
 import { type DecidedStep, runTogether } from "./steps.ts";
 import type { CommitTarget } from "./target.ts";

@@ -1,7 +1,7 @@
-import { withUserPackages } from "../../decide-batch.ts";
-import type { InputFile } from "../../input-file.ts";
 import { compile } from "../../../bosatsu/compile.ts";
 import { formatProblems } from "../../../program/diagnostics.ts";
+import { withUserPackages } from "../../decide-batch.ts";
+import type { InputFile } from "../../input-file.ts";
 import { AdmissionError } from "../error.ts";
 import { loadTableModel, type TableModel } from "./model.ts";
 import { asAdmissionError } from "./solver-errors.ts";

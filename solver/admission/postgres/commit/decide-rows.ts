@@ -1,23 +1,20 @@
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
+import type { Int } from "../../../bosatsu/evaluate/int.ts";
+import { watchDict } from "../../../bosatsu/evaluate/native-dict.ts";
+import { findSimilarNames } from "../../../bosatsu/resolve/similar-names.ts";
+import type { Value } from "../../../bosatsu/tree/value.ts";
+import { createSourceError } from "../../../program/input-error.ts";
 import { type AdmissionMode, decide } from "../../decide/decide.ts";
 import type { BlockingReason } from "../../decide/question.ts";
 import { type BatchDecision, indexKeys } from "../../decide-batch.ts";
 import type { BalanceView } from "../../program/balances.ts";
-import {
-  createProblemBuilderFromBalances,
-  type StartState,
-} from "../../program/build-problem.ts";
+import { createProblemBuilderFromBalances, type StartState } from "../../program/build-problem.ts";
 import { listKeyParts } from "../../program/legs.ts";
 import type { AdmissionProgram } from "../../program/program.ts";
 import { getDefaultBalance } from "../../program/sparse-problem.ts";
 import { blockDeclinedOperations } from "../../replay/declined-operations.ts";
 import type { ReplayMode } from "../../replay/orders.ts";
 import { replayDecision } from "../../replay/replay.ts";
-import type { Int } from "../../../bosatsu/evaluate/int.ts";
-import { watchDict } from "../../../bosatsu/evaluate/native-dict.ts";
-import { findSimilarNames } from "../../../bosatsu/resolve/similar-names.ts";
-import type { Value } from "../../../bosatsu/tree/value.ts";
-import { createSourceError } from "../../../program/input-error.ts";
 import type { QueryRows } from "../session.ts";
 import type { BatchEntry, TableModel } from "./model.ts";
 import { applyRowRules } from "./row-rules.ts";

@@ -1,3 +1,7 @@
+import { findBalanceWriteWarning } from "../inspect/balance-writes.ts";
+import { findBatchHazard } from "../inspect/batch-hazards.ts";
+import { findChanges, findSources, listWritten } from "../inspect/changes.ts";
+import { findSerialCause } from "../inspect/serial-cause.ts";
 import type { QuerySession } from "../session.ts";
 import { type AdmitterLocks, chooseReadLocks } from "../table/admitter-locks.ts";
 import {
@@ -5,14 +9,10 @@ import {
   type InspectedObjects,
   readCatalogVersion,
 } from "../table/catalog-version.ts";
-import { findChanges, findSources, listWritten } from "../inspect/changes.ts";
 import type { IdsTable } from "../table/ids-table.ts";
 import { findFilteredTables, findReach, findReads, inspectInTransaction } from "../table/reach.ts";
 import type { BalanceTable } from "../table/table.ts";
-import { findBalanceWriteWarning } from "../inspect/balance-writes.ts";
-import { findBatchHazard } from "../inspect/batch-hazards.ts";
 import type { TableModel } from "./model.ts";
-import { findSerialCause } from "../inspect/serial-cause.ts";
 import { bindWrites, toEmbeddedInsert, type UserWrites } from "./user-writes.ts";
 
 /** What the rules read and what a transaction changes. It holds while the `catalog` keeps its version. */

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { includesNightly } from "../../../../tests/support/nightly.ts";
-import { assertAsyncProperty } from "../../../property.testing.ts";
+import { assertAsyncProperty } from "../../../../tests/support/property.ts";
 import { createRulesFile, useTestServer } from "../database.testing.ts";
 import type { Admitter, Verdict, WriteCallback } from "../index.ts";
 

@@ -1,7 +1,4 @@
 import { AdmissionError } from "../error.ts";
-import { QueryFailure, type QueryRows, type QuerySession, type SqlStatement } from "../session.ts";
-import type { EncodedOperation } from "./admitted-operations.ts";
-import { legValuePattern, operationValuePattern } from "./admitted-table.ts";
 import {
   type Explained,
   hasRowPerLeg,
@@ -15,6 +12,9 @@ import {
   parsePlans,
   readsNode,
 } from "../inspect/query-plan.ts";
+import { QueryFailure, type QueryRows, type QuerySession, type SqlStatement } from "../session.ts";
+import type { EncodedOperation } from "./admitted-operations.ts";
+import { legValuePattern, operationValuePattern } from "./admitted-table.ts";
 import { TransactionConflict } from "./retry.ts";
 
 // Deciding operations one at a time does not separate the legs of one operation, and legs can reach an `update` through

@@ -1,15 +1,15 @@
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import type { CompiledSources } from "../../decide-batch.ts";
-import type { OperationRequest } from "../../program/build-problem.ts";
-import { listLegKeys } from "../../program/legs.ts";
-import { type AdmissionProgram, loadProgram } from "../../program/program.ts";
-import { createRequestReader, type RequestReader } from "../../program/requests.ts";
 import {
   createValueTypes,
   getTypeShape,
   type ValueTypes,
 } from "../../../bosatsu/evaluate/value-types.ts";
 import { createSourceError } from "../../../program/input-error.ts";
+import type { CompiledSources } from "../../decide-batch.ts";
+import type { OperationRequest } from "../../program/build-problem.ts";
+import { listLegKeys } from "../../program/legs.ts";
+import { type AdmissionProgram, loadProgram } from "../../program/program.ts";
+import { createRequestReader, type RequestReader } from "../../program/requests.ts";
 import { AdmissionError } from "../error.ts";
 
 /** A compiled program, with the data that all of its batches share. */

@@ -2,6 +2,7 @@ import type { ConnectionSetting } from "@receipts/postgres/parameters.ts";
 import { findAmountFieldsByOperation } from "../../layout/amounts.ts";
 import { createLazyConnection } from "../connection.ts";
 import { AdmissionError } from "../error.ts";
+import { formatSerialNotice, listReadColumns } from "../inspect/serial-cause.ts";
 import { QueryFailure, type QuerySession } from "../session.ts";
 import { type IdsOptions, openIdsTable } from "../table/ids-table.ts";
 import { checkNamedKeys } from "../table/named-keys.ts";
@@ -15,7 +16,6 @@ import type { DecisionSettings } from "./decide-rows.ts";
 import { inspectDependencies } from "./dependencies.ts";
 import type { TableModel } from "./model.ts";
 import { hasSameColumns, inspectColumns, inspectWrites } from "./schema.ts";
-import { formatSerialNotice, listReadColumns } from "../inspect/serial-cause.ts";
 import { asAdmissionError } from "./solver-errors.ts";
 import type { CommitTarget } from "./target.ts";
 

@@ -1,6 +1,7 @@
 import { onTestFinished } from "vitest";
 import { convertRuleSources } from "../../rules/convert-rules.ts";
 import { createRulesFile } from "../database.testing.ts";
+import { createGuardedWriter } from "../guarded/guarded-write.ts";
 import type { AdmitterOptions, Operation } from "../index.ts";
 import { createFundingWaits } from "../queue/funding-waits.ts";
 import { createOperationReader } from "../queue/read-operation.ts";
@@ -8,7 +9,6 @@ import { type AdmitterTarget, settleBatch } from "../queue/settle-batch.ts";
 import { createSubmission, type Submission } from "../queue/submission.ts";
 import type { QuerySession } from "../session.ts";
 import { compileModel } from "./compile-model.ts";
-import { createGuardedWriter } from "../guarded/guarded-write.ts";
 import { openTarget } from "./open-target.ts";
 
 // Helpers that run one batch at a time, and show whether it took the guarded write or the transaction.

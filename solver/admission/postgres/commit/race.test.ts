@@ -1,15 +1,15 @@
 import { readFileSync } from "node:fs";
 import type pg from "pg";
 import { expect, test } from "vitest";
-import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
 import { expectNoRace } from "../../../../race/expect-no-race.ts";
+import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
 import { accountsTableSql, transfer } from "../database.testing.ts";
+import { probe } from "../guarded/guarded-statement.ts";
+import { createGuardedWriter } from "../guarded/guarded-write.ts";
 import type { Operation } from "../index.ts";
 import { createSession, type QueryRows, type QuerySession } from "../session.ts";
 import { readCatalogVersion } from "../table/catalog-version.ts";
 import { inspectDependencies } from "./dependencies.ts";
-import { probe } from "../guarded/guarded-statement.ts";
-import { createGuardedWriter } from "../guarded/guarded-write.ts";
 import { inspectTarget } from "./open-target.ts";
 import { compileRules, settle, targetSettings } from "./paths.testing.ts";
 import type { CommitTarget } from "./target.ts";

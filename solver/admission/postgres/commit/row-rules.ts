@@ -1,12 +1,8 @@
-import type {
-  AdmissionProblem,
-  KeyLimit,
-  ProblemOperation,
-} from "../../decide/question.ts";
+import type { Int } from "../../../bosatsu/evaluate/int.ts";
+import type { AdmissionProblem, KeyLimit, ProblemOperation } from "../../decide/question.ts";
 import type { OperationRequest } from "../../program/build-problem.ts";
 import { listLegs } from "../../program/legs.ts";
 import type { AdmissionProgram } from "../../program/program.ts";
-import type { Int } from "../../../bosatsu/evaluate/int.ts";
 import { isRowBound, type RowCondition, type RuleBound } from "../../rules/rules.ts";
 import type { QueryRows } from "../session.ts";
 import { parseUnits } from "../table/column-types.ts";

@@ -2,8 +2,8 @@ import type { Admission } from "@receipts/formats/solver/admission.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { includesNightly } from "../../../../tests/support/nightly.ts";
+import { assertAsyncProperty } from "../../../../tests/support/property.ts";
 import { verifyCertificate } from "../../../certificate/certificate.ts";
-import { assertAsyncProperty } from "../../../property.testing.ts";
 import { createRulesFile, useTestServer } from "../database.testing.ts";
 
 const { createDatabase } = await useTestServer();

@@ -3,8 +3,8 @@ import { compactSchema, expandCompact } from "@receipts/formats/solver/compact.t
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
+import { assertAsyncProperty } from "../../../../tests/support/property.ts";
 import { verifyAdmission } from "../../../certificate/certificate.ts";
-import { assertAsyncProperty } from "../../../property.testing.ts";
 import { collectOutcomes, createRulesFile, transfer, useTestServer } from "../database.testing.ts";
 import type { Admitter, WriteCallback } from "../index.ts";
 

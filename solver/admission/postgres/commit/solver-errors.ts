@@ -1,8 +1,8 @@
-import { stripGeneratedLocation } from "../../admit.ts";
 import { EvaluationLimit } from "../../../bosatsu/evaluate/limit.ts";
 import { formatInputError } from "../../../program/format-input-error.ts";
 import { InputError } from "../../../program/input-error.ts";
 import { createLimitDiagnostics } from "../../../program/rendered-diagnostics.ts";
+import { stripGeneratedLocation } from "../../admit.ts";
 import { AdmissionError, type AdmissionErrorCode } from "../error.ts";
 
 /** The context for locating an error: the source texts by path, and the path of the batch. */

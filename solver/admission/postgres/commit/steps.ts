@@ -1,8 +1,9 @@
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
+import type { Int } from "../../../bosatsu/evaluate/int.ts";
 import type { BatchDecision } from "../../decide-batch.ts";
 import { getWitnessOrder } from "../../replay/orders.ts";
-import type { Int } from "../../../bosatsu/evaluate/int.ts";
 import { AdmissionError } from "../error.ts";
+import { formatSerialNotice } from "../inspect/serial-cause.ts";
 import { type QueryRows, sendRequests } from "../session.ts";
 import { parseUnits } from "../table/column-types.ts";
 import { assertNoPaddedDuplicates } from "../table/padded-keys.ts";
@@ -16,7 +17,6 @@ import type { BatchEntry } from "./model.ts";
 import { previewNewRows, previewsRows } from "./new-rows.ts";
 import { TransactionConflict } from "./retry.ts";
 import type { BatchScope } from "./scope.ts";
-import { formatSerialNotice } from "../inspect/serial-cause.ts";
 import type { CommitTarget } from "./target.ts";
 import { listFinalChecks, type Transaction } from "./transaction.ts";
 import { buildWriteSet } from "./write-set.ts";

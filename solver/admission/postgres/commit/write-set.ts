@@ -1,5 +1,5 @@
-import { getReserved } from "../../decide/escrow.ts";
 import { add, type Int, subtract } from "../../../bosatsu/evaluate/int.ts";
+import { getReserved } from "../../decide/escrow.ts";
 import { formatUnits } from "../table/column-types.ts";
 import type { AppliedOperations, NewRows, RowChanges } from "../table/statements.ts";
 import { encodeAppliedInput } from "./applied-inputs.ts";

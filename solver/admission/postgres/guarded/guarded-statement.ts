@@ -1,5 +1,7 @@
 import { fromBigInt } from "../../../bosatsu/evaluate/int.ts";
 import { isRowBound, isRowExpression, type RuleBound, type Rules } from "../../rules/rules.ts";
+import { selectAdmitted } from "../commit/admitted-table.ts";
+import type { Dependencies } from "../commit/dependencies.ts";
 import type { SqlStatement } from "../session.ts";
 import { formatTryLocks } from "../table/admitter-locks.ts";
 import {
@@ -16,8 +18,6 @@ import {
   quoteColumns,
 } from "../table/statements.ts";
 import type { BalanceTable } from "../table/table.ts";
-import { selectAdmitted } from "../commit/admitted-table.ts";
-import type { Dependencies } from "../commit/dependencies.ts";
 import type { KeyTotals } from "./key-totals.ts";
 
 // The SQL of a guarded write. The rules' own SQL appears only in the first `with` query, where no other query's name

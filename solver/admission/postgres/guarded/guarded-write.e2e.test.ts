@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { findPgbouncer, startPooler } from "../../../../scripts/servers/pgbouncer.ts";
+import { openObservedTarget, settle } from "../commit/paths.testing.ts";
 import {
   accountsTableSql,
   collectOutcomes,
@@ -9,7 +10,6 @@ import {
 } from "../database.testing.ts";
 import { QueryFailure, type SqlStatement } from "../session.ts";
 import { createGuardedWriter } from "./guarded-write.ts";
-import { openObservedTarget, settle } from "../commit/paths.testing.ts";
 
 const { server, admin, createDatabase } = await useTestServer();
 

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { includesNightly } from "../../../../tests/support/nightly.ts";
-import { assertAsyncProperty } from "../../../property.testing.ts";
+import { assertAsyncProperty } from "../../../../tests/support/property.ts";
+import { openObservedTarget, settle } from "../commit/paths.testing.ts";
 import { useTestServer } from "../database.testing.ts";
 import { createGuardedWriter } from "./guarded-write.ts";
-import { openObservedTarget, settle } from "../commit/paths.testing.ts";
 
 const { admin, createDatabase } = await useTestServer();
 await admin.query("create extension if not exists citext");

@@ -1,15 +1,15 @@
 import { setTimeout } from "node:timers/promises";
-import { AdmissionError, LockTimeoutError } from "../error.ts";
-import { QueryFailure, type QuerySession, type SqlStatement } from "../session.ts";
-import { readCatalogVersion } from "../table/catalog-version.ts";
 import { listAdmittedOperations } from "../commit/admitted-operations.ts";
 import { encodeLegs } from "../commit/admitted-table.ts";
 import { encodeAppliedInput } from "../commit/applied-inputs.ts";
 import type { Dependencies } from "../commit/dependencies.ts";
-import { type GuardedTables, prepareGuardedStatement, probe } from "./guarded-statement.ts";
-import { sumByKey } from "./key-totals.ts";
 import type { BatchEntry } from "../commit/model.ts";
 import type { CommitTarget } from "../commit/target.ts";
+import { AdmissionError, LockTimeoutError } from "../error.ts";
+import { QueryFailure, type QuerySession, type SqlStatement } from "../session.ts";
+import { readCatalogVersion } from "../table/catalog-version.ts";
+import { type GuardedTables, prepareGuardedStatement, probe } from "./guarded-statement.ts";
+import { sumByKey } from "./key-totals.ts";
 
 // A guarded write commits a whole batch in one statement, in which the server tests the bounds. It succeeds only if
 // `commitBatch` would admit every operation, and leaves every other verdict to `commitBatch`.

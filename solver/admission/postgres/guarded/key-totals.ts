@@ -1,6 +1,6 @@
+import { add, type Int, subtract } from "../../../bosatsu/evaluate/int.ts";
 import { listLegs } from "../../program/legs.ts";
 import type { AdmissionProgram } from "../../program/program.ts";
-import { add, type Int, subtract } from "../../../bosatsu/evaluate/int.ts";
 import { findFailedRequirement, type Leg } from "../../rules/legs.ts";
 import type { BatchEntry } from "../commit/model.ts";
 

@@ -1,8 +1,8 @@
 import { quoteIdentifier } from "../table/catalog.ts";
-import type { Changes } from "./changes.ts";
 import type { Reads } from "../table/reach.ts";
 import type { BalanceTable } from "../table/table.ts";
 import { mentions } from "../table/user-code.ts";
+import type { Changes } from "./changes.ts";
 
 type OwnTable = BalanceTable & { readonly oid: string };
 

@@ -1,7 +1,7 @@
 import { setTimeout as delay, setImmediate } from "node:timers/promises";
-import { createGuardedWriter } from "../guarded/guarded-write.ts";
 import type { CommitTarget } from "../commit/target.ts";
 import { AdmissionError } from "../error.ts";
+import { createGuardedWriter } from "../guarded/guarded-write.ts";
 import { createFundingWaits, takeReleased } from "./funding-waits.ts";
 import {
   createLockWaits,

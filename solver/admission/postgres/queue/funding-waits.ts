@@ -1,3 +1,4 @@
+import { add, type Int, subtract } from "../../../bosatsu/evaluate/int.ts";
 import {
   breaksLimit,
   createReservations,
@@ -5,14 +6,9 @@ import {
   type Reservations,
   reserveEffect,
 } from "../../decide/escrow.ts";
-import type {
-  AdmissionProblem,
-  KeyEffect,
-  ProblemOperation,
-} from "../../decide/question.ts";
+import type { AdmissionProblem, KeyEffect, ProblemOperation } from "../../decide/question.ts";
 import { listLegs } from "../../program/legs.ts";
 import type { AdmissionProgram } from "../../program/program.ts";
-import { add, type Int, subtract } from "../../../bosatsu/evaluate/int.ts";
 import type { BatchEntry } from "../commit/model.ts";
 import type { DecidedStep } from "../commit/steps.ts";
 import { listBalancesAfterWrite } from "./retry-deferred.ts";

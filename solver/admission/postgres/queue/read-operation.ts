@@ -1,9 +1,9 @@
 import { type ExactJson, jsonDepthMax } from "@receipts/formats/json/exact-json.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import { findAmountFieldsByOperation, toMinorUnits } from "../../layout/amounts.ts";
-import type { FileLayout } from "../../layout/layout.ts";
 import type { Operation } from "../../../index.ts";
 import { createInputError } from "../../../program/input-error.ts";
+import { findAmountFieldsByOperation, toMinorUnits } from "../../layout/amounts.ts";
+import type { FileLayout } from "../../layout/layout.ts";
 import { type BatchEntry, createBatchEntry, type TableModel } from "../commit/model.ts";
 import { normalizeKeys } from "../commit/normalize-keys.ts";
 import { AdmissionError } from "../error.ts";

@@ -1,7 +1,7 @@
+import { add, type Int, subtract } from "../../../bosatsu/evaluate/int.ts";
 import { breaksLimit, getReserved } from "../../decide/escrow.ts";
 import type { AdmissionProblem, ProblemOperation } from "../../decide/question.ts";
 import type { BatchDecision } from "../../decide-batch.ts";
-import { add, type Int, subtract } from "../../../bosatsu/evaluate/int.ts";
 
 /**
  * Returns the indexes of the deferred operations that the next batch could admit. An operation qualifies if it stays

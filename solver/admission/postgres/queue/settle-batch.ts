@@ -1,10 +1,10 @@
 import { bisect } from "../commit/bisect.ts";
 import { announceWarnings, type CommitOutcome, commitBatch } from "../commit/commit-batch.ts";
-import { attemptGuardedWrite, type GuardedWriter } from "../guarded/guarded-write.ts";
 import { asAdmissionError } from "../commit/solver-errors.ts";
 import type { DecidedStep } from "../commit/steps.ts";
 import type { CommitTarget } from "../commit/target.ts";
 import { AdmissionError, LockTimeoutError } from "../error.ts";
+import { attemptGuardedWrite, type GuardedWriter } from "../guarded/guarded-write.ts";
 import { type FundingWaits, holdFundable } from "./funding-waits.ts";
 import { findRetryable } from "./retry-deferred.ts";
 import type { Submission } from "./submission.ts";

@@ -1,9 +1,5 @@
 import type { AdmissionProblem } from "../../decide/question.ts";
-import {
-  findLookalikeKey,
-  formatLookalike,
-  trimKey,
-} from "../../state/lookalike-keys.ts";
+import { findLookalikeKey, formatLookalike, trimKey } from "../../state/lookalike-keys.ts";
 import { AdmissionError } from "../error.ts";
 import type { QuerySession } from "../session.ts";
 import type { BalanceTable } from "./table.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { assertProperty } from "../../../property.testing.ts";
+import { assertProperty } from "../../../../tests/support/property.ts";
 import type { Expr, Local, ResolvedPackage } from "../../tree/core.ts";
 import type { Type } from "../../tree/type.ts";
 import { functionType, intType, predef, quantify, star, tupleType } from "../../tree/type.ts";
