@@ -119,5 +119,5 @@ test.for(machineDependencies)("only the listed files use %s", ([, pattern, examp
     // Ignore examples in comments.
     pattern.test(readFileSync(path.join(root, name), "utf8").replaceAll(/^ *(?:\/\*)?\*.*$/gm, "")),
   );
-  expect(matchingFiles).toEqual(allowed);
+  expect(matchingFiles).toEqual(allowed.toSorted());
 });
