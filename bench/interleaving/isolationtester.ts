@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { findInstallation } from "@receipts/postgres/installations.ts";
 import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
-import { startServer } from "../../solver/race/database/start-server.ts";
+import { startServer } from "../../race/database/start-server.ts";
 import {
   type BenchmarkDefinition,
   type Measurements,

@@ -1,3 +1,5 @@
+import { documentSchemas } from "@receipts/formats/documents.ts";
+import { renderJsonSchemas } from "@receipts/formats/json/published-schema.ts";
 import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
 import type { Execution } from "../runs/execution/execution.ts";
 import { describeThisBuilder } from "./builders.ts";
@@ -6,11 +8,13 @@ import { compareWithPreviousDeploy } from "./previous-deploy.ts";
 import { publish } from "./publish.ts";
 
 /** Files that a project publishes beside its results. */
-const sampleFiles: ProjectFiles = {
+const own: ProjectFiles = {
   name: "Receipts",
   files: new Map([
     ["second_opinion.py", Buffer.from("print('checked')\n")],
-    ["schemas/evenly.book-1.json", Buffer.from("{}\n")],
+    ...[...renderJsonSchemas(documentSchemas)].map(
+      ([name, text]) => [name, Buffer.from(text)] as const,
+    ),
   ]),
   formerFiles: new Map(),
   packages: ["zod"],
@@ -20,7 +24,6 @@ const sampleFiles: ProjectFiles = {
 export async function publishCopy(
   directory: string,
   runs: readonly (readonly [Run, Execution])[],
-  own = sampleFiles,
 ): Promise<Manifest> {
   const after: Manifest = { schema: "receipts.manifest/1", runs: runs.map(([run]) => run) };
   const executions = new Map(runs.map(([{ id }, execution]) => [id, execution]));

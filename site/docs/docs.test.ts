@@ -57,7 +57,7 @@ test.each([
   ],
   ["[`a`](../../src/a.ts)", undefined, "`a`"],
   ["[a](../../bench/results/published.json)", undefined, "[a](/bench/)"],
-  ["[a](../../solver/race/a.ts#name)", undefined, "[a](/docs/reference/yichus-race-api/#name)"],
+  ["[a](../../race/a.ts#name)", undefined, "[a](/docs/reference/yichus-race-api/#name)"],
   ["[a](../../solver/index.ts#name)", undefined, "[a](/docs/reference/yichus-api/#name)"],
   ["[a](../../solver/index.ts#L3)", undefined, "a"],
   ["[a](/schemas/a-1.json)", undefined, "[a](/files/schemas/a-1.json)"],
