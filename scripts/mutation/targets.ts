@@ -1,6 +1,5 @@
-import { globSync, readFileSync } from "node:fs";
+import { globSync } from "node:fs";
 import { inRoot } from "../common/paths.ts";
-import { type InstrumentedSource, instrument, type Mutant } from "./mutants.ts";
 
 /** A mutation testing target: a group of critical source files, and the tests that must detect their mutants. */
 type MutationTarget = {
@@ -165,28 +164,19 @@ export const mutationTargets: readonly MutationTarget[] = [
   },
 ];
 
-/** A target that is ready to run: its instrumented files, and its test files in order. */
+/** A target that is ready to run: its source files, and its test files in order. */
 export type LoadedTarget = {
   readonly name: string;
-  readonly files: ReadonlyMap<string, InstrumentedSource>;
-  /** A mutant's number is its index. */
-  readonly mutants: readonly Mutant[];
+  readonly files: readonly string[];
   readonly tests: readonly string[];
   readonly skipped: readonly string[];
 };
 
-/** Reads and instruments a target's files. Throws if the name is unknown or a pattern matches nothing. */
+/** Expands a target's patterns. Throws if the name is unknown or a pattern matches nothing. */
 export function loadTarget(name: string): LoadedTarget {
   const target = mutationTargets.find((each) => each.name === name);
   if (target === undefined) throw new Error(`unknown mutation target "${name}"`);
-  const mutants: Mutant[] = [];
-  const files = new Map<string, InstrumentedSource>();
-  for (const file of expandGlobs(target.files)) {
-    const source = readFileSync(inRoot(file), "utf8");
-    const instrumented = instrument(file, source, mutants.length);
-    files.set(file, instrumented);
-    mutants.push(...instrumented.mutants);
-  }
+  const files = expandGlobs(target.files);
   const tests = expandGlobs(target.tests);
   // Run the quick tests before the property tests, which try many inputs.
   const isPropertyTest = (file: string) => file.endsWith(".property.test.ts");
@@ -194,7 +184,7 @@ export function loadTarget(name: string): LoadedTarget {
     ...tests.filter((file) => !isPropertyTest(file)),
     ...tests.filter(isPropertyTest),
   ];
-  return { name, files, mutants, tests: ordered, skipped: target.skipped ?? [] };
+  return { name, files, tests: ordered, skipped: target.skipped ?? [] };
 }
 
 /** Returns the files that the patterns match. Throws if any alternative in braces matches no file. */

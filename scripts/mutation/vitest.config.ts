@@ -1,43 +1,32 @@
 import path from "node:path";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
-import { inRoot, root } from "../common/paths.ts";
 import { loadTarget } from "./targets.ts";
 
-// Runs the tests of one target on its instrumented files. try-mutants.ts activates the mutants.
+// Stryker loads this file in its sandbox, a copy of the repository, to run the tests of one target.
 
-const { files, tests, skipped } = loadTarget(process.env["MUTATION_TARGET"] ?? "");
+const { tests, skipped } = loadTarget(process.env["MUTATION_TARGET"] ?? "");
 
 class ListedOrderSequencer extends BaseSequencer {
   override async sort(specifications: TestSpecification[]): Promise<TestSpecification[]> {
     const getPosition = ({ moduleId }: TestSpecification) =>
-      tests.indexOf(path.relative(root, moduleId));
+      tests.indexOf(path.relative(process.cwd(), moduleId));
     return specifications.sort((a, b) => getPosition(a) - getPosition(b));
   }
 }
 
 // biome-ignore lint/style/noDefaultExport: the runner asks for it.
 export default defineConfig({
-  root,
-  plugins: [
-    {
-      name: "instrument",
-      enforce: "pre",
-      transform: (_, id) => files.get(path.relative(root, id))?.text,
-    },
-  ],
   test: {
     include: [...tests],
     env: { MUTATION_SKIPPED: JSON.stringify(skipped) },
-    setupFiles: [inRoot("scripts", "mutation", "try-mutants.ts")],
-    environment: "node",
-    // Cached modules from an ordinary run are not instrumented.
-    fsModuleCache: false,
-    fileParallelism: false,
+    execArgv: ["--import=./tests/support/with-empty-cluster.ts"],
+    setupFiles: ["scripts/mutation/setup.ts"],
+    experimental: { viteModuleRunner: false, nodeLoader: false },
+    isolate: false,
     sequence: { sequencer: ListedOrderSequencer },
-    // Infinite loops are detected by counting iterations, so a slow machine must not cause a failure.
-    testTimeout: 300_000,
-    // All the mutants that a test covers are tried in one hook.
+    // Stryker has its own timeout. A timeout here would count as a killed mutant.
+    testTimeout: 0,
     hookTimeout: 0,
   },
 });

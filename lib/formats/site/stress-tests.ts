@@ -70,22 +70,32 @@ const mutationSchema = z.array(
     killed: count,
     /** Mutants that made the tests time out. They count as detected. */
     endless: count,
-    /** Mutants that no test detected. `survivors.json` gives a reason for each. */
+    /** Mutants that no test detected. */
     survived: count,
   }),
+);
+
+/** The source and test files on which each target's mutants were counted, as SHA-256 digests by path. */
+const mutationInputsSchema = z.array(
+  z.strictObject({ kernel: z.string(), digests: z.record(z.string(), z.string()) }),
 );
 
 export type FuzzCounts = z.infer<typeof fuzzSchema>;
 export type FaultCounts = z.infer<typeof faultsSchema>;
 export type MutationCounts = z.infer<typeof mutationSchema>;
+type MutationInputs = z.infer<typeof mutationInputsSchema>;
 
 export const encodeFuzz = (counts: FuzzCounts): string => encodeWith(fuzzSchema, counts);
 export const encodeFaults = (counts: FaultCounts): string => encodeWith(faultsSchema, counts);
 export const encodeMutation = (counts: MutationCounts): string =>
   encodeWith(mutationSchema, counts);
+export const encodeMutationInputs = (inputs: MutationInputs): string =>
+  encodeWith(mutationInputsSchema, inputs);
 
 /** Parses the fuzzing counts. Like the decoders below, it throws an error that names an invalid field. */
 export const decodeFuzz = (text: string): FuzzCounts => fuzzSchema.parse(JSON.parse(text));
 export const decodeFaults = (text: string): FaultCounts => faultsSchema.parse(JSON.parse(text));
 export const decodeMutation = (text: string): MutationCounts =>
   mutationSchema.parse(JSON.parse(text));
+export const decodeMutationInputs = (text: string): MutationInputs =>
+  mutationInputsSchema.parse(JSON.parse(text));

@@ -1,0 +1,40 @@
+import { createHash } from "node:crypto";
+import { readFileSync, writeFileSync } from "node:fs";
+import {
+  decodeMutation,
+  decodeMutationInputs,
+  encodeMutation,
+  encodeMutationInputs,
+} from "@receipts/formats/site/stress-tests.ts";
+import { inRoot } from "../common/paths.ts";
+import type { MutationOutcome } from "./outcome.ts";
+import { type LoadedTarget, mutationTargets } from "./targets.ts";
+
+const resultsPath = inRoot("scripts", "mutation", "results.json");
+const inputsPath = inRoot("scripts", "mutation", "inputs.json");
+
+type FileDigests = Readonly<Record<string, string>>;
+
+/** Returns the SHA-256 digest of each source and test file of a target, by path. */
+export function digestInputs({ files, tests }: LoadedTarget): FileDigests {
+  const digest = (file: string) =>
+    createHash("sha256")
+      .update(readFileSync(inRoot(file)))
+      .digest("hex");
+  return Object.fromEntries([...files, ...tests].map((file) => [file, digest(file)]));
+}
+
+/** Replaces a target's counts in `results.json`, and the digests of the measured files in `inputs.json`. */
+export function saveOutcome(outcome: MutationOutcome, digests: FileDigests): void {
+  const rows = decodeMutation(readFileSync(resultsPath, "utf8"));
+  writeFileSync(resultsPath, encodeMutation(replaceRow(rows, outcome)));
+  const inputs = decodeMutationInputs(readFileSync(inputsPath, "utf8"));
+  const row = { kernel: outcome.kernel, digests };
+  writeFileSync(inputsPath, encodeMutationInputs(replaceRow(inputs, row)));
+}
+
+/** Returns the rows in the order of the targets, with `row` in place of its target's previous one. */
+function replaceRow<Row extends { readonly kernel: string }>(rows: readonly Row[], row: Row): Row[] {
+  const rowsByTarget = new Map([...rows, row].map((each) => [each.kernel, each]));
+  return mutationTargets.flatMap(({ name }) => rowsByTarget.get(name) ?? []);
+}
