@@ -2,7 +2,13 @@ import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { runAsScript } from "./common/run-command.ts";
-import { checkScore, countMutants, findUnknownTitles, formatOutcome, type MutationOutcome } from "./mutation/outcome.ts";
+import {
+  checkScore,
+  countMutants,
+  findUnknownTitles,
+  formatOutcome,
+  type MutationOutcome,
+} from "./mutation/outcome.ts";
 import { digestInputs, saveOutcome } from "./mutation/results.ts";
 import { runStryker } from "./mutation/stryker.ts";
 import { type LoadedTarget, loadTarget, mutationTargets } from "./mutation/targets.ts";

@@ -166,9 +166,14 @@ jobs:
       - run: npm run simulate -- --seeds 1000
       - run: npm run simulate -- --faults line,client,server,disk,clock,post --seeds 50
 
+  # Stryker starts a test worker for each mutant, so each target gets a machine of its own.
   mutation:
+    strategy:
+      fail-fast: false
+      matrix:
+        target: [money, postings, verify, escrow, search, certificate, manifest]
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 180
     permissions:
       contents: read
     steps:
@@ -180,7 +185,9 @@ jobs:
           node-version-file: .node-version
           package-manager-cache: false
       - run: npm ci --cache "$RUNNER_TEMP/npm"
-      - run: npm run mutation -- money postings verify escrow search certificate manifest
+      - run: npm run mutation -- "$TARGET"
+        env:
+          TARGET: ${{ matrix.target }}
 
   # This job may write issues, so it runs no code from the repository.
   report:

@@ -1,93 +1,36 @@
-import { describe, expect, test } from "vitest";
-import { instrument } from "./mutants.ts";
-import {
-  findUnknownTitles,
-  formatOutcome,
-  listOutcomeProblems,
-  summarizeTrials,
-} from "./outcome.ts";
-import type { Trial } from "./trials.ts";
+import { expect, test } from "vitest";
+import { checkScore, countMutants, findUnknownTitles } from "./outcome.ts";
+import type { StrykerReport } from "./stryker.ts";
 
-const source = "const f = () => a - b;\nconst g = () => a - b;\nconst h = () => a * b;\n";
-const instrumented = instrument("k.ts", source, 0);
-const target = {
-  name: "k",
-  files: new Map([["k.ts", instrumented]]),
-  mutants: instrumented.mutants,
+const report: StrykerReport = {
+  files: {
+    "a.ts": { mutants: [{ status: "Killed" }, { status: "Timeout" }, { status: "Survived" }] },
+    "b.ts": { mutants: [{ status: "Killed" }, { status: "Killed" }, { status: "NoCoverage" }] },
+    "c.ts": { mutants: [{ status: "RuntimeError" }, { status: "Ignored" }] },
+  },
+  testFiles: { "a.test.ts": { tests: [{ name: "append > checks > rejects 1 > 2" }] } },
 };
-const createDetectionTrial = (
-  mutantIndex: number,
-  how: "killed" | "timed out" = "killed",
-): Trial => ({
-  kind: "detected",
-  number: mutantIndex,
-  how,
-  test: "k.test.ts: a test",
-});
-const createCoverageTrial = (...numbers: readonly number[]): Trial => ({
-  kind: "covered",
-  numbers: [...numbers],
-});
-const createSurvivorReason = (code: string, file = "k.ts") => ({
-  file,
-  reason: "the same comes out",
-  faults: [{ code, before: "-", after: "+" }],
-});
 
-describe("the outcome of a mutation target", () => {
-  test("counts each mutant as killed, timed out or survived", () => {
-    const outcome = summarizeTrials(
-      target,
-      [createCoverageTrial(0, 1, 2), createDetectionTrial(0), createDetectionTrial(2, "timed out")],
-      [],
-    );
-    expect(formatOutcome(outcome)).toBe("k: 3 mutants, 1 killed, 1 timed out, 1 survived");
-    expect(listOutcomeProblems(outcome)).toEqual([
-      "k.ts:2: - → +: no test fails",
-      "k: 66.7% of the mutants are detected, below the minimum of 90%",
-    ]);
-  });
-
-  test('reports an uncovered mutant as "no test covers it" instead of "no test fails"', () => {
-    const [problem] = listOutcomeProblems(
-      summarizeTrials(
-        target,
-        [createCoverageTrial(0), createDetectionTrial(0), createDetectionTrial(2)],
-        [],
-      ),
-    );
-    expect(problem).toBe("k.ts:2: - → +: no test covers it");
-  });
-
-  test("accepts a surviving mutant that survivors.json explains, regardless of its line number", () => {
-    const reasons = [
-      createSurvivorReason("const g = () => a - b;"),
-      createSurvivorReason("elsewhere", "other.ts"),
-    ];
-    const outcome = summarizeTrials(
-      target,
-      [createDetectionTrial(0), createDetectionTrial(2)],
-      reasons,
-    );
-    expect(listOutcomeProblems(outcome)).toEqual([
-      "k: 66.7% of the mutants are detected, below the minimum of 90%",
-    ]);
-  });
-
-  test("reports a survivors.json entry as stale when the tests detect its mutant", () => {
-    const reasons = [createSurvivorReason("const g = () => a - b;")];
-    const outcome = summarizeTrials(
-      target,
-      [createDetectionTrial(0), createDetectionTrial(1), createDetectionTrial(2)],
-      reasons,
-    );
-    expect(listOutcomeProblems(outcome)).toEqual([
-      "survivors.json lists a mutant that does not survive. Remove this entry: k.ts: - → + in: const g = () => a - b;",
-    ]);
+test("an uncovered mutant counts as a survivor, and an invalid or ignored one is not counted", () => {
+  expect(countMutants("money", report)).toEqual({
+    kernel: "money",
+    faults: 6,
+    killed: 3,
+    endless: 1,
+    survived: 2,
   });
 });
 
-test("findUnknownTitles returns the titles in the skip list that match no existing test", () => {
-  const trials: Trial[] = [createCoverageTrial(0), { kind: "skipped", titles: ["append many"] }];
-  expect(findUnknownTitles(["append", "append many"], trials)).toEqual(["append"]);
+test("a skipped title must be the whole title of a test or a describe block", () => {
+  const titles = ["append", "checks", "rejects 1 > 2", "appendAll", "check", "renamed"];
+  expect(findUnknownTitles(titles, report)).toEqual(["appendAll", "check", "renamed"]);
+});
+
+test.each([
+  [1000, 100, undefined],
+  [1000, 101, "money: 89.9% of the mutants are detected, below the minimum of 90%"],
+  [0, 0, "money: no mutant was tested"],
+])("with %i mutants and %i survivors, the score check returns %s", (faults, survived, problem) => {
+  const outcome = { kernel: "money", faults, killed: faults - survived, endless: 0, survived };
+  expect(checkScore(outcome)).toBe(problem);
 });

@@ -34,7 +34,10 @@ export function saveOutcome(outcome: MutationOutcome, digests: FileDigests): voi
 }
 
 /** Returns the rows in the order of the targets, with `row` in place of its target's previous one. */
-function replaceRow<Row extends { readonly kernel: string }>(rows: readonly Row[], row: Row): Row[] {
+function replaceRow<Row extends { readonly kernel: string }>(
+  rows: readonly Row[],
+  row: Row,
+): Row[] {
   const rowsByTarget = new Map([...rows, row].map((each) => [each.kernel, each]));
   return mutationTargets.flatMap(({ name }) => rowsByTarget.get(name) ?? []);
 }

@@ -3,10 +3,12 @@ import {
   decodeFaults,
   decodeFuzz,
   decodeMutation,
+  decodeMutationInputs,
   type FaultCounts,
   type FuzzCounts,
   type MutationCounts,
 } from "@receipts/formats/site/stress-tests.ts";
+import { computeDigest } from "./digests.ts";
 import { readRepositoryFile } from "./repository.ts";
 
 /** The result files in the repository. Each is written by a command and checked in. */
@@ -34,3 +36,16 @@ export const loadFuzzCounts = (): FuzzCounts => decodeFuzz(readStressTestText("f
 export const loadFaultCounts = (): FaultCounts => decodeFaults(readStressTestText("faults"));
 export const loadMutationCounts = (): MutationCounts =>
   decodeMutation(readStressTestText("mutation"));
+
+/** Returns the mutation targets with a source or test file that was changed or removed after their measurement. */
+export function listOutdatedMutationTargets(): readonly string[] {
+  const file = "scripts/mutation/inputs.json";
+  const text = readRepositoryFile(file) ?? failBuild(file, "is missing: restore it from git");
+  return decodeMutationInputs(text)
+    .filter(({ digests }) =>
+      Object.entries(digests).some(
+        ([path, digest]) => computeDigest(readRepositoryFile(path) ?? "") !== digest,
+      ),
+    )
+    .map(({ kernel: target }) => target);
+}

@@ -1,8 +1,16 @@
-import { readFileSync } from "node:fs";
+import { hash } from "node:crypto";
+import { existsSync, readFileSync } from "node:fs";
 import { formatMeasurement } from "@receipts/formats/site/benchmark-format.ts";
-import { decodeFaults, decodeFuzz, decodeMutation } from "@receipts/formats/site/stress-tests.ts";
+import {
+  decodeFaults,
+  decodeFuzz,
+  decodeMutation,
+  decodeMutationInputs,
+} from "@receipts/formats/site/stress-tests.ts";
 import { describe, expect, test } from "vitest";
 import { mutationTargets } from "../../scripts/mutation/targets.ts";
+import { messages as en } from "../../site/i18n/en/stress-tests.ts";
+import { messages as ja } from "../../site/i18n/ja/stress-tests.ts";
 import { FAULTS } from "../faults/fault-catalog.ts";
 import { subjects } from "../fuzz/subjects.ts";
 import { readSiteFile } from "../support/built-site.ts";
@@ -22,14 +30,11 @@ const fuzz = decodeFuzz(readResults("fuzz"));
 const faults = decodeFaults(readResults("faults"));
 const mutation = decodeMutation(readResults("mutation"));
 
-test("the published stress test results cover every fuzz subject, fault and mutation target, and all pass", () => {
+test("the published stress test results cover every fuzz subject and fault, and all pass", () => {
   expect(fuzz.readers.map(({ name }) => name)).toEqual(subjects.map(({ name }) => name));
   expect(fuzz.readers.filter(({ failure }) => failure !== null)).toEqual([]);
   expect(faults.faults.map(({ fault }) => fault)).toEqual(Object.keys(FAULTS));
   expect(faults.faults.filter(({ failing, struck }) => failing > 0 || struck === 0)).toEqual([]);
-  expect(mutation.map(({ kernel: target }) => target)).toEqual(
-    mutationTargets.map(({ name }) => name),
-  );
   for (const { kernel: target, faults, survived } of mutation) {
     expect(survived / faults, target).toBeLessThanOrEqual(0.1);
   }
@@ -59,6 +64,26 @@ describe.each(["en", "ja"] as const)(
       expect(rows.map((row) => row.counts)).toEqual(
         counts.map((row) => row.map(formatMeasurement)),
       );
+    });
+
+    test("names the mutation targets that have changed since their measurement, and those without one", () => {
+      const inputs = decodeMutationInputs(readFileSync("scripts/mutation/inputs.json", "utf8"));
+      const hasChanged = ([file, digest]: [string, string]) =>
+        !existsSync(file) || hash("sha256", readFileSync(file)) !== digest;
+      const targets = {
+        outdated: inputs
+          .filter(({ digests }) => Object.entries(digests).some(hasChanged))
+          .map(({ kernel }) => kernel),
+        unmeasured: mutationTargets
+          .map(({ name }) => name)
+          .filter((name) => !mutation.some(({ kernel }) => kernel === name)),
+      };
+      const messages = { en, ja }[language].mutation;
+      for (const kind of ["outdated", "unmeasured"] as const) {
+        const note = messages[kind](targets[kind].map((name) => messages.names[name] ?? name));
+        if (targets[kind].length > 0) expect(html).toContain(note);
+        else expect(html).not.toContain(note.slice(0, -1));
+      }
     });
 
     test("gives each row a unique, translated name", () => {

@@ -40,7 +40,10 @@ const messages = {
   },
   mutation: {
     title: "Mutation testing",
-    text: "A tool makes one small change at a time to the critical modules: it inverts a comparison, removes a line or shifts a constant by one. A test must fail for each mutant. The repository lists every surviving mutant and explains why no test can detect it.",
+    text: "Stryker makes one small change at a time to the critical modules: it inverts a comparison, empties a block or replaces a string. A mutant is detected if a test fails or times out. The survivors include mutants that no test covers, and mutants that do not change behavior. Stryker does not mutate the operators inside SQL text.",
+    outdated: (names: readonly string[]) =>
+      `Sources or tests have changed since these counts were measured: ${names.join(", ")}.`,
+    unmeasured: (names: readonly string[]) => `Not measured yet: ${names.join(", ")}.`,
     columns: ["Module", "mutants", "killed", "timed out", "survived"],
     names: {
       money: "money",
