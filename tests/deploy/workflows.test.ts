@@ -535,7 +535,7 @@ describe("the committed scripts of workflow steps", () => {
           .filter((step) => step.run?.includes("npm run") === true)
           .flatMap(
             (step) =>
-              runAndRecord(step, root, { ...liveSiteEnv, SHARD: "1/2", GITHUB_RUN_NUMBER: "7" })
+              runAndRecord(step, root, { ...liveSiteEnv, SHARD: "1/2", TARGET: "money", GITHUB_RUN_NUMBER: "7" })
                 .calls,
           ),
       );

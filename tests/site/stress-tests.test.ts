@@ -9,8 +9,7 @@ import {
 } from "@receipts/formats/site/stress-tests.ts";
 import { describe, expect, test } from "vitest";
 import { mutationTargets } from "../../scripts/mutation/targets.ts";
-import { messages as en } from "../../site/i18n/en/stress-tests.ts";
-import { messages as ja } from "../../site/i18n/ja/stress-tests.ts";
+import { stressTestMessages } from "../../site/i18n/en/stress-tests.ts";
 import { FAULTS } from "../faults/fault-catalog.ts";
 import { subjects } from "../fuzz/subjects.ts";
 import { readSiteFile } from "../support/built-site.ts";
@@ -78,7 +77,7 @@ describe.each(["en", "ja"] as const)(
           .map(({ name }) => name)
           .filter((name) => !mutation.some(({ kernel }) => kernel === name)),
       };
-      const messages = { en, ja }[language].mutation;
+      const messages = stressTestMessages[language].mutation;
       for (const kind of ["outdated", "unmeasured"] as const) {
         const note = messages[kind](targets[kind].map((name) => messages.names[name] ?? name));
         if (targets[kind].length > 0) expect(html).toContain(note);
