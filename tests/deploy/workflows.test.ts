@@ -535,8 +535,12 @@ describe("the committed scripts of workflow steps", () => {
           .filter((step) => step.run?.includes("npm run") === true)
           .flatMap(
             (step) =>
-              runAndRecord(step, root, { ...liveSiteEnv, SHARD: "1/2", TARGET: "money", GITHUB_RUN_NUMBER: "7" })
-                .calls,
+              runAndRecord(step, root, {
+                ...liveSiteEnv,
+                SHARD: "1/2",
+                TARGET: "money",
+                GITHUB_RUN_NUMBER: "7",
+              }).calls,
           ),
       );
       const commands = new Set(calls.filter((call) => call.startsWith("npm run")));
