@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import type axe from "axe-core";
 import type { Page } from "playwright-core";
-import { axePrefilterScript } from "./axe-prefilter.ts";
 
 declare global {
   interface Window {
@@ -14,8 +13,6 @@ type AxeOptions = {
   readonly within?: readonly string[];
   /** Runs only these rules. */
   readonly rules?: readonly string[];
-  /** Finds the same violations faster, but may report fewer text elements as needing review. */
-  readonly violationsOnly?: boolean;
 };
 
 const source = readFileSync(new URL(import.meta.resolve("axe-core/axe.min.js")), "utf8");
@@ -29,9 +26,6 @@ const colourRules = ["color-contrast", "link-in-text-block"];
  */
 export async function runAxe(page: Page, options: AxeOptions = {}): Promise<axe.AxeResults> {
   if (await page.evaluate(() => window.axe === undefined)) await injectAxe(page);
-  const restore = options.violationsOnly
-    ? await page.evaluateHandle<() => void>(axePrefilterScript)
-    : undefined;
   const report = await page.evaluate(async ({ within, rules }) => {
     for (const it of document.querySelectorAll("details")) it.open = true;
     // Forcing a layout makes the page request its fonts.
@@ -46,7 +40,6 @@ export async function runAxe(page: Page, options: AxeOptions = {}): Promise<axe.
     });
     return JSON.stringify(results);
   }, options);
-  await restore?.evaluate((it) => it());
   return JSON.parse(report);
 }
 
@@ -77,10 +70,9 @@ export async function listViolationsInBothSchemes(
   page: Page,
   options: Pick<AxeOptions, "within"> = {},
 ): Promise<readonly string[]> {
-  const axeOptions = { ...options, violationsOnly: true };
   await page.emulateMedia({ colorScheme: "light" });
-  const light = listViolations(await runAxe(page, axeOptions));
+  const light = listViolations(await runAxe(page, options));
   await page.emulateMedia({ colorScheme: "dark" });
-  const dark = listViolations(await runAxe(page, { ...axeOptions, rules: colourRules }));
+  const dark = listViolations(await runAxe(page, { ...options, rules: colourRules }));
   return [...light, ...dark.map((violation) => `dark: ${violation}`)];
 }

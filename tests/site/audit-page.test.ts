@@ -165,7 +165,7 @@ test("an audit that is started by keyboard passes, and its report can be copied 
   await expect
     .poll(() => page.evaluate(() => navigator.clipboard.readText()))
     .toContain("Not checked:");
-  expect(listViolations(await runAxe(page, { violationsOnly: true }))).toEqual([]);
+  expect(listViolations(await runAxe(page))).toEqual([]);
   expect(consoleErrors).toEqual([]);
 });
 

@@ -71,63 +71,6 @@ describe("axe", () => {
       expect.stringMatching(/^dark: color-contrast: <h1/),
     ]);
   });
-
-  test("reports each low-contrast text among similar texts that have enough contrast", async () => {
-    await page.goto(unrenderedSite.url("en/nowhere/"));
-    await page.locator("main").evaluate((main) => {
-      const addTextElement = (id: string, style: string, parent: Element = main) => {
-        const part = parent.appendChild(document.createElement("div"));
-        part.id = id;
-        part.textContent = "some words";
-        part.style.cssText = style;
-        return part;
-      };
-      const grey = "background: light-dark(#333, #ccc);";
-      addTextElement("large", "color: light-dark(#888, #777); font-size: 2rem");
-      addTextElement("small", "color: light-dark(#888, #777)");
-      addTextElement("fine", "");
-      addTextElement("faded", "opacity: 0.3");
-      addTextElement(
-        "inside",
-        "",
-        addTextElement("ground", `${grey} color: var(--paper)`),
-      ).style.color = "var(--ink)";
-      addTextElement("below", `${grey} color: var(--paper); height: 4rem`);
-      addTextElement("above", "position: relative; top: -2rem");
-      const box = `${grey} color: light-dark(#eee, #222); height: 2rem; margin-bottom: 3rem;`;
-      addTextElement("outside", "position: relative; top: 2.5rem", addTextElement("box", box));
-      addTextElement(
-        "left",
-        "visibility: visible",
-        addTextElement("hidden", `${box} visibility: hidden`),
-      );
-      addTextElement("veiled", "background: light-dark(rgb(0 0 0 / 0.7), rgb(255 255 255 / 0.7))");
-      addTextElement(
-        "under",
-        `${grey} color: var(--paper); display: inline; padding: 0 60% 4rem 0`,
-      );
-      const scrolling = addTextElement(
-        "scrolling",
-        "position: relative; height: 4rem; overflow: auto",
-      );
-      scrolling.tabIndex = 0;
-      scrolling.textContent = "";
-      addTextElement("scrolled", "margin-top: 6rem", scrolling);
-      const paragraph = addTextElement("sentence", "");
-      paragraph.insertAdjacentHTML(
-        "beforeend",
-        ' and <a href="/">a</a> or <a id="bare" href="/">b</a>',
-      );
-      paragraph.querySelector<HTMLElement>("#bare")?.style.setProperty("text-decoration", "none");
-    });
-    const violations = await listViolationsInBothSchemes(page, { within: ["main"] });
-    const texts = ["small", "faded", "inside", "above", "outside", "left", "veiled", "scrolled"];
-    const ids = [texts, ["bare"]];
-    expect(violations.map((violation) => violation.match(/(?<=id=")\w+/g))).toEqual([
-      ...ids,
-      ...ids,
-    ]);
-  });
 });
 
 /** Returns by how many pixels a page is wider than a window of this width. */
