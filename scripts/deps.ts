@@ -1,16 +1,12 @@
 import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { tryParseJson } from "receipts/runs/index.ts";
 import * as z from "zod";
 import { inRoot } from "./common/paths.ts";
 import { runAsScript } from "./common/run-command.ts";
-import {
-  type Dependencies,
-  listDependencies,
-  measurePackageSize,
-  readDependencyFiles,
-} from "./dependencies/direct.ts";
+import { findReasonProblems, reasonsFile } from "./dependencies/direct.ts";
 import { findFloatingVersionsInRepository } from "./dependencies/floating-versions.ts";
 
 const auditSchema = z.object({
@@ -20,8 +16,7 @@ const auditSchema = z.object({
 await runAsScript(
   command({
     name: "deps",
-    description:
-      "Lists each direct dependency with its licence, size and reason (scripts/dependencies/reasons.json). Also reports transitive dependencies, install scripts and the registry's security advisories.",
+    description: `Lists the direct dependencies with npm ls and their security advisories with npm audit. Also runs the checks of --check. ${reasonsFile} gives the reason for each dependency.`,
     notes: "Exit codes: 0 no problems; 1 one of these problems, or an advisory, was found.",
     flags: {
       check: {
@@ -30,48 +25,33 @@ await runAsScript(
       },
     },
     run: ({ check }) => {
-      const dependencies = listDependencies(readDependencyFiles());
-      return check ? reportProblems(dependencies) : printAll(dependencies);
+      if (check) return reportProblems();
+      spawnSync("npm", ["ls"], { cwd: inRoot(), stdio: "inherit" });
+      return Math.max(reportAdvisories(), reportProblems());
     },
   }),
 );
 
-function reportProblems({ direct, staleReasons }: Dependencies): number {
-  const file = "scripts/dependencies/reasons.json";
-  const unexplained = direct.filter(({ reason }) => reason === undefined);
+function reportProblems(): number {
+  const readJson = (file: string): unknown => JSON.parse(readFileSync(inRoot(file), "utf8"));
   const problems = [
-    ...unexplained.map(({ name }) => `${name} has no reason. Add one to ${file}`),
-    ...staleReasons.map((name) => `${name} is no longer a dependency. Remove it from ${file}`),
+    ...findReasonProblems(readJson("package-lock.json"), readJson(reasonsFile)),
     ...findFloatingVersionsInRepository().map((message) => `${message}: name a version`),
   ];
   for (const message of problems) printError(`deps: ${message}.`);
   return problems.length > 0 ? 1 : 0;
 }
 
-function printAll(dependencies: Dependencies): number {
-  for (const { name, version, licence, directory, reason } of dependencies.direct) {
-    const bytes = measurePackageSize(inRoot(directory));
-    const size = bytes === undefined ? "not installed" : `${Math.ceil(bytes / 1024)} kB`;
-    const cells = [`${name} ${version}`.padEnd(46), licence.padEnd(14), size.padStart(11)];
-    printLine(`${cells.join(" ")}  ${reason ?? "NO REASON"}`);
-  }
-  printLine(
-    `\n${dependencies.direct.length} direct and ${dependencies.transitive} transitive dependencies.`,
-  );
-  printLine(`Packages with install scripts: ${dependencies.withInstallScripts.join(", ")}.`);
-  const advisories = fetchAdvisories();
-  printLine(advisories.text);
-  return Math.max(reportProblems(dependencies), advisories.count > 0 ? 1 : 0);
-}
-
-function fetchAdvisories(): { readonly count: number; readonly text: string } {
+/** Reads the JSON report, because `npm audit` exits with code 1 both for an advisory and for an unreachable registry. */
+function reportAdvisories(): number {
   const { stdout } = spawnSync("npm", ["audit", "--json"], { cwd: inRoot(), encoding: "utf8" });
   const parsed = auditSchema.safeParse(tryParseJson(stdout));
-  if (!parsed.success) return { count: 0, text: "Advisories: the registry did not respond." };
+  if (!parsed.success) {
+    printLine("Advisories: the registry did not respond.");
+    return 0;
+  }
   const advisories = Object.entries(parsed.data.vulnerabilities);
   const summary = advisories.map(([name, { severity }]) => `${name} (${severity})`).join(", ");
-  return {
-    count: advisories.length,
-    text: `Advisories: ${advisories.length === 0 ? "none" : summary}.`,
-  };
+  printLine(`Advisories: ${summary || "none"}.`);
+  return advisories.length > 0 ? 1 : 0;
 }

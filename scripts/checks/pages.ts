@@ -10,6 +10,7 @@ import { compilerPath, singleCheckerArgs } from "./static-checks.ts";
 // Type-checks the site, including its `.astro` files. Astro's converter turns each one into TSX, in a directory that
 // the compiler treats as a second root of the repository. Each compiler error is mapped back to its position in the
 // page. Exit codes: 0 no errors; 1 errors.
+// `astro check` finds the same errors, but takes twice the CPU time and needs about 90 more packages.
 
 process.env["ASTRO_TELEMETRY_DISABLED"] = "1";
 // Packages are resolved upwards from a converted file, so it must be inside the repository.
