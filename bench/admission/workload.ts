@@ -21,14 +21,11 @@ type Policy = "none" | "parity";
  * Returns the Bosatsu sources of the admission demo, rewritten to have `accountCount` accounts instead of four.
  * Account `a3` is the one with an upper limit on its balance.
  */
-function createLedgerSources(
-  accountCount: number,
-  { policy = "none", balance = 1000 }: { readonly policy?: Policy; readonly balance?: number } = {},
-): readonly Source[] {
+function createLedgerSources(accountCount: number, policy: Policy): readonly Source[] {
   const spec = readSource(policy === "none" ? "ledger.spec.bosatsu" : "ledger_parity.spec.bosatsu");
   const ledger = readSource("ledger.bosatsu");
   const initialBalancesSource = `opening: Dict[String, Int] = range(${accountCount}).foldl_List(
-  empty_Dict(string_Order), (all, n) -> all.add_key("a\${int_to_String(n)}", ${balance})
+  empty_Dict(string_Order), (all, n) -> all.add_key("a\${int_to_String(n)}", 1000)
 )`;
   const text = ledger.text
     .replace(/^opening: .*$/m, () => initialBalancesSource)
@@ -42,7 +39,7 @@ function createLedgerSources(
 }
 
 export function loadLedgerProgram(accountCount: number, policy: Policy = "none"): PreparedProgram {
-  const sources = createLedgerSources(accountCount, { policy });
+  const sources = createLedgerSources(accountCount, policy);
   const compilation = compile(sources);
   if (compilation.failed) throw new Error("the benchmark's ledger does not compile");
   return prepareProgram(withUserPackages(compilation, sources));
