@@ -7,10 +7,9 @@ import { locateSite } from "./ownership/site-link.ts";
 import { openProject, root } from "./project.ts";
 import { describeThisBuilder } from "./publish/builders.ts";
 import { compareWithPreviousDeploy } from "./publish/previous-deploy.ts";
-import type { Published } from "./publish/publish.ts";
 import { publishSite } from "./publish/publish-site.ts";
+import type { Published } from "./publish/published.ts";
 import { ResultMismatchError } from "./result-mismatch.ts";
-import type { RunComparison } from "./runs/comparison/compare.ts";
 import { loadProjectProvider } from "./runs/programs/provider.ts";
 import {
   annotateUnavailable,
@@ -23,18 +22,36 @@ import type { RerunResult } from "./runs/report/rerun-result.ts";
 import { formatSandboxLines } from "./runs/report/sandbox-report.ts";
 import { rerunAll } from "./runs/rerun-all.ts";
 
-// The engine's public API, for programs such as a site builder's integration.
+// The engine's public API, for programs such as a site builder's integration. The package's declarations are generated
+// from this file, so its exported types must not refer to internal ones.
 
 export type { Published };
 export { openProject, ResultMismatchError };
 
-type RunOutcome = Omit<RunComparison, "run">;
+export type Outcome = {
+  /**
+   * `good`: identical to the accepted result. `bad`: differs from it. `fail`: did not finish as declared. `unknown`:
+   * nothing has been accepted yet. `unavailable`: this machine lacks a requirement. `edited`: an input changed during
+   * development.
+   */
+  readonly verdict: "good" | "bad" | "fail" | "unknown" | "unavailable" | "edited";
+  /** Absent when no process was started. */
+  readonly exitCode?: number;
+  /** True when a cached result was used. */
+  readonly isReused?: boolean;
+};
 
-/** The result of `refresh`, with one entry in `runs` for each run in the manifest. Pass it to `publishInto`. */
-export type Rerun = Omit<RerunResult, "comparisons"> & {
-  readonly runs: readonly ({ readonly id: string } & Omit<RunOutcome, "findings">)[];
-  /** @deprecated Use `runs`. */
-  readonly judged: readonly ({ readonly row: RunComparison["run"] } & RunOutcome)[];
+/** The result of `refresh`. Pass it to `publishInto` unchanged. The fields of type `unknown` are internal. */
+export type Rerun = {
+  /** One entry for each run in the manifest. */
+  readonly runs: readonly (Outcome & { readonly id: string })[];
+  /** @deprecated Use `runs`, whose entries have `id` in place of `row.id`. */
+  readonly judged: readonly (Outcome & { readonly row: { readonly id: string } })[];
+  readonly executions: unknown;
+  readonly unavailable: unknown;
+  readonly report: unknown;
+  readonly before: unknown;
+  readonly after: unknown;
 };
 
 /**
@@ -46,10 +63,11 @@ export const NotGood = ResultMismatchError;
 export type NotGood = ResultMismatchError;
 
 /**
- * Executes the runs whose inputs, program or tools have changed, and writes `artifacts/`. Executes every run with
- * `all`, in CI and in a deploy. Throws `ResultMismatchError` if a result differs from the accepted one.
+ * Executes the runs whose inputs, program or tools have changed, and stores their outputs. Executes every run in CI
+ * and in a deploy. Throws `ResultMismatchError` when a result differs from the accepted one.
  */
 export async function refresh(options: {
+  /** Execute every run, even if its result is cached. */
   readonly all?: boolean;
   /** Reports a run that lacks a withheld input as `unavailable` and uses its accepted result, instead of throwing. */
   readonly allowUnavailable?: boolean;
@@ -97,8 +115,8 @@ export async function refresh(options: {
   return { ...rerun, runs, judged };
 }
 
-/** Returns whether cached results may be used. CI and deploys always execute. */
-export function mayReuse(environment: NodeJS.ProcessEnv): boolean {
+/** Returns whether cached results may be used with these environment variables. */
+export function mayReuse(environment: Record<string, string | undefined>): boolean {
   return environment["CI"] === undefined && environment["RECEIPTS_DEPLOY"] !== "1";
 }
 
@@ -107,7 +125,7 @@ export function mayReuse(environment: NodeJS.ProcessEnv): boolean {
  * the site shows an old result or has a copy of a withheld file.
  */
 export async function publishInto(
-  directory: string,
+  folder: string,
   rerun: Rerun,
   options: {
     /** The time when the build started, which `execution.json` records. */
@@ -132,15 +150,30 @@ export async function publishInto(
   const { startedOn, warn = (line) => process.stderr.write(`${line}\n`) } = options;
   const { top, copyPath } =
     options.path === undefined
-      ? locateSite(path.resolve(root, directory))
-      : { top: directory, copyPath: options.path };
-  const since = await compareWithPreviousDeploy(undefined, rerun);
-  const comparisons = rerun.judged.map(({ row, ...outcome }) => ({ run: row, ...outcome }));
-  const builders = describeThisBuilder({ before: rerun.before, comparisons });
-  return publishSite(
-    top,
-    { ...rerun, comparisons },
-    { startedOn, since, builders, copyPath },
-    warn,
-  );
+      ? locateSite(path.resolve(root, folder))
+      : { top: folder, copyPath: options.path };
+  const result = toRerunResult(rerun);
+  const since = await compareWithPreviousDeploy(undefined, result);
+  const builders = describeThisBuilder(result);
+  return publishSite(top, result, { startedOn, since, builders, copyPath }, warn);
+}
+
+/** Restores the internal result from the one that `refresh` returned. */
+function toRerunResult(rerun: Rerun): RerunResult {
+  // The cast is safe: `refresh` copied the internal fields from a `RerunResult`.
+  const internal = rerun as Rerun & Omit<RerunResult, "comparisons">;
+  // A caller that predates `runs` may pass on only the fields that it knows.
+  const outcomes =
+    rerun.runs ?? rerun.judged.map(({ row, ...outcome }) => ({ id: row.id, ...outcome }));
+  const comparisons = outcomes.map(({ id, ...outcome }) => {
+    const run = internal.after.runs.find((each) => each.id === id);
+    const report = internal.report.runs.find((each) => each.id === id);
+    if (run === undefined || report === undefined) {
+      throw new TypeError(
+        `receipts publishInto: "${id}" is not a run of this result. Pass the result of refresh unchanged.`,
+      );
+    }
+    return { ...outcome, run, findings: report.findings };
+  });
+  return { ...internal, comparisons };
 }

@@ -20,7 +20,10 @@ export let reportsDirectory: string;
 
 openProject(root);
 
-/** Selects the project that contains a directory. Returns its absolute path, and the relative path of its outputs. */
+/**
+ * Selects the project that contains `directory`, instead of the one that contains the working directory. Returns the
+ * project's absolute path, and the relative path of its latest outputs.
+ */
 export function openProject(directory: string): {
   readonly root: string;
   readonly artifacts: string;

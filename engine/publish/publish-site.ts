@@ -11,7 +11,8 @@ import { inRoot, root } from "../project.ts";
 import { ResultMismatchError } from "../result-mismatch.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
 import { findOldResults, findWrongArchivedFigures } from "./old-results.ts";
-import { type BuildInfo, type Published, publish } from "./publish.ts";
+import { type BuildInfo, publish } from "./publish.ts";
+import type { Published } from "./published.ts";
 import { listSiteFiles, type SiteFile } from "./site-files.ts";
 
 const dotfile = /(?:^|\/)\.[^/]*/;

@@ -27,13 +27,11 @@ import {
   getProgramVersions,
 } from "./execution-report.ts";
 import { appendToHistory, type DeployComparison } from "./previous-deploy.ts";
+import type { Published } from "./published.ts";
 import { formatRoCrate } from "./ro-crate.ts";
 import { renderEngineSchemas } from "./schemas.ts";
 import { listSiteFiles } from "./site-files.ts";
 import { checkWithheldCopies } from "./withheld-copies.ts";
-
-/** The size of the published site. */
-export type Published = { readonly files: number; readonly bytes: number };
 
 /** The part of a rerun that is published. */
 type PublishedResults = Pick<RerunResult, "executions" | "unavailable" | "after">;

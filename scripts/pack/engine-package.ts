@@ -1,5 +1,6 @@
-import { readFile } from "node:fs/promises";
+import { cacheWithStableInputs, readSources } from "../common/cache.ts";
 import { inRoot } from "../common/paths.ts";
+import { bundleDeclarations } from "./declarations.ts";
 import { bundleEngine, oldestNode } from "./engine-bundle.ts";
 import { createNpmPackage, type NpmPackage } from "./npm-package.ts";
 import { readDirectoryFiles } from "./read-directory.ts";
@@ -26,8 +27,16 @@ export async function buildEnginePackage(): Promise<NpmPackage> {
     bundleInputs: inputs,
     files: new Map([
       ...[...files].map(([name, bytes]) => [`bin/${name}`, bytes] as const),
-      ["bin/index.d.ts", await readFile(inRoot("scripts", "pack", "engine-types.d.ts"))],
+      ["bin/index.d.ts", await getDeclarations()],
       ...(await readDirectoryFiles(inRoot("examples", "any-program"), "example")),
     ]),
   });
+}
+
+function getDeclarations(): Promise<Buffer> {
+  return cacheWithStableInputs(
+    () =>
+      readSources("package-lock.json", "tsconfig.json", "{engine,lib,scripts/pack}/**/*.{ts,json}"),
+    async () => Buffer.from((await bundleDeclarations(["engine/index.ts"])).join("")),
+  );
 }

@@ -1,0 +1,2 @@
+/** The size of the published site. */
+export type Published = { readonly files: number; readonly bytes: number };
