@@ -1,4 +1,4 @@
-// biome-ignore-all lint/performance/noBarrelFile: an entry point of the workspace package.
+// biome-ignore-all lint/performance/noBarrelFile: the entry point `receipts/runs/index.ts` of the workspace package.
 
 // Executing runs and comparing their outputs.
 
@@ -12,29 +12,29 @@ export {
   showAcceptedResults,
 } from "../watch/rerun-edited.ts";
 export { watchFiles } from "../watch/watch-files.ts";
-export { readAcceptedOutputs } from "./comparison/accepted-files.ts";
-export { compareExecution, type RunComparison } from "./comparison/compare.ts";
-export { execute } from "./execution/execute.ts";
+export { readAcceptedOutputs } from "../runs/comparison/accepted-files.ts";
+export { compareExecution, type RunComparison } from "../runs/comparison/compare.ts";
+export { execute } from "../runs/execution/execute.ts";
 export {
   type Execution,
   getOutputFiles,
   type RunOutputs,
   withDigests,
-} from "./execution/execution.ts";
-export { defaultSettings } from "./execution/settings.ts";
-export { getContentBytes, type InputContent } from "./inputs/content.ts";
-export { readInputs } from "./inputs/read-inputs.ts";
-export { readManifest } from "./manifest/manifest-file.ts";
-export { replaceArtifacts } from "./report/artifacts.ts";
-export { createProgress } from "./report/progress.ts";
+} from "../runs/execution/execution.ts";
+export { defaultSettings } from "../runs/execution/settings.ts";
+export { getContentBytes, type InputContent } from "../runs/inputs/content.ts";
+export { readInputs } from "../runs/inputs/read-inputs.ts";
+export { readManifest } from "../runs/manifest/manifest-file.ts";
+export { replaceArtifacts } from "../runs/report/artifacts.ts";
+export { createProgress } from "../runs/report/progress.ts";
 export {
   canPublish,
   formatExplanation,
   formatProgressLine,
   formatTally,
   reportToWorkflow,
-} from "./report/report.ts";
-export type { RerunResult } from "./report/rerun-result.ts";
-export { formatSandboxLines } from "./report/sandbox-report.ts";
-export { rerunAll } from "./rerun-all.ts";
-export { joinShards, saveShard } from "./shards.ts";
+} from "../runs/report/report.ts";
+export type { RerunResult } from "../runs/report/rerun-result.ts";
+export { formatSandboxLines } from "../runs/report/sandbox-report.ts";
+export { rerunAll } from "../runs/rerun-all.ts";
+export { joinShards, saveShard } from "../runs/shards.ts";

@@ -54,8 +54,8 @@ export function toOneLine(text: string): string {
   return text.replaceAll(/\s+/g, (blanks) => (/[\r\n]/.test(blanks) ? " " : blanks));
 }
 
-/** Escapes the characters that start a tag or a character reference. */
-export function escapeHtml(text: string): string {
+/** Escapes the characters that start a tag or a character reference. The rest stays readable in the Markdown source. */
+export function escapeHtmlOpeners(text: string): string {
   return text.replaceAll(/&(?=[#\w])/g, "&amp;").replaceAll("<", "&lt;");
 }
 
@@ -70,7 +70,7 @@ function toReference(sign: string): string {
 /** Returns a value on one line. In HTML, MkDocs can render Markdown, but GitHub would show a backslash. */
 function renderValue(value: string, { isInHtml }: Marker): string {
   const text = toOneLine(value);
-  if (isInHtml) return escapeHtml(text).replaceAll(markup, toReference);
+  if (isInHtml) return escapeHtmlOpeners(text).replaceAll(markup, toReference);
   const escaped = text
     .replaceAll(ampersand, "&amp;")
     .replaceAll(emojiStart, toReference)

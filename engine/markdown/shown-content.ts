@@ -4,7 +4,7 @@ import { type Marker, prettierIgnore } from "./find-markers.ts";
 import { type MarkdownNode, parseMarkdown } from "./markdown-layout.ts";
 import {
   escapeBraces,
-  escapeHtml,
+  escapeHtmlOpeners,
   type MarkerContent,
   renderContent,
   toOneLine,
@@ -34,7 +34,7 @@ export function showsContent(content: MarkerContent, marker: Marker, page: strin
   }
   const value = collapse(toOneLine(content.text));
   if (marker.isInHtml) {
-    const forms = [escapeBraces(escapeHtml(value)), collapse(renderContent(content, marker, page))];
+    const forms = [escapeBraces(escapeHtmlOpeners(value)), collapse(renderContent(content, marker, page))];
     return forms.includes(escapeBraces(collapse(shown)));
   }
   const quoteMarks = marker.indentation.includes(">") ? /[\r\n][\s>]*/g : /[\r\n]\s*/g;

@@ -1,5 +1,5 @@
 import path from "node:path";
-import { quoteArgument } from "../paths/quote-argument.ts";
+import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
 import { inRoot } from "../project.ts";
 
 /** Returns the command that accepts a run. `file` is a path in the project, and the value of `flag`. */

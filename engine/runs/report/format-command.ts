@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { quoteArgument } from "../../paths/quote-argument.ts";
+import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
 import { inRoot } from "../../project.ts";
 
 /** Returns the shell command that repeats a run from the project root. */

@@ -1,3 +1,4 @@
+import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 
 /**
@@ -41,9 +42,4 @@ export function formatSetupCommands(
 /** Splits code so that the parts with an odd index are flags, such as `--strict`. */
 export function splitAtFlags(code: string): readonly string[] {
   return code.split(/(?<![\w-])(--?[a-z][\w-]*)/i);
-}
-
-/** Quotes an argument if a POSIX shell would split or expand it. */
-export function quoteArgument(arg: string): string {
-  return /^[\w@%+=:,./-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", "'\\''")}'`;
 }

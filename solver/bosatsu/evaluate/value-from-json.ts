@@ -1,3 +1,4 @@
+import { type ExactJson, isJsonArray } from "@receipts/formats/json/exact-json.ts";
 import type { Result } from "../tree/result.ts";
 import type { Type } from "../tree/type.ts";
 import { none, some, type Value } from "../tree/value.ts";
@@ -6,10 +7,8 @@ import { fromBigInt } from "./int.ts";
 import {
   appendPointer,
   describeJsonType,
-  isTreeArray,
   type JsonProblem,
-  type JsonTree,
-} from "./json-tree.ts";
+} from "./json-problem.ts";
 import { getTypeShape, type TypeShape, type ValueTypes, type Variant } from "./value-types.ts";
 
 export type DecodedValue = Result<Value, readonly JsonProblem[]>;
@@ -18,7 +17,7 @@ export type DecodedValue = Result<Value, readonly JsonProblem[]>;
  * Decodes JSON as a value of the type; the inverse of `valueToJson`, which lists the forms. Nothing is rounded,
  * omitted or guessed: every mismatch is reported as a problem.
  */
-export function valueFromJson(json: JsonTree, type: Type, types: ValueTypes): DecodedValue {
+export function valueFromJson(json: ExactJson, type: Type, types: ValueTypes): DecodedValue {
   const problems: JsonProblem[] = [];
   const value = decode(json, type, { types, problems, parent: undefined, key: "" });
   return value === undefined || problems.length > 0
@@ -44,7 +43,7 @@ function getPointer({ parent, key }: DecodeContext): string {
 }
 
 /** Decodes one value, or returns `undefined` after reporting a problem. */
-function decode(json: JsonTree, type: Type, context: DecodeContext): Value | undefined {
+function decode(json: ExactJson, type: Type, context: DecodeContext): Value | undefined {
   const shape = getTypeShape(type, context.types);
   switch (shape.tag) {
     case "Int":
@@ -75,11 +74,11 @@ function decode(json: JsonTree, type: Type, context: DecodeContext): Value | und
 }
 
 /** Returns whether JSON is a valid String, which has no lone surrogates. */
-function isText(json: JsonTree): json is string {
+function isText(json: ExactJson): json is string {
   return typeof json === "string" && json.isWellFormed();
 }
 
-function reportMismatch(context: DecodeContext, expected: string, json: JsonTree): undefined {
+function reportMismatch(context: DecodeContext, expected: string, json: ExactJson): undefined {
   const found = typeof json === "string" ? JSON.stringify(json) : describeJsonType(json);
   report(context, "wrong type", `expected ${expected}, found ${found}`);
 }
@@ -94,7 +93,7 @@ function reportUnrepresentable(context: DecodeContext, shape: TypeShape): undefi
 }
 
 /** Decodes a JSON integer, or its decimal digits as a string. */
-function decodeInt(json: JsonTree, context: DecodeContext): Value | undefined {
+function decodeInt(json: ExactJson, context: DecodeContext): Value | undefined {
   if (typeof json === "bigint") return fromBigInt(json);
   if (typeof json === "string" && /^-?(?:0|[1-9][0-9]*)$/.test(json)) {
     return fromBigInt(BigInt(json));
@@ -102,13 +101,13 @@ function decodeInt(json: JsonTree, context: DecodeContext): Value | undefined {
   return reportMismatch(context, "an integer, as a number or a decimal string", json);
 }
 
-const specialFloats: ReadonlyMap<JsonTree, number> = new Map([
+const specialFloats: ReadonlyMap<ExactJson, number> = new Map([
   ["NaN", Number.NaN],
   ["Infinity", Number.POSITIVE_INFINITY],
   ["-Infinity", Number.NEGATIVE_INFINITY],
 ]);
 
-function decodeFloat(json: JsonTree, context: DecodeContext): Value | undefined {
+function decodeFloat(json: ExactJson, context: DecodeContext): Value | undefined {
   if (typeof json === "number") return json;
   if (typeof json === "bigint") return Number(json);
   return (
@@ -117,8 +116,8 @@ function decodeFloat(json: JsonTree, context: DecodeContext): Value | undefined 
   );
 }
 
-function decodeList(json: JsonTree, item: Type, context: DecodeContext): Value | undefined {
-  if (!isTreeArray(json)) return reportMismatch(context, "an array", json);
+function decodeList(json: ExactJson, item: Type, context: DecodeContext): Value | undefined {
+  if (!isJsonArray(json)) return reportMismatch(context, "an array", json);
   const types = json.map(() => item);
   const items = decodeAll(json, types, context);
   return items && toList(items);
@@ -126,7 +125,7 @@ function decodeList(json: JsonTree, item: Type, context: DecodeContext): Value |
 
 /** Decodes one item for each type. Returns `undefined` if any item has a problem. */
 function decodeAll(
-  items: readonly JsonTree[],
+  items: readonly ExactJson[],
   types: readonly Type[],
   context: DecodeContext,
 ): readonly Value[] | undefined {
@@ -141,11 +140,11 @@ function decodeAll(
 }
 
 function decodeTuple(
-  json: JsonTree,
+  json: ExactJson,
   types: readonly Type[],
   context: DecodeContext,
 ): Value | undefined {
-  if (!isTreeArray(json)) return reportMismatch(context, `an array of ${types.length}`, json);
+  if (!isJsonArray(json)) return reportMismatch(context, `an array of ${types.length}`, json);
   if (json.length !== types.length) {
     report(
       context,
@@ -162,13 +161,13 @@ function decodeTuple(
  * Decodes an Option from `null` or the bare value. A nested Option is an array of zero or one items instead, because
  * its content may itself be `null`.
  */
-function decodeOption(json: JsonTree, item: Type, context: DecodeContext): Value | undefined {
+function decodeOption(json: ExactJson, item: Type, context: DecodeContext): Value | undefined {
   if (getTypeShape(item, context.types).tag !== "Option") {
     if (json === null) return none;
     const value = decode(json, item, context);
     return value === undefined ? undefined : some(value);
   }
-  if (!isTreeArray(json) || json.length > 1) {
+  if (!isJsonArray(json) || json.length > 1) {
     return reportMismatch(context, "an array of zero or one items, for a nested Option", json);
   }
   const [only] = json;
@@ -178,7 +177,7 @@ function decodeOption(json: JsonTree, item: Type, context: DecodeContext): Value
 }
 
 function decodeDict(
-  json: JsonTree,
+  json: ExactJson,
   { key, value: valueType }: Extract<TypeShape, { tag: "Dict" }>,
   context: DecodeContext,
 ): Value | undefined {
@@ -200,7 +199,7 @@ function decodeDict(
 
 /** Decodes a struct from an object of its fields. An enum's JSON also names the constructor; see `valueToJson`. */
 function decodeData(
-  json: JsonTree,
+  json: ExactJson,
   { name, constructors }: Extract<TypeShape, { tag: "data" }>,
   context: DecodeContext,
 ): Value | undefined {
@@ -224,8 +223,8 @@ function decodeData(
 }
 
 function findConstructor(
-  json: JsonTree,
-): { readonly name: string; readonly fields: JsonTree | undefined } | undefined {
+  json: ExactJson,
+): { readonly name: string; readonly fields: ExactJson | undefined } | undefined {
   if (typeof json === "string") return { name: json, fields: undefined };
   if (!(json instanceof Map) || json.size !== 1) return undefined;
   const [[name, fields] = ["", undefined]] = [...json];
@@ -237,7 +236,7 @@ function describeJsonForm({ name, fields }: Variant): string {
 }
 
 function decodeFields(
-  json: JsonTree,
+  json: ExactJson,
   { name, fields }: Variant,
   index: number,
   context: DecodeContext,

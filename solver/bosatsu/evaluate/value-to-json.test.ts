@@ -2,7 +2,7 @@ import { readExactJson } from "@receipts/formats/json/exact-json.ts";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { loadTestProgram } from "../run.testing.ts";
-import type { JsonTree } from "./json-tree.ts";
+import type { ExactJson } from "@receipts/formats/json/exact-json.ts";
 import { valueFromJson } from "./value-from-json.ts";
 import { formatValueLiteral } from "./value-text.ts";
 import { valueToJson } from "./value-to-json.ts";
@@ -58,14 +58,14 @@ any = Any(1)
 
 const sampleProgram = loadTestProgram(declarations);
 
-function parseJsonTree(text: string): JsonTree {
+function parseExactJson(text: string): ExactJson {
   const parsed = readExactJson(text);
   if (!parsed.ok) throw new Error(`${text}: ${parsed.error.message}`);
   return parsed.value;
 }
 
 /** Decodes JSON as the type of the named sample. Returns the value as a literal, or the formatted problems. */
-function decodeToLiteral(name: string, json: JsonTree): string {
+function decodeToLiteral(name: string, json: ExactJson): string {
   const type = sampleProgram.type(name);
   const result = valueFromJson(json, type, sampleProgram.types);
   if (result.ok) return formatValueLiteral(result.value, type, sampleProgram.types);
@@ -108,16 +108,16 @@ describe("JSON forms of values", () => {
   test.for(forms)(
     "as type %s, the JSON %s decodes to %s and encodes back",
     ([name, json, literal]) => {
-      expect(decodeToLiteral(name, parseJsonTree(json))).toBe(literal);
+      expect(decodeToLiteral(name, parseExactJson(json))).toBe(literal);
       const result = valueFromJson(
-        parseJsonTree(json),
+        parseExactJson(json),
         sampleProgram.type(name),
         sampleProgram.types,
       );
       if (!result.ok) throw new Error("decoding failed");
       const reencoded = valueToJson(result.value, sampleProgram.type(name), sampleProgram.types);
       if (!reencoded.ok) throw new Error(reencoded.error.message);
-      expect(parseJsonTree(reencoded.value)).toEqual(parseJsonTree(json));
+      expect(parseExactJson(reencoded.value)).toEqual(parseExactJson(json));
     },
   );
 
@@ -128,7 +128,7 @@ describe("JSON forms of values", () => {
     ["dict", '{"b":1,"a":"2"}', '{"a": 2, "b": 1}'],
     ["transfer", '{"amount":1,"target":"B","source":"A"}', 'Transfer("A", "B", 1)'],
   ] as const)("as type %s, the non-canonical JSON %s is also accepted", ([name, json, literal]) => {
-    expect(decodeToLiteral(name, parseJsonTree(json))).toBe(literal);
+    expect(decodeToLiteral(name, parseExactJson(json))).toBe(literal);
   });
 
   test("the JSON text has one line per field or item", () => {
@@ -160,7 +160,7 @@ describe("JSON forms of values", () => {
   test("a dictionary with non-string keys is encoded as pairs in key order", () => {
     const program = loadTestProgram("v = empty_Dict(Order(cmp_Int)).add_key(10, 1).add_key(9, 2)");
     const encoded = valueToJson(program.value("v"), program.type("v"), program.types);
-    expect(encoded.ok && parseJsonTree(encoded.value)).toEqual([
+    expect(encoded.ok && parseExactJson(encoded.value)).toEqual([
       ["9", "2"],
       ["10", "1"],
     ]);
@@ -228,7 +228,7 @@ describe("decoding errors", () => {
     ["function", "1", "no JSON form : cannot represent a function in JSON"],
     ["any", '{"value":1}', "no JSON form /value: cannot represent b in JSON"],
   ] as const)("decoding as type %s rejects %s with: %s", ([name, json, problems]) => {
-    expect(decodeToLiteral(name, parseJsonTree(json))).toBe(problems);
+    expect(decodeToLiteral(name, parseExactJson(json))).toBe(problems);
   });
 });
 
@@ -243,7 +243,7 @@ test("property: arbitrary string keys, numbers and strings round-trip through JS
       const reencoded = valueToJson(result.value, type, sampleProgram.types);
       if (!reencoded.ok) throw new Error(reencoded.error.message);
       const expected = new Map([...json].map(([key, value]) => [key, String(value)]));
-      expect(parseJsonTree(reencoded.value)).toEqual(expected);
+      expect(parseExactJson(reencoded.value)).toEqual(expected);
     }),
   );
 });

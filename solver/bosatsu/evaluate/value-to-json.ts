@@ -3,7 +3,7 @@ import { type Type, tupleType } from "../tree/type.ts";
 import type { Value } from "../tree/value.ts";
 import { buildText } from "./build-text.ts";
 import { asData, getField, listToArray } from "./data.ts";
-import { appendPointer, type JsonProblem } from "./json-tree.ts";
+import { appendPointer, type JsonProblem } from "./json-problem.ts";
 import { getTypeShape, type TypeShape, type ValueTypes, type Variant } from "./value-types.ts";
 
 export type EncodedValue = Result<string, JsonProblem>;

@@ -1,5 +1,6 @@
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import { createMessage, formatLineNumber, type MessageFormatters } from "./message.ts";
-import { formatCount, formatNameList } from "./suggest.ts";
+import { formatNameList } from "./suggest.ts";
 
 /** The messages about invalid declarations. */
 export const declarationMessages = {

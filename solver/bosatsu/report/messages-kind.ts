@@ -1,10 +1,10 @@
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import type { DeclarationError } from "../tree/problem-type.ts";
 import type { Kind, Type, Variance } from "../tree/type.ts";
 import { applyType, intType, unapply } from "../tree/type.ts";
 import { formatKind } from "./kind-text.ts";
 import type { ProblemMessage } from "./message.ts";
 import { createMessage, type MessageFormatters } from "./message.ts";
-import { formatCount } from "./suggest.ts";
 import { createTypeFormatter, formatType } from "./type-text.ts";
 
 /** The messages about kinds and variances. */

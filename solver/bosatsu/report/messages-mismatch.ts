@@ -1,3 +1,4 @@
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import type {
   DesugaredPart,
   ExpectationReason,
@@ -8,7 +9,6 @@ import type { Type } from "../tree/type.ts";
 import type { ProblemMessage } from "./message.ts";
 import { quoteCode } from "./message.ts";
 import { getMismatchHint } from "./mismatch-hint.ts";
-import { formatCount } from "./suggest.ts";
 import { createTypeFormatter } from "./type-text.ts";
 
 type Mismatch = Extract<TypeProblem, { readonly code: "NotUnifiable" | "ContextualTypeError" }>;

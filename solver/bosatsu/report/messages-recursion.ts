@@ -1,3 +1,4 @@
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import type { TargetComparison } from "../tree/problem-check.ts";
 import type { ProblemMessage } from "./message.ts";
 import {
@@ -6,7 +7,7 @@ import {
   type MessageFormatters,
   type ProblemOf,
 } from "./message.ts";
-import { formatCount, formatNameList } from "./suggest.ts";
+import { formatNameList } from "./suggest.ts";
 
 /** The messages about recursion that may not terminate. */
 export const recursionMessages = {

@@ -1,3 +1,4 @@
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import type { ProblemMessage } from "./message.ts";
 import {
   createMessage,
@@ -6,7 +7,7 @@ import {
   type ProblemOf,
 } from "./message.ts";
 import { getForeignNameHint, getForeignTypeName } from "./other-languages.ts";
-import { formatCount, formatNameList, formatSuggestions } from "./suggest.ts";
+import { formatNameList, formatSuggestions } from "./suggest.ts";
 
 /** The messages about packages, names, patterns and records. */
 export const resolveMessages = {

@@ -1,8 +1,9 @@
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import { asFunction, type Type, unapply } from "../tree/type.ts";
 import type { ProblemMessage } from "./message.ts";
 import { createMessage, type MessageFormatters, type ProblemOf } from "./message.ts";
 import { describeMismatch } from "./messages-mismatch.ts";
-import { formatCount, formatNameList } from "./suggest.ts";
+import { formatNameList } from "./suggest.ts";
 import { createTypeFormatter, formatType } from "./type-text.ts";
 
 /** The messages about type errors. */

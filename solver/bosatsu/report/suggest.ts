@@ -12,8 +12,3 @@ export function formatSuggestions(suggestions: readonly string[]): string | unde
     ? undefined
     : `Did you mean ${formatNameList(suggestions, "or")}?`;
 }
-
-/** Returns "1 field" or "2 fields". */
-export function formatCount(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : "s"}`;
-}
