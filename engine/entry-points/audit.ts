@@ -2,6 +2,11 @@
 
 // The further checks of an audit. `audit/standalone/index.ts` is the part that also runs in a browser.
 
-export { audit } from "../commands/audit.ts";
 export { type ResultCheck, runExtendedAudit } from "../audit/extended-audit.ts";
-export { createProblem, getArtifactName, readPublished, writeInto } from "../audit/published-copy.ts";
+export {
+  createProblem,
+  getArtifactName,
+  readPublished,
+  writeInto,
+} from "../audit/published-copy.ts";
+export { audit } from "../commands/audit.ts";

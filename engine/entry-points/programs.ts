@@ -1,8 +1,8 @@
-// biome-ignore-all lint/performance/noBarrelFile: an entry point of the workspace package.
+// biome-ignore-all lint/performance/noBarrelFile: the entry point `receipts/runs/programs/index.ts` of the workspace package.
 
 // Finding and starting programs. It loads no schema, so it starts quickly.
 
-export { findBubblewrapProblem } from "../execution/sandbox/bubblewrap.ts";
-export { shortRunOptions } from "../execution/sandbox/node-permissions.ts";
-export { findProgram, type NodeProgram, type Program } from "./program.ts";
-export { loadPrograms, type RunProvider } from "./provider.ts";
+export { findBubblewrapProblem } from "../runs/execution/sandbox/bubblewrap.ts";
+export { shortRunOptions } from "../runs/execution/sandbox/node-permissions.ts";
+export { findProgram, type NodeProgram, type Program } from "../runs/programs/program.ts";
+export { loadPrograms, type RunProvider } from "../runs/programs/provider.ts";

@@ -4,14 +4,6 @@
 
 export { sha256, tryParseJson } from "../bytes.ts";
 export { describeMachine, getCommit } from "../publish/machine.ts";
-export { UnusableFileError } from "../unusable-file.ts";
-export {
-  findReaders,
-  findStaleRuns,
-  rerunEdited,
-  showAcceptedResults,
-} from "../watch/rerun-edited.ts";
-export { watchFiles } from "../watch/watch-files.ts";
 export { readAcceptedOutputs } from "../runs/comparison/accepted-files.ts";
 export { compareExecution, type RunComparison } from "../runs/comparison/compare.ts";
 export { execute } from "../runs/execution/execute.ts";
@@ -38,3 +30,11 @@ export type { RerunResult } from "../runs/report/rerun-result.ts";
 export { formatSandboxLines } from "../runs/report/sandbox-report.ts";
 export { rerunAll } from "../runs/rerun-all.ts";
 export { joinShards, saveShard } from "../runs/shards.ts";
+export { UnusableFileError } from "../unusable-file.ts";
+export {
+  findReaders,
+  findStaleRuns,
+  rerunEdited,
+  showAcceptedResults,
+} from "../watch/rerun-edited.ts";
+export { watchFiles } from "../watch/watch-files.ts";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { isWithin } from "../paths/globs.ts";
 import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
+import { isWithin } from "../paths/globs.ts";
 import { findGitIgnored } from "../privacy/git-ignored.ts";
 import { formatFileLists } from "../privacy/notices.ts";
 import { root } from "../project.ts";

@@ -34,7 +34,10 @@ export function showsContent(content: MarkerContent, marker: Marker, page: strin
   }
   const value = collapse(toOneLine(content.text));
   if (marker.isInHtml) {
-    const forms = [escapeBraces(escapeHtmlOpeners(value)), collapse(renderContent(content, marker, page))];
+    const forms = [
+      escapeBraces(escapeHtmlOpeners(value)),
+      collapse(renderContent(content, marker, page)),
+    ];
     return forms.includes(escapeBraces(collapse(shown)));
   }
   const quoteMarks = marker.indentation.includes(">") ? /[\r\n][\s>]*/g : /[\r\n]\s*/g;

@@ -7,7 +7,7 @@ export function findClosestName(word: string, names: readonly string[]): string 
   return closest?.name;
 }
 
-/** Returns the Levenshtein distance between two words. */
+/** Returns the Levenshtein distance between two words. Unlike in Bosatsu's suggestions, a swap counts as two edits. */
 function editDistance(one: string, other: string): number {
   let previousRow = Array.from({ length: other.length + 1 }, (_, column) => column);
   for (const [row, letter] of [...one].entries()) {

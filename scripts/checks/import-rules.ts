@@ -65,7 +65,7 @@ const sharedInEngine = ["!**/audit/standalone/**", "!../{png,requirements,variat
 const engineOrder = [
   "paths", "git", "ownership", "merge", "privacy", "results", "markdown",
   "runs/manifest", "runs/inputs", "runs/programs", "runs/execution", "runs/discovery", "runs/cache", "runs/comparison", "runs/report", "runs",
-  "watch", "accept", "add", "init", "attest", "audit", "publish", "commands", "workflow",
+  "watch", "accept", "add", "init", "attest", "audit", "publish", "commands", "workflow", "entry-points",
 ];
 const engineOrderMessage = `${engineMessage} Its directories import each other only in the order of engineOrder in scripts/checks/import-rules.ts.`;
 const deniedInRace = [
@@ -90,8 +90,14 @@ const raceOrder = [
 ];
 const raceOrderMessage = `${raceMessage} Its directories import each other only in the order of raceOrder in scripts/checks/import-rules.ts.`;
 const nonLocalImports = [...ourPackages, "node:*"];
+const deniedInPhase = [
+  ...nonLocalImports,
+  "!@receipts/formats",
+  "!@receipts/formats/{json,text}",
+  "!@receipts/formats/{json,text}/*.ts",
+];
 const phaseMessage =
-  "A compiler phase imports only tree/ and its own directory. Phases meet in compile.ts.";
+  "A compiler phase imports only tree/, its own directory, and text/ and json/ of the formats. Phases meet in compile.ts.";
 
 /** The rules as tuples. If several rules match a file, only the last one applies. */
 // biome-ignore format: one rule per line
@@ -107,8 +113,8 @@ const table: readonly RuleRow[] = [
   ["solver/index.ts solver/command-line.ts solver/commands/**", [...systemImports, shellModule, ...evenly, ...outsideSolver], "This module runs in a browser: no file system and no Node module."],
   ["solver/bosatsu/*.ts", [...nonLocalImports, parentImports], "These modules only connect the compiler phases."],
   ["solver/bosatsu/tree/**", [...nonLocalImports, parentImports], "tree/ defines data and imports nothing outside itself."],
-  ["solver/bosatsu/{parse,resolve,check,evaluate,report,library}/**", [...nonLocalImports, parentImports, "!../tree/**", "!../../tree/**"], phaseMessage],
-  ["solver/bosatsu/check/*/**", [...nonLocalImports, "../../**", "!../../tree/**"], phaseMessage],
+  ["solver/bosatsu/{parse,resolve,check,evaluate,report,library}/**", [...deniedInPhase, parentImports, "!../tree/**", "!../../tree/**"], phaseMessage],
+  ["solver/bosatsu/check/*/**", [...deniedInPhase, "../../**", "!../../tree/**"], phaseMessage],
   ["solver/bosatsu/inspect/**", [...nonLocalImports, "../../**", "../evaluate/**"], "inspect/ answers editor queries and evaluates nothing."],
   ["solver/bosatsu/evaluate/hosts/**", [...nonLocalImports, parentImports, "!../*.ts", "!../../tree/**"], "A host function imports only tree/ and evaluate/."],
   ["solver/orders/**", [...nonLocalImports, parentImports], "The order engine is independent of Bosatsu, batches and the file system."],
@@ -132,7 +138,6 @@ const table: readonly RuleRow[] = [
 
   ["engine/**", outsideEngine, engineMessage],
   ...orderDirectories("engine", engineOrder, [...outsideEngine, ...sharedInEngine], engineOrderMessage),
-  ["engine/{audit,runs,runs/programs}/index.ts", outsideEngine, engineMessage],
   ["integrations/astro/**", [...programSources, ...denyDirectories("scripts", "site")], "The integration works for any site: it imports only the engine and lib/."],
   ["integrations/vscode/**", denyDirectories("scripts", "site"), "The extension imports no script and no page."],
   ["scripts/**", [...programSources, ...denyDirectories("site")], "A script starts programs as processes and does not import them."],

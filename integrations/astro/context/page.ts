@@ -1,8 +1,8 @@
 import { settings } from "virtual:receipts/settings";
 import { getRunTitle, type Run } from "@receipts/formats/engine/manifest.ts";
+import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
 import type { Messages } from "../language/english.ts";
 import { builtInMessages } from "../language/messages.ts";
-import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
 import type { RunProps } from "./props.ts";
 
 /** The information that a component has about the current page. */

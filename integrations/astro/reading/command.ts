@@ -1,5 +1,5 @@
-import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
 
 /**
  * Breaks a command into lines that can be pasted into a shell. A new line starts before each option, and before any

@@ -4,11 +4,7 @@ import type { Type } from "../tree/type.ts";
 import { none, some, type Value } from "../tree/value.ts";
 import { toList } from "./data.ts";
 import { fromBigInt } from "./int.ts";
-import {
-  appendPointer,
-  describeJsonType,
-  type JsonProblem,
-} from "./json-problem.ts";
+import { appendPointer, describeJsonType, type JsonProblem } from "./json-problem.ts";
 import { getTypeShape, type TypeShape, type ValueTypes, type Variant } from "./value-types.ts";
 
 export type DecodedValue = Result<Value, readonly JsonProblem[]>;

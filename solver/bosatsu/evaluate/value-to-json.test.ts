@@ -1,8 +1,8 @@
+import type { ExactJson } from "@receipts/formats/json/exact-json.ts";
 import { readExactJson } from "@receipts/formats/json/exact-json.ts";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { loadTestProgram } from "../run.testing.ts";
-import type { ExactJson } from "@receipts/formats/json/exact-json.ts";
 import { valueFromJson } from "./value-from-json.ts";
 import { formatValueLiteral } from "./value-text.ts";
 import { valueToJson } from "./value-to-json.ts";

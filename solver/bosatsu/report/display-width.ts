@@ -1,7 +1,7 @@
 /**
  * Returns the number of terminal columns that a text occupies in a fixed-width font. East Asian wide characters and
  * emoji (Unicode Standard Annex 11, classes W and F) take 2, combining marks and joiners take 0, and all others take
- * 1.
+ * 1. `measureDisplayWidth` in lib/formats/ is more exact, but its tables would slow the start of every command.
  */
 export function displayWidth(text: string): number {
   let width = 0;
