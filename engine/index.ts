@@ -5,10 +5,12 @@ import { formatUncommittedOutputNotes } from "./accept/place-warnings.ts";
 import { formatOutputWarnings } from "./accept/warnings.ts";
 import { locateSite } from "./ownership/site-link.ts";
 import { openProject, root } from "./project.ts";
+import type { Outcome, Rerun } from "./public-rerun.ts";
 import { describeThisBuilder } from "./publish/builders.ts";
 import { compareWithPreviousDeploy } from "./publish/previous-deploy.ts";
 import { publishSite } from "./publish/publish-site.ts";
 import type { Published } from "./publish/published.ts";
+import { toRerunResult } from "./publish/to-rerun-result.ts";
 import { ResultMismatchError } from "./result-mismatch.ts";
 import { loadProjectProvider } from "./runs/programs/provider.ts";
 import {
@@ -18,41 +20,14 @@ import {
   formatTally,
   formatToolNotes,
 } from "./runs/report/report.ts";
-import type { RerunResult } from "./runs/report/rerun-result.ts";
 import { formatSandboxLines } from "./runs/report/sandbox-report.ts";
 import { rerunAll } from "./runs/rerun-all.ts";
 
 // The engine's public API, for programs such as a site builder's integration. The package's declarations are generated
 // from this file, so its exported types must not refer to internal ones.
 
-export type { Published };
+export type { Outcome, Published, Rerun };
 export { openProject, ResultMismatchError };
-
-export type Outcome = {
-  /**
-   * `good`: identical to the accepted result. `bad`: differs from it. `fail`: did not finish as declared. `unknown`:
-   * nothing has been accepted yet. `unavailable`: this machine lacks a requirement. `edited`: an input changed during
-   * development.
-   */
-  readonly verdict: "good" | "bad" | "fail" | "unknown" | "unavailable" | "edited";
-  /** Absent when no process was started. */
-  readonly exitCode?: number;
-  /** True when a cached result was used. */
-  readonly isReused?: boolean;
-};
-
-/** The result of `refresh`. Pass it to `publishInto` unchanged. The fields of type `unknown` are internal. */
-export type Rerun = {
-  /** One entry for each run in the manifest. */
-  readonly runs: readonly (Outcome & { readonly id: string })[];
-  /** @deprecated Use `runs`, whose entries have `id` in place of `row.id`. */
-  readonly judged: readonly (Outcome & { readonly row: { readonly id: string } })[];
-  readonly executions: unknown;
-  readonly unavailable: unknown;
-  readonly report: unknown;
-  readonly before: unknown;
-  readonly after: unknown;
-};
 
 /**
  * @deprecated Use `ResultMismatchError`.
@@ -156,24 +131,4 @@ export async function publishInto(
   const since = await compareWithPreviousDeploy(undefined, result);
   const builders = describeThisBuilder(result);
   return publishSite(top, result, { startedOn, since, builders, copyPath }, warn);
-}
-
-/** Restores the internal result from the one that `refresh` returned. */
-function toRerunResult(rerun: Rerun): RerunResult {
-  // The cast is safe: `refresh` copied the internal fields from a `RerunResult`.
-  const internal = rerun as Rerun & Omit<RerunResult, "comparisons">;
-  // A caller that predates `runs` may pass on only the fields that it knows.
-  const outcomes =
-    rerun.runs ?? rerun.judged.map(({ row, ...outcome }) => ({ id: row.id, ...outcome }));
-  const comparisons = outcomes.map(({ id, ...outcome }) => {
-    const run = internal.after.runs.find((each) => each.id === id);
-    const report = internal.report.runs.find((each) => each.id === id);
-    if (run === undefined || report === undefined) {
-      throw new TypeError(
-        `receipts publishInto: "${id}" is not a run of this result. Pass the result of refresh unchanged.`,
-      );
-    }
-    return { ...outcome, run, findings: report.findings };
-  });
-  return { ...internal, comparisons };
 }

@@ -5,6 +5,7 @@ import { publishInto, ResultMismatchError, refresh } from "../index.ts";
 import { checkTarget } from "../ownership/publish-target.ts";
 import { locateSite } from "../ownership/site-link.ts";
 import { formatFileLists } from "../privacy/notices.ts";
+import { toRerunResult } from "../publish/to-rerun-result.ts";
 import { readProjectManifest } from "../runs/manifest/manifest-file.ts";
 import { formatUnavailableError } from "../runs/report/report.ts";
 
@@ -23,12 +24,10 @@ export async function publish(
     const skipped = allowUnavailable ? undefined : formatUnavailableError(rerun.runs);
     if (skipped !== undefined) throw new ResultMismatchError(skipped);
     const { files, bytes } = await publishInto(top, rerun, { startedOn, warn: printLine });
-    for (const line of formatFileLists(rerun.after.runs)) printLine(line);
+    const { runs } = toRerunResult(rerun).after;
+    for (const line of formatFileLists(runs)) printLine(line);
     // `refresh` has reported the untracked ones.
-    const absent = formatAbsentOutputNotes(
-      rerun.after.runs,
-      (_, { state }) => state !== "untracked",
-    );
+    const absent = formatAbsentOutputNotes(runs, (_, { state }) => state !== "untracked");
     for (const line of absent) printLine(line);
     printLine(`${files} files, ${Math.ceil(bytes / 1024)} kB in ${directory}`);
     printLine("If a later build step changes these files, publish again.");

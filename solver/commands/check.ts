@@ -1,9 +1,9 @@
 import type { CommandContext } from "@receipts/command-line/context.ts";
 import { toCanonicalJson } from "@receipts/formats/json/canonical-json.ts";
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import { type Compilation, compile } from "../bosatsu/compile.ts";
 import { getDiagnostics, getProblemSource } from "../bosatsu/inspect/diagnostics.ts";
 import { renderProblem } from "../bosatsu/report/render.ts";
-import { formatCount } from "../bosatsu/report/suggest.ts";
 import { isLint } from "../bosatsu/tree/problem.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
 import { readSources } from "./sources.ts";

@@ -1,7 +1,7 @@
 import type { CommandContext } from "@receipts/command-line/context.ts";
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import { format } from "../bosatsu/format/format.ts";
 import { renderProblem } from "../bosatsu/report/render.ts";
-import { formatCount } from "../bosatsu/report/suggest.ts";
 import { normalizeSource } from "../bosatsu/tree/source.ts";
 import { readSources } from "./sources.ts";
 import { reportErrors } from "./task-result.ts";

@@ -1,8 +1,8 @@
 import type { CommandContext } from "@receipts/command-line/context.ts";
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import type { AssertionLocation } from "../bosatsu/evaluate/assertion-locations.ts";
 import type { PackageTestOutcome } from "../bosatsu/evaluate/package-tests.ts";
 import { collectFailures, countPassed, type TestLine } from "../bosatsu/evaluate/test-lines.ts";
-import { formatCount } from "../bosatsu/report/suggest.ts";
 import { getLineAndColumn, type SourceLocation } from "../bosatsu/tree/source.ts";
 
 export type PackageTestCounts = {

@@ -1,0 +1,25 @@
+export type Outcome = {
+  /**
+   * `good`: identical to the accepted result. `bad`: differs from it. `fail`: did not finish as declared. `unknown`:
+   * nothing has been accepted yet. `unavailable`: this machine lacks a requirement. `edited`: an input changed during
+   * development.
+   */
+  readonly verdict: "good" | "bad" | "fail" | "unknown" | "unavailable" | "edited";
+  /** Absent when no process was started. */
+  readonly exitCode?: number;
+  /** True when a cached result was used. */
+  readonly isReused?: boolean;
+};
+
+/** The result of `refresh`. Pass it to `publishInto` unchanged. The fields of type `unknown` are internal. */
+export type Rerun = {
+  /** One entry for each run in the manifest. */
+  readonly runs: readonly (Outcome & { readonly id: string })[];
+  /** @deprecated Use `runs`, whose entries have `id` in place of `row.id`. */
+  readonly judged: readonly (Outcome & { readonly row: { readonly id: string } })[];
+  readonly executions: unknown;
+  readonly unavailable: unknown;
+  readonly report: unknown;
+  readonly before: unknown;
+  readonly after: unknown;
+};

@@ -1,0 +1,22 @@
+import type { Rerun } from "../public-rerun.ts";
+import type { RerunResult } from "../runs/report/rerun-result.ts";
+
+/** Restores the internal result from the one that `refresh` returned. */
+export function toRerunResult(rerun: Rerun): RerunResult {
+  // The cast is safe: `refresh` copied the internal fields from a `RerunResult`.
+  const internal = rerun as Rerun & Omit<RerunResult, "comparisons">;
+  // A caller that predates `runs` may pass on only the fields that it knows.
+  const outcomes =
+    rerun.runs ?? rerun.judged.map(({ row, ...outcome }) => ({ id: row.id, ...outcome }));
+  const comparisons = outcomes.map(({ id, ...outcome }) => {
+    const run = internal.after.runs.find((each) => each.id === id);
+    const report = internal.report.runs.find((each) => each.id === id);
+    if (run === undefined || report === undefined) {
+      throw new TypeError(
+        `receipts publishInto: "${id}" is not a run of this result. Pass the result of refresh unchanged.`,
+      );
+    }
+    return { ...outcome, run, findings: report.findings };
+  });
+  return { ...internal, comparisons };
+}
