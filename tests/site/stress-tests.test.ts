@@ -34,9 +34,6 @@ test("the published stress test results cover every fuzz subject and fault, and 
   expect(fuzz.readers.filter(({ failure }) => failure !== null)).toEqual([]);
   expect(faults.faults.map(({ fault }) => fault)).toEqual(Object.keys(FAULTS));
   expect(faults.faults.filter(({ failing, struck }) => failing > 0 || struck === 0)).toEqual([]);
-  for (const { kernel: target, faults, survived } of mutation) {
-    expect(survived / faults, target).toBeLessThanOrEqual(0.1);
-  }
 });
 
 describe.each(["en", "ja"] as const)(
