@@ -164,8 +164,8 @@ async function publishRun(id: string, input = "in.txt") {
   await publish(base, executed, { startedOn: new Date(0), since, builders });
 }
 
-describe("publishing over a copy of release ebc0129", () => {
-  const released = path.join(import.meta.dirname, "../../tests/release/fixtures/published");
+describe("publishing over a copy of release 0.2.0", () => {
+  const released = path.join(import.meta.dirname, "../../tests/release/fixtures/0.2.0/published");
   const mine = { "index.html": "page", "archives/v1.zip": "zip", "sources/notes.txt": "notes" };
   function restore(): void {
     fs.rmSync(base, { recursive: true, force: true });

@@ -11,7 +11,7 @@ import { readFiles, writeFiles } from "./files.testing.ts";
 // The real command in projects that also contain the user's files.
 
 const program = path.join(import.meta.dirname, "../receipts.mjs");
-const fixtures = path.join(import.meta.dirname, "../../tests/release/fixtures");
+const fixtures = path.join(import.meta.dirname, "../../tests/release/fixtures/0.2.0");
 
 /**
  * Returns a module that kills its process: after a number of changes below the working directory (halfway through
@@ -55,7 +55,7 @@ function emptyDirectory(): string {
   return directory;
 }
 
-/** Returns the project of release ebc0129, with the artifacts and the copy in `site/` that it wrote. */
+/** Returns the project of release 0.2.0, with the artifacts and the copy in `site/` that it wrote. */
 function releasedProject(): string {
   const directory = emptyDirectory();
   cpSync(path.join(fixtures, "receipts-project"), directory, { recursive: true });

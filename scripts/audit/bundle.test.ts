@@ -16,7 +16,7 @@ test("audit.mjs keeps its doc comments and does not mention this site's own prog
 
 test("audit.mjs still has every export of its released version", async () => {
   const listExports = async (file: string) => Object.keys(await import(pathToFileURL(file).href));
-  const released = await listExports(inRoot("tests/release/fixtures/published/audit.mjs"));
+  const released = await listExports(inRoot("tests/release/fixtures/0.2.0/published/audit.mjs"));
   expect(released).toContain("audit");
   expect(await listExports(auditorFile)).toEqual(expect.arrayContaining(released));
 });

@@ -7,7 +7,7 @@ import { createNodeServices } from "../../ledger/commands/node-services.ts";
 import { createTestShell } from "../../ledger/testing/shell.ts";
 import { fixturePath, scratchDirectory } from "./fixture-files.ts";
 
-/** The CSV file that evenly release ebc0129 imported into the group Club. */
+/** The CSV file that evenly release 0.2.0 imported into the group Club. */
 const clubCsv = `Date,Description,Category,Cost,Currency,Ida Berg,Omar Nasr,Pia Roth
 2026-09-01,Court rent,Sports,100.00,CHF,66.66,-33.33,-33.33
 2026-09-08,Balls,Sports,9.00,CHF,-3.00,6.00,-3.00
@@ -18,9 +18,9 @@ const clubCsv = `Date,Description,Category,Cost,Currency,Ida Berg,Omar Nasr,Pia 
 2026-09-30,Total balance, , ,EUR,20.00,10.00,-30.00
 `;
 
-test("the commands and the import stored by release ebc0129 are recognised and can all be undone", async () => {
+test("the commands and the import stored by release 0.2.0 are recognised and can all be undone", async () => {
   const directory = scratchDirectory();
-  const input = brotliDecompressSync(readFileSync(fixturePath("ledger/folder.tar.br")));
+  const input = brotliDecompressSync(readFileSync(fixturePath("0.2.0/ledger/folder.tar.br")));
   execFileSync("tar", ["-xf", "-", "-C", directory], { input });
   const ledger = await createNodeServices().open(
     { data: path.join(directory, "folder") },

@@ -7,8 +7,8 @@ import { fixturePath, fixtureText, scratchDirectory } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
 import { startPostgres } from "./support.ts";
 
-// Two ledgers written by evenly release ebc0129 (schema 0017), each with three groups and 33 journals. The ledgers of
-// release daabe73 are tested in the ledger's own stored.test.ts.
+// Two ledgers written by evenly release 0.2.0 (schema 0017), each with three groups and 33 journals. The ledgers of
+// release 0.1.0 are tested in the ledger's own stored.test.ts.
 
 const { run } = installedPackages("evenly");
 
@@ -24,7 +24,7 @@ async function restoreDump(): Promise<readonly string[]> {
   const { url, psql, stop } = await startPostgres();
   onTestFinished(stop);
   // psql versions from before August 2025 do not support \restrict.
-  const dump = fixtureText("ledger/ledger.sql").replace(/^\\(un)?restrict .*$/gm, "");
+  const dump = fixtureText("0.2.0/ledger/ledger.sql").replace(/^\\(un)?restrict .*$/gm, "");
   psql(`create role ledger_app;\n${dump}`);
   return ["--database", url];
 }
@@ -32,14 +32,14 @@ async function restoreDump(): Promise<readonly string[]> {
 /** Unpacks the data directory. Returns the flags that select it. */
 async function unpackDataDirectory(): Promise<readonly string[]> {
   const directory = scratchDirectory();
-  const input = brotliDecompressSync(readFileSync(fixturePath("ledger/folder.tar.br")));
+  const input = brotliDecompressSync(readFileSync(fixturePath("0.2.0/ledger/folder.tar.br")));
   execFileSync("tar", ["-xf", "-", "-C", directory], { input });
   return ["--data", path.join(directory, "folder")];
 }
 
 /** Parses a stored document without its `text` fields, which hold human-readable messages. */
 function readFacts(name: string): object {
-  return JSON.parse(fixtureText(`ledger/${name}.json`), (key, value) =>
+  return JSON.parse(fixtureText(`0.2.0/ledger/${name}.json`), (key, value) =>
     key === "text" ? undefined : value,
   );
 }

@@ -8,7 +8,7 @@ const { run } = installedPackages("receipts");
 
 /** Copies the project. Its .gitignore is stored under another name, so that git does not apply it here. */
 function copyProject(): string {
-  const project = copyOfFixture("receipts-project");
+  const project = copyOfFixture("0.2.0/receipts-project");
   renameSync(path.join(project, "gitignore"), path.join(project, ".gitignore"));
   return project;
 }
@@ -30,7 +30,7 @@ describe("a project created by an earlier release", () => {
     ]);
     for (const name of ["README.md", "deploy-manifest.json"]) {
       const text = readFileSync(path.join(project, name), "utf8");
-      expect(text).toBe(fixtureText(`receipts-project/${name}`));
+      expect(text).toBe(fixtureText(`0.2.0/receipts-project/${name}`));
     }
   });
 
@@ -59,13 +59,13 @@ describe.each([
   },
 ])("$name, run on a copy that an earlier release published", ({ audit }) => {
   test("finds no problem", () => {
-    const { status, stdout } = audit(copyOfFixture("published"));
+    const { status, stdout } = audit(copyOfFixture("0.2.0/published"));
     expect(JSON.parse(stdout)).toMatchObject({ runs: 2, files: 23, problems: [] });
     expect(status).toBe(0);
   });
 
   test("names the file in which one byte changed", () => {
-    const copy = copyOfFixture("published");
+    const copy = copyOfFixture("0.2.0/published");
     const file = "artifacts/cities/total/total.json";
     replaceInFile(path.join(copy, file), "2000", "2001");
     const { status, stdout } = audit(copy);
@@ -77,7 +77,7 @@ describe.each([
 test("receipts audit --rerun reproduces the results in a copy that an earlier release published", () => {
   const { status, stdout, stderr } = run("receipts", [
     "audit",
-    copyOfFixture("published"),
+    copyOfFixture("0.2.0/published"),
     "--rerun",
   ]);
   expect(status, stdout + stderr).toBe(0);

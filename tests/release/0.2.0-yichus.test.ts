@@ -8,7 +8,7 @@ const { run } = installedPackages("yichus");
 
 /** Copies a fixture. Returns functions that run yichus in the copy and read its files. */
 function openFixture(name: string) {
-  const directory = copyOfFixture(`yichus/${name}`);
+  const directory = copyOfFixture(`0.2.0/yichus/${name}`);
   const resolvePath = (file: string) => path.join(directory, file);
   return {
     resolvePath,
@@ -39,7 +39,7 @@ test("a queue of deferred operations from an earlier release is carried into the
 test("carrying a queue from an earlier release with a stale state exits with code 2 and writes nothing", () => {
   const { yichus, readText, resolvePath } = openFixture("carry");
   expect(yichus(`${admit} --state state-1.csv`).status).toBe(2);
-  expect(readText("queue.json")).toBe(fixtureText("yichus/carry/queue.json"));
+  expect(readText("queue.json")).toBe(fixtureText("0.2.0/yichus/carry/queue.json"));
   expect(existsSync(resolvePath("state-3.csv"))).toBe(false);
 });
 

@@ -11,20 +11,20 @@ function listLogFacts(log: string): readonly (readonly string[])[] {
   return entries.map((line) => [...(line.match(/\d(?:[\d,.-]*\d)?|\b[A-Z]{3}\b|“[^”]*”/g) ?? [])]);
 }
 
-test("a ledger written by release e06da01 keeps its balances and log, and its 30 journals verify", async () => {
-  const { evenly } = await restoreLedger(installed, "e06da01");
-  const balances = JSON.parse(fixtureText("e06da01/ledger/expected/balances.json"));
+test("a ledger written by release 0.3.0 keeps its balances and log, and its 30 journals verify", async () => {
+  const { evenly } = await restoreLedger(installed, "0.3.0");
+  const balances = JSON.parse(fixtureText("0.3.0/ledger/expected/balances.json"));
   expect(JSON.parse(evenly("balances --format json"))).toMatchObject(balances);
-  const log = listLogFacts(fixtureText("e06da01/ledger/expected/log.txt"));
+  const log = listLogFacts(fixtureText("0.3.0/ledger/expected/log.txt"));
   expect(log).toHaveLength(28);
   expect(listLogFacts(evenly("log"))).toEqual(log);
   expect(JSON.parse(evenly("verify-ledger --format json")).scanned).toMatchObject({ journals: 30 });
 });
 
-test("a ledger written by release e06da01 recognises its imports and exports, and undoes its commands in order", async () => {
-  const { evenly, followSteps, countJournals } = await restoreLedger(installed, "e06da01");
+test("a ledger written by release 0.3.0 recognises its imports and exports, and undoes its commands in order", async () => {
+  const { evenly, followSteps, countJournals } = await restoreLedger(installed, "0.3.0");
   evenly("migrate");
-  const steps = fixtureLines("e06da01/ledger/expected/later.txt");
+  const steps = fixtureLines("0.3.0/ledger/expected/later.txt");
   expect(steps).toHaveLength(19);
   // The first three steps import CSV files whose rows are all in the ledger already, so they must add no journal.
   await followSteps(steps.slice(0, 3));

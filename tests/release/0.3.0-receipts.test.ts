@@ -12,7 +12,7 @@ const { run } = installedPackages("receipts");
  * they do not apply to this repository.
  */
 function openProject() {
-  const directory = copyOfFixture("e06da01/receipts");
+  const directory = copyOfFixture("0.3.0/receipts");
   const project = path.join(directory, "project");
   for (const name of ["gitignore", "gitattributes"]) {
     renameSync(path.join(project, name), path.join(project, `.${name}`));
@@ -25,16 +25,16 @@ function openProject() {
   return { project, published: path.join(directory, "published"), receipts };
 }
 
-describe("a project created by release e06da01", () => {
+describe("a project created by release 0.3.0", () => {
   test("reproduces its results, and accept changes neither the results nor the figures in its README", () => {
     const { project, receipts } = openProject();
     receipts("rerun --twice");
     receipts("accept");
     expect(readTree(path.join(project, "accepted"))).toEqual(
-      readTree(fixturePath("e06da01/receipts/project/accepted")),
+      readTree(fixturePath("0.3.0/receipts/project/accepted")),
     );
     expect(readFileSync(path.join(project, "README.md"), "utf8")).toBe(
-      fixtureText("e06da01/receipts/project/README.md"),
+      fixtureText("0.3.0/receipts/project/README.md"),
     );
   });
 
@@ -62,7 +62,7 @@ describe("a project created by release e06da01", () => {
     const digest = createHash("sha256").update(withheld).digest("hex");
     const files = readTree(published);
     expect(files["execution.json"]).not.toBe(
-      fixtureText("e06da01/receipts/published/execution.json"),
+      fixtureText("0.3.0/receipts/published/execution.json"),
     );
     const leaks = Object.entries(files).filter(
       ([, text]) => text.includes(withheld) || text.includes(digest),
@@ -71,7 +71,7 @@ describe("a project created by release e06da01", () => {
   });
 });
 
-describe("a copy published by release e06da01", () => {
+describe("a copy published by release 0.3.0", () => {
   test("passes the audit until one byte changes", () => {
     const { published, receipts } = openProject();
     receipts("audit ../published");

@@ -9,7 +9,7 @@ const { run } = installedPackages("yichus");
 
 /** Copies a fixture. Returns functions that run yichus in the copy and read its files. */
 function openFixture(name: string) {
-  const directory = copyOfFixture(`e06da01/yichus/${name}`);
+  const directory = copyOfFixture(`0.3.0/yichus/${name}`);
   const resolvePath = (file: string) => path.join(directory, file);
   return {
     pathOf: resolvePath,
@@ -18,11 +18,11 @@ function openFixture(name: string) {
   };
 }
 
-describe("a batch committed by release e06da01", () => {
+describe("a batch committed by release 0.3.0", () => {
   test("is not applied again, keeps its ids reserved, and lets a new operation commit", async () => {
     const { url, psql, stop } = await startPostgres();
     onTestFinished(stop);
-    psql(fixtureDump("e06da01/yichus/database/accounts.sql"));
+    psql(fixtureDump("0.3.0/yichus/database/accounts.sql"));
     const { yichus } = openFixture("database");
     const table = "--table accounts --key-column account --balance-column balance --scale 2";
     const admit = (batch: string) =>
@@ -56,7 +56,7 @@ describe("a batch committed by release e06da01", () => {
   });
 });
 
-describe("a queue of deferred operations written by release e06da01", () => {
+describe("a queue of deferred operations written by release 0.3.0", () => {
   const admit =
     "admit rules.json --next-state state-3.csv --carry queue.json --key-column account --balance-column available --scale 2";
 
@@ -77,7 +77,7 @@ describe("a queue of deferred operations written by release e06da01", () => {
     const { yichus, readText, pathOf: resolvePath } = openFixture("carry");
     const expectedFailure = { status: 2, stderr: expect.stringContaining(expectedText) };
     expect(yichus(`${admit} ${flags}`)).toMatchObject(expectedFailure);
-    expect(readText("queue.json")).toBe(fixtureText("e06da01/yichus/carry/queue.json"));
+    expect(readText("queue.json")).toBe(fixtureText("0.3.0/yichus/carry/queue.json"));
     expect(existsSync(resolvePath("state-3.csv"))).toBe(false);
   });
 });
@@ -98,7 +98,7 @@ test.each([
     count: "96",
   },
 ])(
-  "the $name race result of release e06da01 passes --expect, and fails it when a count is changed",
+  "the $name race result of release 0.3.0 passes --expect, and fails it when a count is changed",
   (testCase) => {
     const { yichus, readText, pathOf: resolvePath } = openFixture(testCase.name);
     const race = `race ${testCase.race} --expect result.json --format json`;
@@ -114,7 +114,7 @@ test.each([
   },
 );
 
-test("the application settings of release e06da01 still find the race", () => {
+test("the application settings of release 0.3.0 still find the race", () => {
   const { status, stdout, stderr } = openFixture("application").yichus(
     "race shop.json --no-sandbox --first",
   );

@@ -6,21 +6,21 @@ import { installedPackages } from "./installed-packages.ts";
 import { restoreProject } from "./restored-project.ts";
 
 const installed = installedPackages("receipts");
-const openProject = () => restoreProject(installed, "27229b4");
+const openProject = () => restoreProject(installed, "0.4.0");
 
-describe("a project created by release 27229b4", () => {
+describe("a project created by release 0.4.0", () => {
   test("reproduces its results, and accept changes no output, tracked output or figure", () => {
     const { inProject, receipts } = openProject();
     receipts("rerun --twice");
     receipts("accept");
     for (const name of ["accepted", "docs"]) {
       expect(readTree(inProject(name))).toEqual(
-        readTree(fixturePath(`27229b4/receipts/project/${name}`)),
+        readTree(fixturePath(`0.4.0/receipts/project/${name}`)),
       );
     }
     for (const name of ["README.md", "counter.txt"]) {
       expect(readFileSync(inProject(name), "utf8")).toBe(
-        fixtureText(`27229b4/receipts/project/${name}`),
+        fixtureText(`0.4.0/receipts/project/${name}`),
       );
     }
   });
@@ -45,11 +45,11 @@ describe("a project created by release 27229b4", () => {
     receipts("publish ../published");
     const files = readTree(inProject("../published"));
     expect(files["execution.json"]).not.toBe(
-      fixtureText("27229b4/receipts/published/execution.json"),
+      fixtureText("0.4.0/receipts/published/execution.json"),
     );
     const withheld = [
-      fixtureText("27229b4/receipts/project/staff.csv"),
-      fixtureText("27229b4/receipts/project/sealed.txt"),
+      fixtureText("0.4.0/receipts/project/staff.csv"),
+      fixtureText("0.4.0/receipts/project/sealed.txt"),
       // The output interim.csv.
       "Ann Rao,5200\nBo Lind,4800\n",
     ];
@@ -61,7 +61,7 @@ describe("a project created by release 27229b4", () => {
   });
 });
 
-test("a copy published by release 27229b4 passes the audit, and passes --rerun only with --allow-partial, because two runs read withheld files", () => {
+test("a copy published by release 0.4.0 passes the audit, and passes --rerun only with --allow-partial, because two runs read withheld files", () => {
   const { receipts } = openProject();
   receipts("audit ../published");
   const { problems } = JSON.parse(receipts("audit ../published --rerun --format json", 2));

@@ -5,13 +5,13 @@ import { startPostgres } from "./support.ts";
 import { openYichusFixture } from "./yichus-fixture.ts";
 
 const installed = installedPackages("yichus");
-const openFixture = (name: string) => openYichusFixture(installed, `27229b4/yichus/${name}`);
+const openFixture = (name: string) => openYichusFixture(installed, `0.4.0/yichus/${name}`);
 
-describe("batches committed by release 27229b4 at two scales", () => {
+describe("batches committed by release 0.4.0 at two scales", () => {
   test("are not applied again, keep their ids reserved, and let a new batch commit", async () => {
     const { url, psql, stop } = await startPostgres();
     onTestFinished(stop);
-    psql(fixtureDump("27229b4/yichus/database/balances.sql"));
+    psql(fixtureDump("0.4.0/yichus/database/balances.sql"));
     const { yichus, readText } = openFixture("database");
     const table =
       "--table balances --key-column account,currency --balance-column balance --scale 3";
@@ -48,7 +48,7 @@ describe("batches committed by release 27229b4 at two scales", () => {
   });
 });
 
-test("a queue written by release 27229b4 is carried into the next batch, and gives the expected state and queue", () => {
+test("a queue written by release 0.4.0 is carried into the next batch, and gives the expected state and queue", () => {
   const { yichus, readText } = openFixture("carry");
   yichus(
     "admit rules.json --batch batch-2.jsonl --state state-1.csv --next-state state-2.csv --carry queue.json",
@@ -57,7 +57,7 @@ test("a queue written by release 27229b4 is carried into the next batch, and giv
   expect(JSON.parse(readText("queue.json")).operations).toMatchObject([{ id: "cart-3" }]);
 });
 
-describe("a race of release 27229b4", () => {
+describe("a race of release 0.4.0", () => {
   test.each([
     ["race", "deposit.sql --expect result.json"],
     ["race", "deposit.sql --preemptions 0 --expect bounded.json"],
@@ -75,7 +75,7 @@ describe("a race of release 27229b4", () => {
     expect(listLines(yichus("race deposit.sql", 1).stdout)).toEqual(["9", "17", "10"]);
   });
 
-  const schedules = fixtureLines("27229b4/yichus/race/schedules.txt");
+  const schedules = fixtureLines("0.4.0/yichus/race/schedules.txt");
 
   // A schedule that no longer fits exits with code 2.
   test.each(schedules)("still fails with its stored schedule: %s", (args) => {

@@ -6,14 +6,13 @@ import { installedPackages } from "./installed-packages.ts";
 import { restoreProject } from "./restored-project.ts";
 
 const installed = installedPackages("receipts");
-const openProject = () =>
-  restoreProject(installed, "b01d19c", { REGION: "northern-lake-district" });
-const readStored = (name: string) => readTree(fixturePath(`b01d19c/receipts/${name}`));
+const openProject = () => restoreProject(installed, "0.5.0", { REGION: "northern-lake-district" });
+const readStored = (name: string) => readTree(fixturePath(`0.5.0/receipts/${name}`));
 
 /** Lists the files with a line or a digest of a private file. The withheld streams each hold one line of staff.csv. */
 function listLeaks(files: Readonly<Record<string, string>>): readonly string[] {
   const secrets = ["staff.csv", "drafts/plan.txt", "donors.csv"]
-    .map((name) => fixtureText(`b01d19c/receipts/project/${name}`))
+    .map((name) => fixtureText(`0.5.0/receipts/project/${name}`))
     .flatMap((text) => [text, ...text.split(/(?<=\n)/)])
     .flatMap((text) => [text.trimEnd(), hash("sha256", text)]);
   return Object.entries(files)
@@ -21,7 +20,7 @@ function listLeaks(files: Readonly<Record<string, string>>): readonly string[] {
     .map(([name]) => name);
 }
 
-describe("a project created by release b01d19c", () => {
+describe("a project created by release 0.5.0", () => {
   test("reproduces its results, and accept changes no output or figure", () => {
     const { inProject, receipts } = openProject();
     receipts("rerun");
@@ -66,7 +65,7 @@ describe("a project created by release b01d19c", () => {
   });
 });
 
-test("a copy published by release b01d19c passes the audit, and --rerun --allow-partial reruns two of its five runs", () => {
+test("a copy published by release 0.5.0 passes the audit, and --rerun --allow-partial reruns two of its five runs", () => {
   const { receipts } = openProject();
   receipts("audit ../published");
   const partial = receipts("audit ../published --rerun --allow-partial --format json");

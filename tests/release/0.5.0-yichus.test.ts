@@ -7,13 +7,13 @@ import { startPostgres } from "./support.ts";
 import { openYichusFixture } from "./yichus-fixture.ts";
 
 const installed = installedPackages("yichus");
-const openFixture = (name: string) => openYichusFixture(installed, `b01d19c/yichus/${name}`);
+const openFixture = (name: string) => openYichusFixture(installed, `0.5.0/yichus/${name}`);
 
-describe("batches committed by release b01d19c with integer keys and JSON notes", () => {
+describe("batches committed by release 0.5.0 with integer keys and JSON notes", () => {
   test("are not applied again, keep their ids reserved, and let a new batch commit", async () => {
     const { url, psql, stop } = await startPostgres();
     onTestFinished(stop);
-    psql(fixtureDump("b01d19c/yichus/database/tiers.sql"));
+    psql(fixtureDump("0.5.0/yichus/database/tiers.sql"));
     const { yichus } = openFixture("database");
     const table = "--table tiers --key-column id --balance-column sold";
     const admit = (args: string, status = 0) =>
@@ -60,12 +60,12 @@ test.each([
   ["--expect compared.json", 0],
   ["--ignore-table audit --expect ignored.json", 0],
   ["--expect ignored.json", 1],
-])("a race of release b01d19c with %s exits with code %i", (args, status) => {
+])("a race of release 0.5.0 with %s exits with code %i", (args, status) => {
   openFixture("race").yichus(`race counter.sql ${args}`, status);
 });
 
 // Without --no-sandbox, these races need a machine on which bubblewrap works.
-describe("a scan of release b01d19c", () => {
+describe("a scan of release 0.5.0", () => {
   function openApplication() {
     const fixture = openFixture("scan");
     // The application imports pg.

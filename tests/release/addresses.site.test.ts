@@ -3,14 +3,14 @@ import { expect, test } from "vitest";
 import { fixtureLines } from "./fixture-files.ts";
 import { base, listSiteFiles, readSiteFile } from "./support.ts";
 
-// Each fixture lists the files that the build of one commit published, except those whose name contains their digest.
+// Each fixture lists the files that the build of one release published, except those whose name contains their digest.
 // For each English page or social card in the list, the Japanese version is checked too. A page that moves must leave
 // a redirect file at its old URL.
 
-test.each(["daabe73", "ebc0129", "e06da01", "27229b4", "b01d19c"])(
+test.each(["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"])(
   "every page and file of release %s keeps its URL",
-  (commit) => {
-    const listed = fixtureLines(`routes-${commit}.txt`).flatMap((name) => [
+  (release) => {
+    const listed = fixtureLines(`${release}/routes.txt`).flatMap((name) => [
       name,
       // The Markdown version of a page exists in Japanese only if the page is translated.
       name.endsWith(".md") ? name : name.replace(/^(cards\/)?en\//, "$1ja/"),

@@ -19,7 +19,7 @@ const yichusLines = [
   "test a.bosatsu --warn --format json --result r.json",
   "run Shop/Report a.bosatsu --warn --args 2026 -5 may",
   "verify-certificate r.json",
-  // Since ebc0129.
+  // Since 0.2.0.
   "admit rules.json --batch b.csv --state s.csv --next-state n.csv --compact",
   "check a.bosatsu --format text",
   "eval Shop::total a.bosatsu --numbers --format json",
@@ -33,19 +33,19 @@ const yichusLines = [
   "race a.sql --result r.json --expect e.json --runs 100",
   "lsp --stdio",
   "repl",
-  // Since e06da01.
+  // Since 0.3.0.
   "admit rules.json --batch b.csv --state s.csv --accept-state --key-column k --balance-column b --ignore-column i",
   "admit rules.json --batch b.csv --database d --table t --ids-table i --dry-run --scale 2 --amount-field a --decimal-mark ,",
   "watch rules.json --batch b.csv --state s.csv --key-column k --balance-column b --ignore-column i --scale 2 --amount-field a --decimal-mark .",
   "race a.sql --report r.html --strict --first --logs audit",
   "race --setup s --serve s --call a=/buy --header h:v --rule r --restart --no-sandbox",
   "lsp --stdio --clientProcessId 1",
-  // Since 27229b4.
+  // Since 0.4.0.
   "admit rules.json --batch b.csv --database d --table t --version-column v --no-version-column",
   "race a.sql --steps 50 --preemptions 0 --ignore-order rows --suggest --full-trace",
   "race a.sql --replay rc-a1b4a3-fa5-bfda45-0a7818",
   "race --setup s --serve s --prepare p --call a=/buy",
-  // Since b01d19c.
+  // Since 0.5.0.
   "admit rules.json --batch b.csv --database d --table t --abort-on-failure",
   "race --setup s --serve s --scan c --save races --ignore-table audit",
 ];
@@ -78,7 +78,7 @@ const evenlyLines = [
   `parked list ${storageFlags} ${outputFlags}`,
   ...["show", "retry"].map((name) => `parked ${name} EVENT ${storageFlags} ${outputFlags}`),
   `parked drop EVENT --because why ${storageFlags} ${outputFlags}`,
-  // Since ebc0129.
+  // Since 0.2.0.
   `group add Flat Ann Bea --yes ${storageFlags}`,
   `group leave Ann --date 2026-10-03 ${entryFlags}`,
   `group list ${storageFlags}`,
@@ -96,7 +96,7 @@ const evenlyLines = [
   "export --group Flat --to table --names",
   `import table.csv --group Flat ${storageFlags} --own --as A=Ann --drop-missing --payments Zahlung`,
   "import table.csv --group Flat --encoding windows-1250",
-  // Since 27229b4.
+  // Since 0.4.0.
   `forgive Ann Bea 10 EUR --force ${entryFlags}`,
   "import table.csv --group Flat --currency EUR",
 ];
@@ -112,7 +112,7 @@ const receiptsLines = [
   "publish public",
   `audit public --rerun --manifest ${digest} --execution ${digest}`,
   "pull-request",
-  // Since e06da01.
+  // Since 0.3.0.
   "add cities/total --writes o --temporary t --dependency d --env A=1 --secret-env B --publish p --withhold w -- sh total.sh",
   "add cities/total --stderr --normalize n --tolerance 1e-6 --timeout 60 -- sh total.sh",
   "remove cities/total",
@@ -120,7 +120,7 @@ const receiptsLines = [
   "status",
   "publish public --allow-unavailable",
   "pull-request --allow-unavailable",
-  // Since 27229b4.
+  // Since 0.4.0.
   "accept cities/total --publish p --withhold w --tracked-outputs ignore",
   "audit public --rerun --allow-partial",
 ];
@@ -136,14 +136,14 @@ test.each(commandLines)("the released command line is accepted: %s", (line) => {
 });
 
 /** Reads a list with one line for each command: `evenly export --to=csv,jsonl --result --help`. */
-function readFlags(fixture: string) {
-  return fixtureLines(fixture).map((line) => {
+function readFlags(release: string) {
+  return fixtureLines(`${release}/flags.txt`).map((line) => {
     const [command = "", ...flags] = line.split(/ (?=--)/);
     return { command, flags: flags.filter((flag) => flag !== "--help") };
   });
 }
 
-const programCommands = ["flags.txt", "e06da01/flags.txt", "27229b4/flags.txt", "b01d19c/flags.txt"]
+const programCommands = ["0.2.0", "0.3.0", "0.4.0", "0.5.0"]
   .flatMap(readFlags)
   .filter(({ command }) => !command.startsWith("npm "));
 const commands = [
@@ -171,12 +171,12 @@ test.each(commandsWithFlags)(
 );
 
 test.each([
-  ["ebc0129", "flags.txt", 20],
-  ["e06da01", "e06da01/flags.txt", 20],
-  ["27229b4", "27229b4/flags.txt", 1],
-])("every npm script of release %s exists", (_, fixture, count) => {
+  ["0.2.0", 20],
+  ["0.3.0", 20],
+  ["0.4.0", 1],
+])("every npm script of release %s exists", (release, count) => {
   const { scripts } = JSON.parse(readFileSync("package.json", "utf8"));
-  const released = readFlags(fixture).flatMap(
+  const released = readFlags(release).flatMap(
     ({ command }) => /^npm run (.+)/.exec(command)?.[1] ?? [],
   );
   expect(released).toHaveLength(count);

@@ -11,13 +11,9 @@ beforeAll(() => {
   current = new Set(names.flatMap((name) => exportsOf(directoryOf(name))));
 });
 
-test.each([
-  ["ebc0129", "exports.txt"],
-  ["e06da01", "e06da01/exports.txt"],
-  ["27229b4", "27229b4/exports.txt"],
-])(
+test.each(["0.2.0", "0.3.0", "0.4.0"])(
   "the packed packages keep every command, entry point, value and type of release %s",
-  (_, fixture) => {
-    expect(fixtureLines(fixture).filter((line) => !current.has(line))).toEqual([]);
+  (release) => {
+    expect(fixtureLines(`${release}/exports.txt`).filter((line) => !current.has(line))).toEqual([]);
   },
 );

@@ -53,13 +53,13 @@ const stateReaders = {
   },
 };
 
-/** Share links that release ebc0129 created. `shows` is the page state that the link restored in that release. */
+/** Share links that release 0.2.0 created. `shows` is the page state that the link restored in that release. */
 const links: readonly {
   readonly kind: keyof typeof stateReaders;
   readonly name: string;
   readonly link: string;
   readonly shows: object;
-}[] = JSON.parse(fixtureText("share-links.json"));
+}[] = JSON.parse(fixtureText("0.2.0/share-links.json"));
 
 /** The workbench links with edits. */
 const variants = links.filter(({ kind, link }) => kind === "workbench" && !link.includes("#w1:n="));

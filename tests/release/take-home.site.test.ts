@@ -44,11 +44,11 @@ test("a rerun archive prints the digest of its original program only when a diff
   expect(rerun()).toMatchObject({ status: 1, stdout: expect.stringContaining(sha256) });
 });
 
-// An archive from release ebc0129 has its own rerun script and no program.json, so it cannot detect another build. It
+// An archive from release 0.2.0 has its own rerun script and no program.json, so it cannot detect another build. It
 // reports reworded output as a difference. The patterns below match that script's messages, which never change.
-test("a rerun archive from release ebc0129 runs the current program and gets the same verdicts", () => {
+test("a rerun archive from release 0.2.0 runs the current program and gets the same verdicts", () => {
   const { home: archiveDirectory, rerun } = install(
-    readFileSync(fixturePath("take-home-escrow.tgz")),
+    readFileSync(fixturePath("0.2.0/take-home-escrow.tgz")),
   );
   const { status, stdout, stderr } = rerun();
   expect(stderr).toBe("");
