@@ -1,10 +1,10 @@
-import { appendFileSync, symlinkSync } from "node:fs";
+import { appendFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { fixtureDump } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
 import { startPostgres } from "./support.ts";
-import { openYichusFixture } from "./yichus-fixture.ts";
+import { openYichusApplication, openYichusFixture } from "./yichus-fixture.ts";
 
 const installed = installedPackages("yichus");
 const openFixture = (name: string) => openYichusFixture(installed, `0.5.0/yichus/${name}`);
@@ -66,12 +66,7 @@ test.each([
 
 // Without --no-sandbox, these races need a machine on which bubblewrap works.
 describe("a scan of release 0.5.0", () => {
-  function openApplication() {
-    const fixture = openFixture("scan");
-    // The application imports pg.
-    symlinkSync(path.resolve("node_modules"), path.join(fixture.directory, "node_modules"));
-    return fixture;
-  }
+  const openApplication = () => openYichusApplication(installed, "0.5.0/yichus/scan");
 
   test("gives its stored result, with the same two broken routes", () => {
     // The options of scan.sh.

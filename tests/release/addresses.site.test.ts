@@ -7,7 +7,7 @@ import { base, listSiteFiles, readSiteFile } from "./support.ts";
 // For each English page or social card in the list, the Japanese version is checked too. A page that moves must leave
 // a redirect file at its old URL.
 
-test.each(["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"])(
+test.each(["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"])(
   "every page and file of release %s keeps its URL",
   (release) => {
     const listed = fixtureLines(`${release}/routes.txt`).flatMap((name) => [
@@ -28,9 +28,11 @@ test.each([
     `programs/${name}-0.1.0.tgz`,
     `programs/${name}-0.4.0.tgz`,
     `programs/${name}-0.5.0.tgz`,
+    `programs/${name}-0.6.0.tgz`,
   ]),
   "programs/bosatsu-0.4.0.vsix",
   "programs/bosatsu-0.5.0.vsix",
+  "programs/bosatsu-0.6.0.vsix",
 ])("%s is the current package, and stays in the checksum list", (released) => {
   const { version } = JSON.parse(readFileSync("package.json", "utf8"));
   const current = released.replace(/\d+\.\d+\.\d+/, version);

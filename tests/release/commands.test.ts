@@ -48,6 +48,8 @@ const yichusLines = [
   // Since 0.5.0.
   "admit rules.json --batch b.csv --database d --table t --abort-on-failure",
   "race --setup s --serve s --scan c --save races --ignore-table audit",
+  // Since 0.6.0.
+  "race --setup s --serve s --scan c --adapter django --port 8000",
 ];
 
 const [storageFlags, outputFlags] = ["--database d --data f", "--format json --result r"];
@@ -123,6 +125,9 @@ const receiptsLines = [
   // Since 0.4.0.
   "accept cities/total --publish p --withhold w --tracked-outputs ignore",
   "audit public --rerun --allow-partial",
+  // Since 0.6.0.
+  "init --site",
+  "audit https://example.org/ --wait 15",
 ];
 
 const commandLines = [
@@ -143,7 +148,7 @@ function readFlags(release: string) {
   });
 }
 
-const programCommands = ["0.2.0", "0.3.0", "0.4.0", "0.5.0"]
+const programCommands = ["0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"]
   .flatMap(readFlags)
   .filter(({ command }) => !command.startsWith("npm "));
 const commands = [
@@ -174,6 +179,7 @@ test.each([
   ["0.2.0", 20],
   ["0.3.0", 20],
   ["0.4.0", 1],
+  ["0.6.0", 1],
 ])("every npm script of release %s exists", (release, count) => {
   const { scripts } = JSON.parse(readFileSync("package.json", "utf8"));
   const released = readFlags(release).flatMap(

@@ -12,12 +12,14 @@ export async function restoreLedger({ run, directoryOf }: Installed, release: st
   onTestFinished(stop);
   psql(`create role ledger_app;\n${fixtureDump(`${release}/ledger/ledger.sql`)}`);
   const directory = copyOfFixture(`${release}/ledger`);
-  const evenly = (line: string) => {
+  const runEvenly = (line: string) => {
     const args = [...line.split(" "), "--database", url];
     const { status, stdout, stderr } = run("evenly", args, directory);
     expect(status, `evenly ${line}: ${stdout}${stderr}`).toBe(0);
-    return stdout;
+    return { stdout, stderr };
   };
+  const evenly = (line: string) => runEvenly(line).stdout;
+  const readMessages = (line: string) => runEvenly(line).stderr;
   // A restored dump has the transaction ids of another cluster.
   evenly("relay rebase");
 
@@ -51,5 +53,5 @@ export async function restoreLedger({ run, directoryOf }: Installed, release: st
   };
   const countJournals = (): number =>
     JSON.parse(evenly("verify-ledger --format json")).scanned.journals;
-  return { evenly, followSteps, retryCalls, countJournals };
+  return { evenly, readMessages, followSteps, retryCalls, countJournals };
 }

@@ -13,8 +13,10 @@ import { shellProgram } from "../../solver/shell-commands.ts";
 export { createTemporaryDirectory } from "../../lib/disk/cleanup-on-exit.ts";
 export { decodeFragment } from "../../site/islands/workbench/fragment.ts";
 export { getPackage, type PackageName } from "../packages/packed.ts";
+export { runScript, runWorkflow } from "../packages/pages-runner.ts";
 export { createSharedTab } from "../site/support/shared-tab.ts";
 export { setUpSite } from "../site/support/site-fixture.ts";
+export { serveSite } from "../site/support/static-server.ts";
 export { base, listSiteFiles, readSiteFile } from "../support/built-site.ts";
 
 export type ProgramName = "yichus" | "evenly" | "receipts";
