@@ -57,7 +57,7 @@ adds it only if both results agree.`,
   notes: `
 Type the command in the directory where you normally run it. To change a run,
 add it again with the same ID and all of its flags.`,
-  commonFlags: ["withhold", "reads", "env", "normalize", "exit"],
+  commonFlags: ["withhold", "reads", "env", "normalize", "exit", "recorded"],
   operands: {
     id: { description: "the run's ID, such as rides or cities/people" },
     command: { description: "the program and its arguments, after two dashes", isVariadic: true },
@@ -132,6 +132,12 @@ add it again with the same ID and all of its flags.`,
       description: "the time limit of each execution, instead of 300",
       range: [1, timeoutMax],
     },
+    recorded: {
+      description:
+        "keep one result, such as a timing; a deploy checks its inputs, and never reruns it",
+    },
+    network: { description: "with --recorded, let the command use the network" },
+    historical: { description: "with --recorded, keep the result even if its inputs change" },
   },
   run: async ({ id, command: argument, ...options }) =>
     (await import("./commands/add.ts")).addFromShell(id, argument, options),
@@ -207,6 +213,12 @@ versions, and resolves merge conflicts in the manifest.`,
       valueName: "mode",
       description: "whether to update and check the outputs in their places, from now on",
       choices: ["update", "ignore"],
+    },
+    record: { description: "execute the named recorded runs again" },
+    as: {
+      valueName: "kind",
+      description: "convert the named runs, and keep their accepted results without executing them",
+      choices: ["recorded", "historical", "rerun"],
     },
   },
   run: async ({ ids, preview, "tracked-outputs": trackedOutputs, ...choices }) =>

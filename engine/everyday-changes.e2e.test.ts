@@ -102,7 +102,7 @@ test("runs that lack a withheld input are unavailable only on request, and only 
   await added("a/count", "wc -l <sorted.csv");
   await acceptWith();
   runInProject("rm -r *.csv .receipts");
-  expect(await rerunReport()).toMatch(/^fail.*--allow-unavailable/s);
+  expect(await rerunReport()).toMatch(/^fail.*--as recorded/s);
   expect((await publishSite()).result).toBe(1);
   expect(await publishSite(true)).toEqual({
     result: 0,

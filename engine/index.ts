@@ -19,6 +19,7 @@ import {
   formatExplanation,
   formatTally,
   formatToolNotes,
+  needsExplanation,
 } from "./runs/report/report.ts";
 import { formatSandboxLines } from "./runs/report/sandbox-report.ts";
 import { rerunAll } from "./runs/rerun-all.ts";
@@ -65,7 +66,7 @@ export async function refresh(options: {
     mayLackWithheld: options.allowUnavailable === true,
   });
   await annotateUnavailable(comparisons);
-  const unsuccessful = comparisons.filter(({ verdict }) => verdict !== "good");
+  const unsuccessful = comparisons.filter(needsExplanation);
   if (!canPublish(comparisons)) {
     throw new ResultMismatchError(
       [formatTally(comparisons), ...unsuccessful.map(formatExplanation)].join("\n\n"),

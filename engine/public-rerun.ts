@@ -2,9 +2,9 @@ export type Outcome = {
   /**
    * `good`: identical to the accepted result. `bad`: differs from it. `fail`: did not finish as declared. `unknown`:
    * nothing has been accepted yet. `unavailable`: this machine lacks a requirement. `edited`: an input changed during
-   * development.
+   * development. `recorded`: a recorded run, which was checked against its digests and not executed.
    */
-  readonly verdict: "good" | "bad" | "fail" | "unknown" | "unavailable" | "edited";
+  readonly verdict: "good" | "bad" | "fail" | "unknown" | "unavailable" | "edited" | "recorded";
   /** Absent when no process was started. */
   readonly exitCode?: number;
   /** True when a cached result was used. */

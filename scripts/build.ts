@@ -61,7 +61,7 @@ await runAsScript(
     name: "build",
     description:
       "Executes the runs whose inputs, program or tools changed since the last build (in CI, every run) and compares their outputs with the accepted results. Then renders the site into dist/, together with the raw outputs, sources, schemas, manifest, checksums and audit.mjs.",
-    notes: `Nothing is rendered unless every run is good or unavailable. A run is
+    notes: `Nothing is rendered unless every run is good, recorded or unavailable. A run is
 unavailable when this machine lacks something that it requires; its pages then
 say that it did not run. The build also fails on a broken link, anchor or asset,
 a duplicate id, or a run that no page shows.
@@ -243,7 +243,7 @@ async function reportRuns(rerun: RerunResult): Promise<boolean> {
   await reportToWorkflow(rerun.comparisons);
   // The verdict "good" means that the run reproduced its accepted result.
   const failed = rerun.comparisons.filter(
-    ({ verdict }) => !["good", "unavailable"].includes(verdict),
+    ({ verdict }) => !["good", "unavailable", "recorded"].includes(verdict),
   );
   for (const comparison of failed) printLine(`\n${formatExplanation(comparison)}`);
   // `sameText` is true if the committed manifest is identical to the regenerated one.
@@ -261,7 +261,7 @@ async function reportRuns(rerun: RerunResult): Promise<boolean> {
 }
 
 async function installRequirements(runs: readonly RunComparison["run"][]): Promise<void> {
-  if (runs.some(needsPostgres)) await findOrInstallPostgres();
+  if (runs.some((run) => !run.recorded && needsPostgres(run))) await findOrInstallPostgres();
 }
 
 /** Lists the runs that this machine could not execute, with each reason once. */

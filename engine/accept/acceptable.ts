@@ -13,13 +13,20 @@ import {
 } from "../privacy/withheld-list.ts";
 import { expandPatterns } from "../privacy/withheld-patterns.ts";
 import { root } from "../project.ts";
-import type { RunComparison } from "../runs/comparison/compare.ts";
+import { isPassing, type RunComparison } from "../runs/comparison/compare.ts";
 import { withoutWithheldContent } from "../runs/comparison/withheld-content.ts";
 import { withInstalledTools } from "../runs/programs/tools.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
+import type { RunKind } from "./convert-runs.ts";
 
 /** The settings that `accept` records on request. */
-export type AcceptSettings = FileChoices & { readonly trackedOutputs?: Run["trackedOutputs"] };
+export type AcceptSettings = FileChoices & {
+  readonly trackedOutputs?: Run["trackedOutputs"];
+  /** Executes the named recorded runs again. */
+  readonly record?: boolean;
+  /** Converts the named runs, instead of accepting anything. */
+  readonly as?: RunKind | undefined;
+};
 
 /** Returns the part to accept with the user's settings, and with its withheld outputs marked. Throws `CannotRunError`. */
 export function withSettings(accepted: RerunResult, settings: AcceptSettings): RerunResult {
@@ -37,7 +44,9 @@ export function withSettings(accepted: RerunResult, settings: AcceptSettings): R
     trackedOutputs !== undefined && selected.has(run.id) ? { ...run, trackedOutputs } : run,
   );
   const byId = new Map(runs.map((run) => [run.id, run]));
-  for (const run of settings.publish.length > 0 ? runs : []) checkPublished(run, accepted, runs);
+  // The pipeline has checked the outputs that it executed, with the earlier settings.
+  for (const run of runs.filter(({ recorded }) => recorded || settings.publish.length > 0))
+    checkPublished(run, accepted, runs);
   const former = accepted.before.runs.filter((run) => getRunPolicy(run).propagatesWithholding);
   const published = [...settings.publish, ...choices.publish];
   const listed = withWithheldList({ ...after, runs }, former, published);
@@ -62,7 +71,7 @@ export function splitAcceptable(rerun: RerunResult): {
   readonly rejected: readonly RunComparison[];
 } {
   const isRejected = ({ run: measuredRun, verdict }: RunComparison) =>
-    verdict === "fail" || (verdict !== "unavailable" && !rerun.executions.has(measuredRun.id));
+    verdict === "fail" || (!isPassing(verdict) && !rerun.executions.has(measuredRun.id));
   const comparisons = rerun.comparisons.filter((each) => !isRejected(each));
   const runsById = new Map(
     comparisons.map(({ run: measuredRun }) => [measuredRun.id, measuredRun]),
@@ -70,7 +79,9 @@ export function splitAcceptable(rerun: RerunResult): {
   const executions = new Map([...rerun.executions].filter(([id]) => runsById.has(id)));
   const runs = rerun.before.runs.map((run) => {
     const measuredRun = executions.has(run.id) ? runsById.get(run.id) : undefined;
-    return measuredRun === undefined ? run : withInstalledTools(measuredRun);
+    if (measuredRun === undefined) return run;
+    // A recording has the versions that it was made with.
+    return measuredRun.recorded ? measuredRun : withInstalledTools(measuredRun);
   });
   return {
     accepted: { ...rerun, comparisons, executions, after: { ...rerun.after, runs } },

@@ -59,7 +59,7 @@ export function collectChanges(
   const changes: RunChange[] = [];
   for (const { run, verdict } of comparisons) {
     const execution = executions.get(run.id);
-    if (verdict === "good" || execution === undefined) continue;
+    if (verdict === "good" || verdict === "recorded" || execution === undefined) continue;
     changes.push({
       run,
       verdict,

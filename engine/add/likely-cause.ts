@@ -42,6 +42,9 @@ export async function findLikelyCause(
   ) {
     return "the absolute path of the working directory, which differs in each execution. Print relative paths; for make, pass --no-print-directory.";
   }
+  // The error of a failed download can vary too.
+  if (observation.accesses?.usedNetwork && execution.exitCode !== run.exitCode)
+    return listTracedCauses(observation).join("\nOr ");
   const untraced = { ...defaultSettings, withoutTracer: true };
   const again = { ...(await isolate(run)), undeclared: [] };
   if (compareWithObservation(toObservedResults(run, execution), run, again).length > 0) {
@@ -61,7 +64,7 @@ export async function findLikelyCause(
   }
   const causes = listTracedCauses(observation);
   if (causes.length > 0) return causes.join("\nOr ");
-  return "an environment variable (pass --env NAME), an undeclared file (pass --reads FILE), the network, git's history, or the clock.";
+  return "an environment variable (pass --env NAME), an undeclared file (pass --reads FILE), the network (pass --recorded --network), git's history, or the clock.";
 }
 
 /** Returns the files beside or above the project that the command looked for, and that its scratch copy lacked. */
@@ -112,7 +115,8 @@ function listTracedCauses({ accesses }: Observation): readonly string[] {
     .map(([file]) => file.replace(`${os.homedir()}${path.sep}`, "~/"));
   const usedGit = looksForGit(accesses) && findGitDirectory() !== undefined;
   return [
-    usedNetwork && "the network, which a run cannot use. Download the data into the project first.",
+    usedNetwork &&
+      "the network, which a run cannot use. Pass --recorded --network to keep this download, or download the data into the project first.",
     usedGit && "git's history, which a run cannot read. Write what it needs into a file.",
     outside.length > 0 &&
       `a file outside the project: ${outside.slice(0, shownNamesMax).join(", ")}. Copy it into the project, or pass --dependency for a directory of libraries.`,

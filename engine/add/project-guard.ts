@@ -24,8 +24,12 @@ type Context = { readonly snapshot: ProjectSnapshot; readonly warn: (line: strin
  * Watches the project during the executions of `add`; returns undefined if the sandbox protects it. The guard throws
  * `CannotRecordError` after it has restored the files that the command changed.
  */
-export function createProjectGuard(run: Run, warn: Context["warn"]): ProjectGuard | undefined {
-  if (hasBubblewrap()) return undefined;
+export function createProjectGuard(
+  run: Run,
+  warn: Context["warn"],
+  isBare = false,
+): ProjectGuard | undefined {
+  if (hasBubblewrap() && !isBare) return undefined;
   const snapshot = takeSnapshot(run.temporary ?? []);
   const context = { snapshot, warn };
   const guard: ExecutionGuard = async (execute, getAccesses) => {

@@ -24,6 +24,7 @@ import { createRunGraph } from "../runs/inputs/run-graph.ts";
 import { loadPrograms, type RunProvider } from "../runs/programs/provider.ts";
 import { findFilesOutsideProject, findLikelyCause, timesCause } from "./likely-cause.ts";
 import { createProjectGuard } from "./project-guard.ts";
+import { recordObserved } from "./record-run.ts";
 import { mayReadStandardInput, type StandardInput } from "./standard-input.ts";
 
 export type ProposalContext = {
@@ -39,7 +40,7 @@ export type ProposalContext = {
 export type Proposal = {
   readonly run: Run;
   readonly observation: Observation;
-  /** The isolated execution that gave the same results. */
+  /** The isolated execution that gave the same results, or the one that a recorded run keeps. */
   readonly execution: Execution;
 };
 
@@ -81,6 +82,11 @@ export async function proposeRun(
     };
     // The run's outputs are known now, and no glob may match them.
     const executor = { ...observer, view: graph.getView(declaredRun) };
+    if (requested.recorded) {
+      const observed = withLists(declaredRun, guessed);
+      const recording = await recordObserved(observed, observation, executor, { ...context, warn });
+      return { ...recording, observation };
+    }
     const result = await verifyOrAssume(withLists(declaredRun, guessed), observation, executor);
     const { run, execution, differences } = result;
     if (differences.length > 0) {

@@ -37,6 +37,9 @@ export type AddOptions = FileChoices & {
   readonly normalize: readonly string[];
   readonly tolerance: string | undefined;
   readonly timeout: number | undefined;
+  readonly recorded?: boolean;
+  readonly network?: boolean;
+  readonly historical?: boolean;
 };
 
 /** The flag behind each field that the manifest's schema can reject. */
@@ -80,6 +83,7 @@ export function createRequestedRun(
     ...(environment.length === 0 ? {} : { environment }),
     ...(normalize.length === 0 ? {} : { normalize: [...normalize] }),
     ...(tolerance === undefined ? {} : { tolerance }),
+    ...parseRecorded(options),
   };
   const run = withLists(withReads(baseRun, options, runs), {
     temporary: options.temporary.map((name) => toProjectPath(name, "--temporary")),
@@ -101,6 +105,18 @@ export function resolveInputChoices({ publish, withhold }: FileChoices): FileCho
     throw new CannotRunError(`add: ${name} cannot be an input. Read a copy of it.`);
   };
   return { publish: publish.map(resolveFile), withhold: withhold.map(resolveFile) };
+}
+
+function parseRecorded(options: AddOptions): Pick<Run, "recorded"> {
+  const { recorded, network, historical, tolerance } = options;
+  if (!recorded && (network || historical)) {
+    const flag = network ? "--network" : "--historical";
+    throw new CannotRunError(`add: ${flag} is only for a recorded run. Pass --recorded too.`);
+  }
+  if (!recorded) return {};
+  if (tolerance !== undefined)
+    throw new CannotRunError("add: a recorded result is never compared. Remove --tolerance.");
+  return { recorded: { ...(network && { network }), ...(historical && { historical }) } };
 }
 
 function withReads(run: Run, options: AddOptions, runs: readonly Run[]): Run {

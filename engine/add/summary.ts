@@ -85,9 +85,12 @@ function formatNotes(run: Run, { observation }: Proposal, runs: readonly Run[]):
 
 function formatProcessNotes({ run, observation, execution }: Proposal): readonly string[] {
   return [
+    run.recorded &&
+      `This is a recorded run: ${run.recorded.historical ? "its inputs may change" : "a deploy checks its inputs"}, and it is never rerun. To record it again: receipts accept ${run.id} --record`,
     run.modifiedInputs &&
       `The command modifies its input ${run.modifiedInputs.join(", ")}. It gets a private copy, and its changes are not results. If the file is only an output, add it again with --writes FILE.`,
-    execution.failsWhenTraced &&
+    !run.recorded &&
+      execution.failsWhenTraced &&
       "The command fails under strace, so it was executed without it, as with RECEIPTS_TRACE=0. Every rerun executes it again.",
     observation.hadLeftovers &&
       "The command left background processes, which were stopped. If they produce results, make the command wait for them.",

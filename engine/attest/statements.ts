@@ -34,7 +34,8 @@ function formatChecksums(subjects: readonly Subject[]): string {
   return sorted.map(({ name, sha256 }) => `${sha256}  ${name}\n`).join("");
 }
 
-/** Formats the verdicts as an in-toto test result (v0.1). A run that is unavailable on this machine is `warned`. */
+/** Formats the verdicts as an in-toto test result (v0.1). A run that is unavailable on this machine is `warned`.
+ * A recorded run was not tested, so it is in no list. */
 export function formatTestResult(
   { runs }: Manifest,
   comparisons: readonly RunComparison[],
@@ -46,11 +47,13 @@ export function formatTestResult(
   const warned = ids("unavailable");
   const predicate = {
     result: getOverallResult(failed.length, warned.length),
-    configuration: runs.flatMap(({ id, products }) =>
-      products.flatMap(({ name, digest, mediaType }) =>
-        digest === undefined ? [] : [{ name: `artifacts/${id}/${name}`, digest, mediaType }],
+    configuration: runs
+      .filter(({ recorded }) => !recorded)
+      .flatMap(({ id, products }) =>
+        products.flatMap(({ name, digest, mediaType }) =>
+          digest === undefined ? [] : [{ name: `artifacts/${id}/${name}`, digest, mediaType }],
+        ),
       ),
-    ),
     ...(url === null ? {} : { url }),
     passedTests: ids("good"),
     warnedTests: warned,

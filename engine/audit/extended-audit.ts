@@ -74,7 +74,8 @@ export async function runExtendedAudit(
   const scratch = createTemporaryDirectory(path.join(os.tmpdir(), "receipts-audit-"));
   try {
     const findings = await auditRuns({ copy, manifest, scratch }, options);
-    const shortfall = rerun && !allowPartial ? findRerunShortfall(findings) : [];
+    const isAllRecorded = manifest.runs.length > 0 && manifest.runs.every((run) => run.recorded);
+    const shortfall = rerun && !allowPartial && !isAllRecorded ? findRerunShortfall(findings) : [];
     const problems = [...report.problems, ...findings.problems, ...shortfall];
     const closedGaps: readonly Gap[] = [
       ...options.checks.map(({ gap }) => gap),
@@ -157,7 +158,10 @@ async function auditRuns(
 ): Promise<RunFindings> {
   const { copy, manifest, scratch } = audited;
   const { rerun, provider, checks } = options;
-  const programs = await loadPrograms(rerun ? manifest.runs : [], provider);
+  const programs = await loadPrograms(
+    manifest.runs.filter(({ recorded }) => rerun && !recorded),
+    provider,
+  );
   const requirements = provider.requirements();
   const checked: Problem[] = [];
   const reruns = new Map<Run, RunFindings>();
@@ -195,6 +199,11 @@ async function auditRerun(
     ...noFindings,
     notChecked: [{ gap: "rerun", sentence: `Whether ${run.id} reproduces: ${reason}.` }],
   });
+  if (run.recorded) {
+    log(`recorded ${run.id}`);
+    // "Not checked" lists recorded runs in every audit.
+    return noFindings;
+  }
   const withheld = run.materials.filter(isWithheld).map(({ name }) => name);
   if (withheld.length > 0) {
     log(`withheld ${run.id}`);

@@ -1,8 +1,10 @@
 import path from "node:path";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { type AcceptSettings, splitAcceptable, withSettings } from "../accept/acceptable.ts";
 import { collectChanges } from "../accept/changes.ts";
+import { convertRuns, type RunKind } from "../accept/convert-runs.ts";
 import { applyCopyPlan, planCopies } from "../accept/copy-updates.ts";
 import { formatFilesToCommit } from "../accept/files-to-commit.ts";
 import { checkNotFiltered } from "../accept/filtered-files.ts";
@@ -10,6 +12,7 @@ import { checkNotIgnored } from "../accept/ignored-files.ts";
 import { formatChangesMarkdown } from "../accept/markdown.ts";
 import { checkMarkedFiles } from "../accept/marked-files.ts";
 import { renderChangesPage } from "../accept/page.ts";
+import { recordAgain } from "../accept/record-again.ts";
 import { formatOutputWarnings } from "../accept/warnings.ts";
 import { resolveManifest } from "../merge/resolve-manifest.ts";
 import { createEditGuard } from "../ownership/edit-file.ts";
@@ -23,6 +26,7 @@ import { readProjectManifest, saveManifest } from "../runs/manifest/manifest-fil
 import { withManifestLock } from "../runs/manifest/manifest-lock.ts";
 import { loadProjectProvider, type RunProvider } from "../runs/programs/provider.ts";
 import { findToolChanges } from "../runs/programs/tools.ts";
+import { settleRecording } from "../runs/recorded/recordings.ts";
 import { formatExplanation, formatFindings, formatProgressLine } from "../runs/report/report.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
 import { rerunAll } from "../runs/rerun-all.ts";
@@ -62,7 +66,21 @@ export async function acceptProject(
 
 /** Executes the named runs, or all, accepts their results and reports the changes. Returns the exit code. */
 export function accept(ids: readonly string[], options: Options): Promise<number> {
-  return withManifestLock(() => acceptRuns(ids, options));
+  const kind = options.settings?.as;
+  return withManifestLock(() => (kind ? convert(ids, kind, options) : acceptRuns(ids, options)));
+}
+
+async function convert(
+  ids: readonly string[],
+  kind: RunKind,
+  { provider, previewOnly, settings = noSettings }: Options,
+): Promise<number> {
+  const { record, trackedOutputs, publish, withhold } = settings;
+  if (previewOnly || record || trackedOutputs || publish.length + withhold.length > 0)
+    throw new CannotRunError("accept: --as takes no other flag. Run two commands.");
+  const file = await readProjectManifest();
+  await convertRuns(selectNamed(ids, file.manifest.runs, "--as"), kind, file, provider);
+  return 0;
 }
 
 async function acceptRuns(
@@ -70,7 +88,12 @@ async function acceptRuns(
   { provider, previewOnly, settings = noSettings }: Options,
 ): Promise<number> {
   const checkUnedited = createEditGuard(manifestPath);
+  if (settings.record) {
+    const { runs } = (await readProjectManifest()).manifest;
+    await recordAgain(selectNamed(ids, runs, "--record"), runs, provider);
+  }
   const rerun = await rerunAll({
+    isAccepting: true,
     provider,
     only: (id) => ids.length === 0 || ids.includes(id),
     twice: true,
@@ -90,16 +113,18 @@ async function acceptRuns(
     printLine(`\nNothing was accepted. See ${pagePath} for the changes.`);
     return reportRejected(rejected);
   }
-  const changed = comparisons.filter(({ verdict }) => verdict !== "unknown" && verdict !== "good");
-  for (const each of changed) printLine(`\n${formatFindings(each, getLabel(each))}`);
+  const changed = comparisons.filter(
+    ({ verdict }) => verdict !== "unknown" && verdict !== "good" && verdict !== "recorded",
+  );
+  for (const each of changed.filter(({ run }) => !run.recorded))
+    printLine(`\n${formatFindings(each, getLabel(each))}`);
   const executed = measured.after.runs.filter(({ id }) => executions.has(id));
   for (const line of formatNewlyWithheld(executed, after.runs)) printLine(line);
   for (const line of formatOutputWarnings({ ...accepted, before: after })) printLine(line);
   checkUnedited();
   saveResults(accepted);
-  for (const { run } of measured.comparisons.filter((each) => executions.has(each.run.id))) {
-    for (const change of findToolChanges(run)) printLine(`${run.id}: recorded ${change}`);
-  }
+  for (const { run } of measured.comparisons.filter((each) => executions.has(each.run.id)))
+    finishRun(run);
   const { stale, errors, warnings } = await checkMarkedFiles(accepted, { write: true });
   for (const message of [...stale, ...warnings]) printLine(message);
 
@@ -110,6 +135,24 @@ async function acceptRuns(
   if (saved.length > 0) printLine(formatFilesToCommit(saved, after.runs));
   for (const message of errors) printError(message);
   return Math.max(reportRejected(rejected), errors.length > 0 ? 1 : 0);
+}
+
+function finishRun(run: Run): void {
+  if (run.recorded) settleRecording(run);
+  else for (const change of findToolChanges(run)) printLine(`${run.id}: recorded ${change}`);
+}
+
+/** Returns the runs for a flag that never applies to all. Throws `CannotRunError`. */
+function selectNamed(ids: readonly string[], runs: readonly Run[], flag: string): readonly Run[] {
+  if (ids.length === 0)
+    throw new CannotRunError(
+      `accept: ${flag} needs the ID of a run. Usage: receipts accept ID ${flag}`,
+    );
+  return [...new Set(ids)].map((id) => {
+    const run = runs.find((each) => each.id === id);
+    if (run !== undefined) return run;
+    throw new CannotRunError(`accept: unknown run ${id}. See ${manifestPath} for the run IDs.`);
+  });
 }
 
 /** Returns the word for a run's verdict. When accepting, a new or changed result is no failure. */

@@ -28,6 +28,8 @@ import { readProjectManifest, saveManifest } from "../runs/manifest/manifest-fil
 import { withManifestLock } from "../runs/manifest/manifest-lock.ts";
 import { findProgram } from "../runs/programs/program.ts";
 import { loadProjectProvider } from "../runs/programs/provider.ts";
+import { describeRecording } from "../runs/recorded/provenance.ts";
+import { deleteRecording, saveRecording } from "../runs/recorded/recordings.ts";
 import { formatCommand } from "../runs/report/format-command.ts";
 import { UnavailableError } from "../runs/requirements.ts";
 import { rerunAll } from "../runs/rerun-all.ts";
@@ -102,7 +104,10 @@ async function addRun(
   checkArtifacts([run], runs);
   const published = [...choices.publish, ...runChoices.publish];
   const listed = withWithheldList({ ...manifest, runs }, replaced, published);
-  saveManifest(withListedChoices(listed, choices, root));
+  const saved = withListedChoices(listed, choices, root);
+  for (const entry of saved.runs.filter((each) => each.id === id))
+    replaceRecording(entry, proposal);
+  saveManifest(saved);
   if (former) printLine(`replaced ${id}, which was: ${formatCommand(former)}`);
   for (const line of formatRunSummary(run, proposal, runs)) printLine(line);
   for (const [name, vanished] of renamed)
@@ -126,6 +131,11 @@ async function addRun(
     `\nReview its results in ${artifactsDirectory}/${id}/. Then accept them: receipts accept ${id}`,
   );
   return 0;
+}
+
+function replaceRecording(entry: Run, { execution }: Proposal): void {
+  if (entry.recorded) saveRecording(entry, describeRecording(entry, execution), execution);
+  else deleteRecording(entry);
 }
 
 async function proposeOrReject(requested: Run, project: ProposalContext): Promise<Proposal> {

@@ -4,7 +4,7 @@ import { manifestPath } from "../project.ts";
 import type { RunComparison } from "../runs/comparison/compare.ts";
 import { readManifest, readProjectManifest } from "../runs/manifest/manifest-file.ts";
 import { loadProjectProvider } from "../runs/programs/provider.ts";
-import { formatExplanation, formatProgressLine } from "../runs/report/report.ts";
+import { formatExplanation, formatProgressLine, needsExplanation } from "../runs/report/report.ts";
 import { findReaders, findStaleRuns, rerunEdited } from "../watch/rerun-edited.ts";
 import { watchFiles } from "../watch/watch-files.ts";
 
@@ -13,9 +13,9 @@ export async function dev(): Promise<number> {
   const provider = await loadProjectProvider();
   const printComparison = (comparison: RunComparison) => {
     printLine(
-      comparison.verdict === "good"
-        ? formatProgressLine(comparison)
-        : `\n${formatExplanation(comparison)}\n`,
+      needsExplanation(comparison)
+        ? `\n${formatExplanation(comparison)}\n`
+        : formatProgressLine(comparison),
     );
   };
   const { manifest } = await readProjectManifest();

@@ -6,6 +6,7 @@ import { manifestPath } from "../project.ts";
 import { withSettingsOf } from "../runs/inputs/kept-settings.ts";
 import { readProjectManifest, saveManifest } from "../runs/manifest/manifest-file.ts";
 import { withManifestLock } from "../runs/manifest/manifest-lock.ts";
+import { deleteRecording } from "../runs/recorded/recordings.ts";
 
 /** Removes runs from the manifest, with their accepted files and artifacts. Returns the exit code. */
 export function remove(ids: readonly string[]): Promise<number> {
@@ -25,6 +26,7 @@ async function removeRuns(ids: readonly string[]): Promise<number> {
   const runs = withSettingsOf(removed, remaining);
   // The manifest identifies the files, so it changes last: an interrupted command can be repeated.
   const kept = removed.flatMap((run) => removeRunFiles(run, runs));
+  for (const run of removed) deleteRecording(run);
   saveManifest(withWithheldList({ ...manifest, runs }, removed));
   for (const { id } of removed) printLine(`removed  ${id}`);
   for (const file of new Set(kept)) printLine(`kept     ${file} (changed since receipts wrote it)`);

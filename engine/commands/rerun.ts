@@ -20,6 +20,7 @@ import {
   formatTally,
   formatToolNotes,
   formatUnavailableError,
+  needsExplanation,
   reportToWorkflow,
 } from "../runs/report/report.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
@@ -68,7 +69,7 @@ export async function rerunProject(only: string | undefined, flags: RerunFlags):
   const { comparisons, report } = rerun;
   if (save !== undefined) await saveShard(save, rerun);
   if (builder !== undefined) await writeFile(builder, encodeBuilders(describeThisBuilder(rerun)));
-  const unsuccessful = comparisons.filter(({ verdict }) => verdict !== "good");
+  const unsuccessful = comparisons.filter(needsExplanation);
   for (const each of unsuccessful) log(`\n${formatExplanation(each)}`);
   await reportToWorkflow(comparisons);
   log(`\n${formatTally(comparisons)}`);

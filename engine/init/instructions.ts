@@ -117,7 +117,9 @@ function describeInstall(project: SiteProject): readonly string[] {
 }
 
 /** Names the files, tools and secrets that the workflows need, but that a clone lacks. */
-function describeMissingInClones({ directory, packageFile, runs }: SiteProject): readonly string[] {
+function describeMissingInClones(project: SiteProject): readonly string[] {
+  const { directory, packageFile } = project;
+  const runs = project.runs.filter(({ recorded }) => !recorded);
   const archives = ownPackages
     .map((name) => findArchive(packageFile, name) ?? "..")
     .filter((name) => !isWithin(name, ".."));

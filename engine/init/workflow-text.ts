@@ -139,7 +139,7 @@ function renderDefaults({ repository, directory }: SiteProject): string {
 function renderToolSteps({ runs, entries }: SiteProject): string {
   const comment = "\n      # Install any other tools and libraries of your runs here.";
   const python = runs
-    .flatMap(({ tools = [] }) => tools)
+    .flatMap(({ tools = [], recorded }) => (recorded ? [] : tools))
     .find(({ name }) => /^python3?$/.test(name));
   if (python === undefined && !entries.includes("requirements.txt")) return comment;
   const [version = "3"] = /^[\d.]+$/.exec(python?.version ?? "") ?? [];

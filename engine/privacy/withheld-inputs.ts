@@ -1,9 +1,11 @@
 import {
   getManifestVersion,
+  isWithheld,
   type Manifest,
   type Run,
   type RunOutput,
 } from "@receipts/formats/engine/manifest.ts";
+import { isSecret } from "./credentials.ts";
 import { findWithheldFiles } from "./withheld-files.ts";
 
 type Input = Run["materials"][number];
@@ -55,7 +57,15 @@ export function toPublicManifest({ runs: pinned }: Manifest, root: string): Mani
       ),
     }),
   }));
-  return { schema: getManifestVersion({ runs }), runs };
+  return { schema: getManifestVersion({ runs }), runs: runs.map(withoutPrivateSeal) };
+}
+
+/** A seal covers the digests of withheld files and secrets, so it would confirm a guess as well as they would. */
+function withoutPrivateSeal(run: Run): Run {
+  const files = [...run.materials, ...run.products, ...run.byproducts];
+  if (!run.recorded || !(files.some(isWithheld) || run.environment?.some(isSecret))) return run;
+  const { seal: _, ...recorded } = run.recorded;
+  return { ...run, recorded };
 }
 
 export function hasPublishSetting(name: string, runs: readonly Run[]): boolean {

@@ -23,7 +23,10 @@ export function createExecutionReport(
     startedOn: startedOn.toISOString(),
     finishedOn: new Date().toISOString(),
     runner: describeRunner(),
-    tools: listToolVersions(after.runs, packages),
+    tools: listToolVersions(
+      after.runs.filter(({ recorded }) => !recorded),
+      packages,
+    ),
     runs: after.runs.flatMap(({ id }) => {
       const execution = executions.get(id);
       if (execution === undefined) return [];

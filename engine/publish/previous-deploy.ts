@@ -167,6 +167,7 @@ export function appendToHistory(
   facts: DeployFacts,
 ): DeployHistory {
   const products = new Map(after.runs.map((run) => [run.id, run.products]));
+  const recorded = after.runs.filter((run) => run.recorded).length;
   const { deploys } = previous?.history ?? noHistory;
   return {
     ...noHistory,
@@ -177,7 +178,8 @@ export function appendToHistory(
         ...facts,
         verdicts: {
           good: after.runs.length - unavailable.size,
-          unavailable: unavailable.size,
+          unavailable: unavailable.size - recorded,
+          ...(recorded > 0 && { recorded }),
         },
         changed: diff.runs.flatMap(({ id, change, changes }) => {
           const isResult = changes.some(({ part }) => part !== "material");

@@ -152,7 +152,16 @@ function createVolatileFiles(
       log: execution.runner.log,
     },
   );
-  const crate = formatRoCrate(after, execution, {
+  // The copy has only the digest of an input that has changed since a historical run read it.
+  const withPublishedInputs = (run: Run): Run => ({
+    ...run,
+    materials: run.materials.map((input) =>
+      !run.recorded || isWithheld(input) || unavailable.get(run.id)?.materials.has(input.name)
+        ? input
+        : { ...input, publish: "digest" },
+    ),
+  });
+  const crate = formatRoCrate({ ...after, runs: after.runs.map(withPublishedInputs) }, execution, {
     name: own.name,
     versions: getProgramVersions(after.runs),
     own: [...own.files.keys()],

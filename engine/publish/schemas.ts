@@ -10,6 +10,7 @@ import {
   manifestV4Schema,
   manifestV5Schema,
   manifestV6Schema,
+  manifestV7Schema,
 } from "@receipts/formats/engine/manifest.ts";
 import { rerunReportSchema } from "@receipts/formats/engine/rerun-report.ts";
 import { indexSchemasByName, renderJsonSchemas } from "@receipts/formats/json/published-schema.ts";
@@ -21,6 +22,7 @@ const manifestSchemas = {
   "receipts.manifest/4": manifestV4Schema,
   "receipts.manifest/5": manifestV5Schema,
   "receipts.manifest/6": manifestV6Schema,
+  "receipts.manifest/7": manifestV7Schema,
 };
 
 /** Returns the JSON Schemas of the documents in every published copy, by path. */

@@ -6,7 +6,7 @@ import { formatPath } from "../ownership/owned-directory.ts";
 import { listReplacedFiles } from "../ownership/publish-target.ts";
 import { findWithheldDigests } from "../privacy/withheld-files.ts";
 import { root } from "../project.ts";
-import { getOutputFiles } from "../runs/execution/execution.ts";
+import { type Execution, getOutputFiles, type RunOutputs } from "../runs/execution/execution.ts";
 import { getContentDigest, getFirstBytes } from "../runs/inputs/content.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
 import { UnusableFileError } from "../unusable-file.ts";
@@ -22,7 +22,7 @@ const emptyDigest = sha256(Buffer.alloc(0));
 export function checkWithheldCopies(
   top: string,
   copy: string,
-  { after, executions }: Pick<RerunResult, "after" | "executions">,
+  { after, executions, unavailable }: Pick<RerunResult, "after" | "executions" | "unavailable">,
   published: ReadonlyMap<string, Buffer>,
 ): readonly string[] {
   const withheld = findWithheldDigests(after.runs, root);
@@ -31,7 +31,7 @@ export function checkWithheldCopies(
   const findOriginal = (digests: readonly string[]) =>
     digests.flatMap((digest) => (digest === emptyDigest ? [] : (withheld.get(digest) ?? [])))[0];
   const findText = createTextFinder(
-    readWithheldFiles(executions, withheld),
+    readWithheldFiles([...executions.values(), ...unavailable.values()], withheld),
     [...published].flatMap(([name, bytes]) =>
       /^(?:artifacts|sources)\//.test(name) && mayHaveText(bytes) ? [bytes] : [],
     ),
@@ -88,11 +88,11 @@ function formatUnsearched(files: readonly string[], reason: string): readonly st
 
 /** Returns the content of the withheld files by name, or the start of a large one. `withheld` has their names by digest. */
 function readWithheldFiles(
-  executions: RerunResult["executions"],
+  results: readonly (RunOutputs & Pick<Execution, "materials">)[],
   withheld: ReadonlyMap<string | undefined, string>,
 ): ReadonlyMap<string, Buffer> {
   const files = new Map<string, Buffer>();
-  for (const execution of executions.values()) {
+  for (const execution of results) {
     for (const content of [
       ...execution.materials.values(),
       ...getOutputFiles(execution).values(),

@@ -18,6 +18,8 @@ import { MissingWithheldError } from "./inputs/read-inputs.ts";
 import { resolveRun } from "./inputs/resolve-run.ts";
 import { type RunGraph, withProducers } from "./inputs/run-graph.ts";
 import { loadPrograms, type ProgramSet, type RunProvider } from "./programs/provider.ts";
+import { findWithholdingRecording } from "./recorded/check-inputs.ts";
+import { checkRecordedRun, type RecordedContext } from "./recorded/check-recorded.ts";
 import { type RecordContext, recordResult } from "./report/artifacts.ts";
 import { getUnavailableVerdict, UnavailableError } from "./requirements.ts";
 
@@ -33,17 +35,35 @@ export type Pipeline = {
 
 type PipelineOptions = ExecutionContext &
   RecordContext &
+  RecordedContext &
   Pipeline & {
-    readonly manifestText: string;
     readonly reuse?: boolean;
     /** Called before a run is executed. */
     readonly onStarted?: (id: string) => void;
   };
 
-/** Takes one run through the stages: inputs, cache, execution, discovery, comparison and report. */
+/**
+ * Takes one run through the stages: inputs, cache, execution, discovery, comparison and report. For a recorded run, a
+ * check of its digests replaces all but the last.
+ */
 export async function processRun(entry: Run, pipeline: PipelineOptions): Promise<RunResult> {
+  const compared = entry.recorded
+    ? checkRecordedRun(entry, pipeline)
+    : await reproduceRun(entry, pipeline);
+  const result = finishComparison(compared, pipeline);
+  recordResult(entry, result, pipeline);
+  return result;
+}
+
+async function reproduceRun(entry: Run, pipeline: PipelineOptions): Promise<RunResult> {
   const { graph, cache, manifestText } = pipeline;
   const resolved = resolveRun(entry, graph);
+  for (const input of resolved.run.materials) {
+    const producer = findWithholdingRecording(input, graph);
+    if (producer === undefined) continue;
+    const reason = `reads ${input.name}, a withheld output of the recorded run ${producer.id}, which a deploy does not have. Add it again with --recorded, or publish that output`;
+    return compareRun(resolved, { verdict: "fail", reason }, manifestText);
+  }
   const cached = pipeline.reuse ? cache.get(resolved) : undefined;
   let result = cached && compareRun(resolved, cached, manifestText);
   // The machine may have caused a cached failure, by a timeout or a full disk, so that run is executed again.
@@ -55,8 +75,6 @@ export async function processRun(entry: Run, pipeline: PipelineOptions): Promise
     pipeline.onStarted?.(entry.id);
     result = compareRun(resolved, await executeAndDiscover(resolved.run, pipeline), manifestText);
   }
-  result = finishComparison(result, pipeline);
-  recordResult(entry, result, pipeline);
   return result;
 }
 
@@ -103,7 +121,10 @@ export async function openPipeline(
   ids: Iterable<string> = graph.runs.map(({ id }) => id),
 ): Promise<Pipeline> {
   const runs = withProducers(ids, graph);
-  const programs = await loadPrograms(runs, provider);
+  const programs = await loadPrograms(
+    runs.filter(({ recorded }) => !recorded),
+    provider,
+  );
   return {
     runs,
     graph,

@@ -20,6 +20,8 @@ export type RerunOptions = Pick<ExecutionContext, "twice" | "elsewhere" | "mayLa
   readonly reuse?: boolean;
   /** An execution that has just happened, which counts as cached. */
   readonly known?: readonly [Run, Execution];
+  /** Whether `accept` is to save the results. */
+  readonly isAccepting?: boolean;
   readonly onStarted?: (id: string) => void;
   readonly onCompared?: (comparison: RunComparison) => void;
 };

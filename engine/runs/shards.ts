@@ -24,6 +24,7 @@ import { type OutputReader, readInputs } from "./inputs/read-inputs.ts";
 import { createRunGraph } from "./inputs/run-graph.ts";
 import { readManifest } from "./manifest/manifest-file.ts";
 import { getRunOptions } from "./manifest/run-options.ts";
+import { checkRecordedRun } from "./recorded/check-recorded.ts";
 import { createRerunResult, type RerunResult } from "./report/rerun-result.ts";
 import { readSandboxes } from "./report/sandbox-report.ts";
 
@@ -58,6 +59,7 @@ export async function saveShard(
   const { inputs: withheld, outputs } = findWithheldFiles(before.runs, root);
   const write = new Map<string, Buffer>();
   for (const [id, execution] of executions) {
+    if (before.runs.some((run) => run.id === id && run.recorded)) continue;
     const files = getOutputFiles(execution);
     // An empty stream discloses nothing.
     const secret = [...(outputs.get(id)?.keys() ?? [])].find(
@@ -106,13 +108,19 @@ export async function joinShards(
   const { readOutput } = graph;
   const redact = createRedactor(graph);
   const getPlaces = createPlaceFinder(file.manifest.runs);
-  for (const entry of file.manifest.runs) {
+  const compareSaved = async (entry: Run): Promise<RunResult> => {
     const run = withAssumedInputs(entry, graph.getCurrent(entry));
     const execution = await readExecution(run, saved, readOutput);
-    const compared = compareWithEntry(entry, run, execution, file.text);
-    const comparison = redact(checkCopies(compared, execution, getPlaces));
+    return { comparison: compareWithEntry(entry, run, execution, file.text), execution };
+  };
+  for (const entry of file.manifest.runs) {
+    const result = entry.recorded
+      ? checkRecordedRun(entry, { graph, manifestText: file.text })
+      : await compareSaved(entry);
+    const outputs = result.execution ?? result.accepted;
+    const comparison = redact(checkCopies(result.comparison, outputs, getPlaces));
     onCompared(comparison);
-    results.push({ comparison, execution });
+    results.push({ ...result, comparison });
   }
   return createRerunResult(results, file);
 }

@@ -21,14 +21,16 @@ import { getRunOptions } from "./manifest/run-options.ts";
 import { openPipeline, type Pipeline } from "./pipeline.ts";
 import type { ProgramSet, RunProvider } from "./programs/provider.ts";
 import { findToolChanges } from "./programs/tools.ts";
+import { checkRecordedRun } from "./recorded/check-recorded.ts";
 import { formatFinding } from "./report/report.ts";
 import { UnavailableError } from "./requirements.ts";
 
 /**
  * `current`: the cached execution matches the accepted result. `stale`: `rerun` would fail. `unverified`: the
- * inputs are the accepted ones, but this machine has no execution of the run as it is now.
+ * inputs are the accepted ones, but this machine has no execution of the run as it is now. `recorded`: a
+ * recorded run passes the check of its digests.
  */
-export const runStates = ["current", "stale", "unverified"] as const;
+export const runStates = ["current", "stale", "unverified", "recorded"] as const;
 
 type RunStatus = {
   readonly id: string;
@@ -42,16 +44,40 @@ export async function getRunStatuses({ manifest, text }: ManifestFile, provider:
   const pipeline = await openPipeline(graph, provider);
   const statuses = new Map<string, RunStatus>();
   await runInDependencyOrder(manifest.runs, graph, async (run) => {
-    const own = getStatus(resolveRun(run, graph), pipeline, text);
+    const own = run.recorded
+      ? getRecordedStatus(run, pipeline, text)
+      : getStatus(resolveRun(run, graph), pipeline, text);
     // A run is not known to be current while a run that it reads from is not.
     const producers = graph.getProducers(run.id).flatMap((id) => statuses.get(id) ?? []);
     const pending = producers
-      .filter(({ state }) => state !== "current")
+      .filter(({ state }) => state !== "current" && state !== "recorded")
       .map(({ id, state }) => `reads from ${id}, which is ${state}`);
     const state = own.state === "current" && pending.length > 0 ? "unverified" : own.state;
     statuses.set(run.id, { id: run.id, state, reasons: [...own.reasons, ...pending] });
   });
   return manifest.runs.flatMap(({ id }) => statuses.get(id) ?? []);
+}
+
+function getRecordedStatus(
+  run: Run,
+  pipeline: Pipeline,
+  manifestText: string,
+): Omit<RunStatus, "id"> {
+  const { comparison, accepted } = checkRecordedRun(run, { ...pipeline, manifestText });
+  const { verdict, findings } = pipeline.redact(comparison);
+  const copies = describeStaleCopies(run, accepted?.products ?? new Map(), pipeline);
+  const state = verdict === "recorded" && copies.length === 0 ? "recorded" : "stale";
+  return { state, reasons: [...findings.map(formatFinding), ...copies] };
+}
+
+function describeStaleCopies(
+  run: Run,
+  products: ReadonlyMap<string, Buffer>,
+  { getPlaces }: Pipeline,
+): readonly string[] {
+  return findDifferingCopies(run, products, getPlaces)
+    .filter((copy) => isStale(copy) && !isRefreshable(copy))
+    .map((copy) => `output ${copy.name}: ${describeStaleCopy(copy)}`);
 }
 
 function getStatus(resolved: ResolvedRun, pipeline: Pipeline, text: string): Omit<RunStatus, "id"> {
@@ -69,13 +95,8 @@ function getStatus(resolved: ResolvedRun, pipeline: Pipeline, text: string): Omi
   }
   const cached = missing === undefined ? pipeline.cache.get(resolved) : undefined;
   const { products } = cached?.execution ?? readAcceptedFiles(entry).outputs;
-  const copies = findDifferingCopies(entry, products, pipeline.getPlaces).filter(
-    (copy) => isStale(copy) && !isRefreshable(copy),
-  );
-  if (copies.length > 0) {
-    const reasons = copies.map((copy) => `output ${copy.name}: ${describeStaleCopy(copy)}`);
-    return { state: "stale", reasons: [...reasons, ...notes] };
-  }
+  const copies = describeStaleCopies(entry, products, pipeline);
+  if (copies.length > 0) return { state: "stale", reasons: [...copies, ...notes] };
   if (cached === undefined) {
     const reason =
       getRunOptions(entry).isTraced && findInstalledTracer() === undefined

@@ -10,7 +10,7 @@ const shownColumnsMax = 160;
 
 /** The fix for outputs that differ between executions. */
 export const variationAdvice =
-  "Seed random numbers, and print timings to standard error. Or allow the difference with `--normalize REGEX`, `--tolerance 1e-9` or, for a log file, `--temporary PATH` (the manifest has fields of the same names).";
+  "Seed random numbers, and print timings to standard error. Or allow the difference with `--normalize REGEX`, `--tolerance 1e-9` or, for a log file, `--temporary PATH` (the manifest has fields of the same names). For a benchmark or a download, pass `--recorded` or `--recorded --network` to `add`: the result is then kept, and never rerun.";
 
 /**
  * Replaces the matches of a run's patterns in a text output; of a pattern with a group, only the first group. In a
@@ -50,14 +50,23 @@ export function isEquivalent(
   );
 }
 
-/** Returns the first lines in which two outputs differ, as `-` and `+` lines. */
-export function formatDifferingLines(one: Buffer, other: Buffer): readonly string[] {
+/** Returns the first lines in which two outputs differ, as `-` and `+` lines. Skips those within the tolerance. */
+export function formatDifferingLines(
+  one: Buffer,
+  other: Buffer,
+  run: Pick<Run, "tolerance"> = {},
+): readonly string[] {
   if (!isText(one) || !isText(other)) {
     return [`binary files of ${one.length} and ${other.length} bytes`];
   }
   const [left, right] = [one.toString().split("\n"), other.toString().split("\n")];
+  const isSame = (before: string | undefined, after: string | undefined) =>
+    before === after ||
+    (before !== undefined &&
+      after !== undefined &&
+      isEquivalent(run, Buffer.from(before), Buffer.from(after)));
   const differing = (left.length > right.length ? left : right).flatMap((_, at) =>
-    left[at] === right[at] ? [] : [at],
+    isSame(left[at], right[at]) ? [] : [at],
   );
   const lines = differing.slice(0, shownLinesMax).flatMap((at) => {
     const [before, after] = [left[at] ?? "", right[at] ?? ""];

@@ -14,6 +14,7 @@ import {
 import { readManifest } from "../runs/manifest/manifest-file.ts";
 import { openPipeline, processRun } from "../runs/pipeline.ts";
 import type { RunProvider } from "../runs/programs/provider.ts";
+import { checkRecordedRun } from "../runs/recorded/check-recorded.ts";
 import { readLastReport, writeArtifacts, writeVerdicts } from "../runs/report/artifacts.ts";
 import { toRunReport } from "../runs/report/rerun-result.ts";
 
@@ -60,6 +61,10 @@ export async function showAcceptedResults(ids: ReadonlySet<string>): Promise<Rea
   const shown = new Map<Run, RunOutputs>();
   const skipped = { verdict: "unavailable", reason: "not executed yet" } as const;
   await runInDependencyOrder(withProducers(ids, graph), graph, async (run) => {
+    if (run.recorded) {
+      const checked = checkRecordedRun(run, { graph, manifestText: text });
+      return graph.setOutputs(run, checked.accepted?.products);
+    }
     const { comparison, accepted } = compareRun(resolveRun(run, graph), skipped, text);
     const outputs = comparison.verdict === "unavailable" ? accepted : undefined;
     graph.setOutputs(run, outputs?.products);
@@ -74,7 +79,8 @@ export async function showAcceptedResults(ids: ReadonlySet<string>): Promise<Rea
 
 /** Turns `bad` into `edited` if an input changed, since another result is then expected. */
 function asEdited(comparison: RunComparison): RunComparison {
-  const { verdict, findings } = comparison;
+  const { run, verdict, findings } = comparison;
+  if (run.recorded) return comparison;
   const isEdited = verdict === "bad" && findings.some(({ part }) => part === "material");
   return isEdited ? { ...comparison, verdict: "edited" } : comparison;
 }

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { decodeManifest, type Manifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import {
   createFileChange,
@@ -64,7 +65,8 @@ function findRunChange(
         )
       : compareFile({ path: getAcceptedPath(run, name), by: "places", digests, commit }),
   );
-  if (inputs.length === 0 && results.length === 0) return undefined;
+  const isRecordedAnew = !isDeepStrictEqual(before?.recorded, after?.recorded);
+  if (inputs.length === 0 && results.length === 0 && !isRecordedAnew) return undefined;
   return { run, verdict: before === undefined ? "unknown" : "bad", inputs, outputs: results };
 }
 

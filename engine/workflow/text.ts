@@ -2,6 +2,7 @@ import type { Verdict } from "@receipts/formats/engine/manifest.ts";
 import type { RunChange } from "../accept/changes.ts";
 import { formatChangeTally } from "../accept/headlines.ts";
 import { escapeMarkdown, formatCode, formatRunMarkdown, truncate } from "../accept/markdown.ts";
+import { needsExplanation } from "../runs/report/report.ts";
 
 // Writes a pull request's results as Markdown that fits into a comment or a step summary.
 
@@ -31,13 +32,13 @@ type SizeLimit = {
 
 /** The most runs that a list names. */
 const namedMax = 20;
+/** Further recorded results are counted, so that the comment stays within its size limit. */
+const recordedNamedMax = 200;
 const messageMax = 300;
 
 /** Returns whether there is something that a reviewer has to see. */
 export function needsComment({ runs, changes }: PullRequestResults): boolean {
-  return (
-    !Array.isArray(changes) || changes.length > 0 || runs.some(({ verdict }) => verdict !== "good")
-  );
+  return !Array.isArray(changes) || changes.length > 0 || runs.some(needsExplanation);
 }
 
 /** Formats the results as Markdown within a size limit. The last line names the omitted runs. */
@@ -48,9 +49,13 @@ export function formatResults(
   const { changes, projectPath } = results;
   const heading = projectPath === "." ? "## Results" : `## Results in ${formatCode(projectPath)}`;
   const sandbox = (results.sandbox ?? []).map((line) => escapeMarkdown(truncate(line, messageMax)));
-  const head = [heading, ...formatVerdicts(results), ...sandbox, formatChangesLine(changes)].join(
-    "\n\n",
-  );
+  const head = [
+    heading,
+    ...formatVerdicts(results),
+    ...sandbox,
+    formatChangesLine(changes),
+    ...formatRecordedChanges(results),
+  ].join("\n\n");
   const runs = "unknown" in changes ? [] : changes;
   const shown: string[] = [head];
   const omitted: string[] = [];
@@ -71,10 +76,14 @@ export function formatResults(
 }
 
 function formatVerdicts({ commit, runs }: PullRequestResults): readonly string[] {
-  const unsuccessful = runs.filter(({ verdict }) => verdict !== "good");
-  const notRun = runs.filter(({ verdict }) => verdict === "unavailable").length;
-  const suffix = notRun === 0 ? "" : `; ${notRun} not run`;
-  const ran = `At ${commit.slice(0, 7)}, ${runs.length - unsuccessful.length} of ${runs.length} runs match their accepted results${suffix}.`;
+  const unsuccessful = runs.filter(needsExplanation);
+  const count = (expected: Verdict) => runs.filter(({ verdict }) => verdict === expected).length;
+  const [notRun, recorded] = [count("unavailable"), count("recorded")];
+  const suffix = [
+    notRun === 0 ? "" : `; ${notRun} not run`,
+    recorded === 0 ? "" : `; ${recorded} recorded, and not rerun`,
+  ].join("");
+  const ran = `At ${commit.slice(0, 7)}, ${count("good")} of ${runs.length} runs match their accepted results${suffix}.`;
   const lines = unsuccessful.slice(0, namedMax).map(({ id, verdict, findings: [first] }) => {
     const reason =
       first === undefined
@@ -85,6 +94,23 @@ function formatVerdicts({ commit, runs }: PullRequestResults): readonly string[]
   const rest = unsuccessful.length - lines.length;
   if (rest > 0) lines.push(`- and ${rest} more`);
   return lines.length === 0 ? [ran] : [ran, lines.join("\n")];
+}
+
+/** Names the recorded results that are new or changed. No rerun checks them, so only a reviewer can. */
+function formatRecordedChanges({ runs, changes }: PullRequestResults): readonly string[] {
+  const lines = ("unknown" in changes ? [] : changes)
+    .filter(({ run }) => run.recorded && runs.some(({ id }) => id === run.id))
+    .map(
+      ({ run, verdict }) =>
+        `- **${verdict === "unknown" ? "new" : "changed"}** ${formatCode(run.id)}`,
+    );
+  if (lines.length === 0) return [];
+  const rest = lines.length - recordedNamedMax;
+  const list = [...lines.slice(0, recordedNamedMax), ...(rest > 0 ? [`- and ${rest} more`] : [])];
+  return [
+    "These recorded results are the author's word, because no check reruns them:",
+    list.join("\n"),
+  ];
 }
 
 function formatChangesLine(changes: PullRequestResults["changes"]): string {

@@ -10,6 +10,7 @@ import {
   manifestV4Schema,
   manifestV5Schema,
   manifestV6Schema,
+  manifestV7Schema,
 } from "./engine/manifest.ts";
 import { rerunReportSchema } from "./engine/rerun-report.ts";
 import { sandboxesSchema } from "./engine/sandboxes.ts";
@@ -70,6 +71,7 @@ export const documentSchemas: ReadonlyMap<string, z.core.$ZodType> = indexSchema
   manifestV4Schema,
   manifestV5Schema,
   manifestV6Schema,
+  manifestV7Schema,
   paidSchema,
   parkedSchema,
   raceSchema,

@@ -64,8 +64,8 @@ const sharedInEngine = ["!**/audit/standalone/**", "!../{png,requirements,variat
 // biome-ignore format: one group per line
 const engineOrder = [
   "paths", "git", "ownership", "merge", "privacy", "results", "markdown",
-  "runs/manifest", "runs/inputs", "runs/programs", "runs/execution", "runs/discovery", "runs/cache", "runs/comparison", "runs/report", "runs",
-  "watch", "accept", "add", "init", "attest", "audit", "publish", "commands", "workflow", "entry-points",
+  "runs/manifest", "runs/inputs", "runs/programs", "runs/execution", "runs/discovery", "runs/cache", "runs/comparison", "runs/recorded", "runs/report", "runs",
+  "watch", "add", "accept", "init", "attest", "audit", "publish", "commands", "workflow", "entry-points",
 ];
 const engineOrderMessage = `${engineMessage} Its directories import each other only in the order of engineOrder in scripts/checks/import-rules.ts.`;
 const deniedInRace = [

@@ -32,7 +32,8 @@ export function openRunQueue(pages: LivePages): RunQueue {
     const report = (comparison: RunComparison) => {
       pending.delete(comparison.run.id);
       printLine(formatProgressLine(comparison));
-      if (comparison.verdict !== "good") printLine(`\n${formatExplanation(comparison)}\n`);
+      if (comparison.verdict !== "good" && comparison.verdict !== "recorded")
+        printLine(`\n${formatExplanation(comparison)}\n`);
       if (comparison.verdict === "fail") failed.push(comparison);
     };
     await rerunEdited(ids, runtimeProvider, report, signal);

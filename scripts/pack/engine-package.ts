@@ -14,6 +14,7 @@ export async function buildEnginePackage(): Promise<NpmPackage> {
       "quick-start",
       "site",
       "inputs",
+      "recorded",
       "markdown",
       "recipes",
       "teams",

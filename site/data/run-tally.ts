@@ -9,6 +9,7 @@ export type RunTally = {
   /** The number of runs that reproduced their accepted output. */
   readonly good: number;
   readonly notRun: number;
+  readonly recorded: number;
   readonly mark: "good" | "unavailable" | "bad";
 };
 
@@ -16,7 +17,12 @@ export type RunTally = {
 export function tallyRuns(runs: readonly { readonly verdict: Verdict }[]): RunTally {
   const count = (expectedVerdict: Verdict) =>
     runs.filter(({ verdict }) => verdict === expectedVerdict).length;
-  const counts = { all: runs.length, good: count("good"), notRun: count("unavailable") };
-  if (counts.good + counts.notRun < counts.all) return { ...counts, mark: "bad" };
+  const counts = {
+    all: runs.length,
+    good: count("good"),
+    notRun: count("unavailable"),
+    recorded: count("recorded"),
+  };
+  if (counts.good + counts.notRun + counts.recorded < counts.all) return { ...counts, mark: "bad" };
   return { ...counts, mark: counts.notRun > 0 ? "unavailable" : "good" };
 }

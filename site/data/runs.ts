@@ -8,5 +8,5 @@ export const getRun = getRunById;
 
 /** Returns whether all of these runs were executed for this build. If not, a page must not claim that they ran. */
 export function wereExecuted(...ids: readonly string[]): boolean {
-  return ids.every((id) => getRun(id).verdict !== "unavailable");
+  return ids.every((id) => getRun(id).verdict !== "unavailable" && !getRun(id).run.recorded);
 }

@@ -22,6 +22,8 @@ export async function listSourcePages(): Promise<readonly SourcePage[]> {
   const runs = new Map<string, readonly Run[]>();
   for (const path of [...formerlyQuoted, ...(await listQuotedFiles())]) runs.set(path, []);
   for (const { run } of getRuns()) {
+    // A recorded run's inputs can change or disappear, so they get no lasting address.
+    if (run.recorded) continue;
     for (const { name } of run.materials) runs.set(name, [...(runs.get(name) ?? []), run]);
   }
   return [...runs].map(([path, fileRuns]) => ({ path, runs: fileRuns }));

@@ -1,3 +1,5 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { expect, onTestFinished, test } from "vitest";
 import { psql } from "../../scripts/install/test-programs.ts";
 import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
@@ -41,6 +43,23 @@ test.for(["inputs", "publishing"])(
       `docs/ja/receipts/${name}.md`,
     ]),
 );
+
+test("docs/receipts/recorded.md records a benchmark and a download with the packed package", async () => {
+  // The guide's commands block this process, so the server needs its own.
+  const script = `const server = require("node:http").createServer((_, response) => response.end("day,rides\\n1,40\\n"));
+    server.listen(0, "127.0.0.1", () => console.log(String(server.address().port)));`;
+  const server = spawn(process.execPath, ["-e", script]);
+  onTestFinished(() => void server.kill());
+  const [port] = await once(server.stdout, "data");
+  checkQuickStart(
+    await getPackage("receipts"),
+    "docs/receipts/recorded.md",
+    ["docs/ja/receipts/recorded.md"],
+    {
+      variables: { RIDES_URL: `http://127.0.0.1:${Number(port)}/rides.csv` },
+    },
+  );
+});
 
 test("docs/interleave/quick-start.md works from the packed package and shows the real output", async () =>
   checkQuickStart(await getPackage("yichus"), "docs/interleave/quick-start.md", [

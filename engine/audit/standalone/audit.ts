@@ -11,6 +11,7 @@ import { findFigures, isHtml, type PageFigure } from "./find-figures.ts";
 import { addManifestClaims, getManifestSchema, readRuns } from "./manifest.ts";
 import { executionName, manifestName } from "./names.ts";
 import { listGaps, listInexactGaps, listWithheldGaps } from "./not-checked.ts";
+import { listRecordedGaps, withoutChangedInputs } from "./recorded.ts";
 import { type AuditReport, addProblem, statusOf, type Trusted } from "./report.ts";
 import { openSite } from "./site.ts";
 import type { TrustedDigests } from "./trusted-digests.ts";
@@ -48,9 +49,12 @@ export async function audit(
   report.manifest = await sha256Of(manifest);
   const runs = readRuns(manifest, report);
   report.runs = runs.length;
+  const recorded = runs.filter((run) => run.recorded).length;
+  if (recorded > 0) report.recorded = recorded;
 
   const claims: Claims = new Map();
-  addManifestClaims(runs, getManifestSchema(manifest), claims);
+  const published = await withoutChangedInputs(copy, runs);
+  addManifestClaims(published, getManifestSchema(manifest), claims);
   report.heldByManifest = [...claims.values()].filter((each) =>
     each.some(({ sha256 }) => sha256 !== undefined),
   ).length;
@@ -77,6 +81,7 @@ export async function audit(
   await findExtraFiles(copy, claims, report, pagesListed);
 
   report.notChecked.push(
+    ...listRecordedGaps(runs, published),
     ...listWithheldGaps(runs),
     ...listInexactGaps(runs),
     ...listGaps(copy, report, pagesListed),

@@ -79,7 +79,7 @@ function compareExitCodes(
 ): void {
   const codes = new Map(toObjectList(execution["runs"]).map(({ id, exitCode }) => [id, exitCode]));
   const reasons = new Map(toObjectList(execution["notRun"]).map(({ id, reason }) => [id, reason]));
-  for (const { id, exitCode } of runs) {
+  for (const { id, exitCode } of runs.filter(({ recorded }) => !recorded)) {
     if (reasons.has(id) && !codes.has(id)) {
       const message = `Whether ${id} reproduces: this build did not run it (${reasons.get(id)}) and published its accepted outputs.`;
       report.notChecked.push({ gap: "not run", sentence: message });

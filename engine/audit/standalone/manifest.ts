@@ -23,6 +23,8 @@ export type ManifestRun = {
   requires: string[];
   /** Whether outputs are normalized, or compared within a tolerance. */
   isInexact?: true;
+  /** Present if the result was recorded by the publisher, and no build reproduces it. */
+  recorded?: { historical: boolean };
   /** The worker that repeats the run in a browser. */
   worker?: string;
 };
@@ -61,7 +63,6 @@ export function readRuns(bytes: Uint8Array, report: AuditReport): ManifestRun[] 
 
 function parseRun(run: JsonObject, schema: string): ManifestRun | undefined {
   const { id, exitCode, directory } = run;
-  const { worker } = Object(run["browser"]);
   const [inputs, outputs, streams] = [run["materials"], run["products"], run["byproducts"]];
   if (!Array.isArray(inputs) || !Array.isArray(outputs) || !Array.isArray(streams))
     return undefined;
@@ -93,8 +94,18 @@ function parseRun(run: JsonObject, schema: string): ManifestRun | undefined {
     byproducts,
     requires: toStringList(run["requires"]),
     ...(toStringList(run["normalize"]).length > 0 || "tolerance" in run ? { isInexact: true } : {}),
-    ...(typeof worker === "string" ? { worker } : {}),
+    ...parseRepetition(run),
   };
+}
+
+/** A recorded run is never repeated, even if it names a worker. */
+function parseRepetition({
+  recorded,
+  browser,
+}: JsonObject): Pick<ManifestRun, "recorded" | "worker"> {
+  if (recorded) return { recorded: { historical: Object(recorded).historical === true } };
+  const { worker } = Object(browser);
+  return typeof worker === "string" ? { worker } : {};
 }
 
 function isWithheld(file: unknown): file is { name: string } {

@@ -9,6 +9,7 @@ export const manifestSchemas = [
   "receipts.manifest/4",
   "receipts.manifest/5",
   "receipts.manifest/6",
+  "receipts.manifest/7",
 ] as const;
 export const executionSchema = "receipts.execution/1";
 export const siteLinkName = "receipts-site.json";

@@ -70,7 +70,7 @@ export function listWithheldGaps(runs: readonly ManifestRun[]): NotChecked[] {
 /** Lists the runs whose outputs need not be identical to the published ones. */
 export function listInexactGaps(runs: readonly ManifestRun[]): NotChecked[] {
   return runs
-    .filter(({ isInexact }) => isInexact)
+    .filter(({ isInexact, recorded }) => isInexact && !recorded)
     .map(({ id }) => ({
       gap: "inexact",
       sentence: `Whether ${id} gives identical bytes: its outputs are normalized or compared within a tolerance. See its entry in ${manifestName}.`,

@@ -13,8 +13,9 @@ const cleanLines: Readonly<Record<Trusted, string>> = {
 /** Returns the report as text: what was read, each problem, and what was not checked. */
 export function auditText(report: AuditReport): string {
   const { place: location, runs, files, bytes, problems, notChecked, signatures, status } = report;
+  const recorded = report.recorded === undefined ? "" : ` (${report.recorded} recorded)`;
   const lines = [
-    `${location}: ${runs} ${runs === 1 ? "run" : "runs"}, ${files} files, ${Math.round(bytes / 1024)} kB read`,
+    `${location}: ${runs} ${runs === 1 ? "run" : "runs"}${recorded}, ${files} files, ${Math.round(bytes / 1024)} kB read`,
     ...formatCoverage(report),
   ];
   for (const { predicateType, signer, commit, files: signed } of signatures) {
@@ -38,7 +39,7 @@ export function auditText(report: AuditReport): string {
   if (notChecked.length > 0) lines.push("", "Not checked:");
   for (const { sentence: message } of notChecked) lines.push(`- ${message}`);
   const verdicts = [cleanLines[report.trusted], `${wrong.length} found`, "audit incomplete"];
-  const reran = report.reran === undefined ? "" : `reran ${report.reran} of ${runs}\n`;
+  const reran = report.reran === undefined ? "" : `reran ${report.reran} of ${runs}${recorded}\n`;
   return `${lines.join("\n")}\n\n${verdicts[status]}\n${reran}`;
 }
 

@@ -27,6 +27,7 @@ export type Gap =
   | "dotfile"
   | "kept by the host"
   | "not run"
+  | "recorded"
   | "withheld"
   | "inexact"
   | "skipped";
@@ -68,6 +69,8 @@ export type AuditReport = {
   problems: Problem[];
   notChecked: NotChecked[];
   signatures: Signature[];
+  /** The number of recorded runs among `runs`, if there are any. */
+  recorded?: number;
   /** The number of runs that were executed again. Present only if a rerun was requested. */
   reran?: number;
 };

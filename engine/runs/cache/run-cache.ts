@@ -81,7 +81,7 @@ export function openRunCache(programs: ProgramSet, graph: RunGraph): RunCache {
       // A rerun that reuses no result reuses no digest either.
       for (const [file, known] of unloaded.splice(0)) knownDigests.set(file, known);
       const entry = entries.get(run.id);
-      if (entry === undefined) return undefined;
+      if (entry === undefined || run.recorded) return undefined;
       const { machine = "", project = [], state } = entry.footprint ?? {};
       const needsFootprint = getRunOptions(run).isTraced && !fresh.has(run.id);
       if (needsFootprint && state !== getState(run, machine, project)) return undefined;
@@ -98,6 +98,7 @@ export function openRunCache(programs: ProgramSet, graph: RunGraph): RunCache {
       }
     },
     set(run, execution) {
+      if (run.recorded) return;
       const { exitCode, sandbox, software, undeclared, materials, usage, footprint } = execution;
       const key = computeKey(run, materials, programs);
       const digests = [...getOutputFiles(execution)].map(([name, bytes]) => [name, sha256(bytes)]);
@@ -112,6 +113,8 @@ export function openRunCache(programs: ProgramSet, graph: RunGraph): RunCache {
       entry.footprint = { machine, project, state: getState(run, machine, project) };
     },
     save() {
+      // A run that is converted back must execute.
+      for (const { id, recorded } of graph.runs) if (recorded) entries.delete(id);
       const used = new Set([...entries.values()].map(({ footprint }) => footprint?.machine));
       const digests = [...unloaded, ...knownDigests];
       const saved = {

@@ -35,7 +35,7 @@ import { findPointerInputs, lfsPointerProblem } from "./lfs-pointers.ts";
 export type RunResult = {
   readonly comparison: RunComparison;
   readonly execution?: Execution;
-  /** For a run that this machine cannot execute: the reason, its inputs and its accepted outputs. */
+  /** For a recorded run, or one that this machine cannot execute: the reason, its inputs and its accepted outputs. */
   readonly accepted?: RunOutputs & Pick<UnavailableRun, "reason" | "materials">;
 };
 

@@ -43,6 +43,8 @@ export function compareExecution(
   execution: Execution,
   manifestText: string,
 ): RunComparison {
+  // Only this function gives the verdict `good`.
+  if (run.recorded) throw new Error(`${run.id} is a recorded run, which is never reproduced`);
   const ran = { run: withDigests(run, execution), exitCode: execution.exitCode };
 
   const failures = findFailures(run, execution);
@@ -62,6 +64,11 @@ export function compareExecution(
   }));
   const findings = locate([...inputs, ...outputs], run, manifestText);
   return { ...ran, verdict: findings.length === 0 ? "good" : "bad", findings };
+}
+
+/** Returns whether a verdict lets the accepted result be published. Only `good` means that it was reproduced. */
+export function isPassing(verdict: Verdict): boolean {
+  return verdict === "good" || verdict === "unavailable" || verdict === "recorded";
 }
 
 /** Returns whether a run has a file without an accepted digest. */
@@ -145,7 +152,8 @@ export function compareSecondExecution(
   const findings: RerunFinding[] = [...getOutputFiles(first)].flatMap(([file, bytes]) => {
     const other = others.get(file) ?? Buffer.of();
     if (isEquivalent(comparison.run, bytes, other)) return [];
-    if (getRunOptions(comparison.run).isTraced) return [createVariationFinding(file, bytes, other)];
+    if (getRunOptions(comparison.run).isTraced)
+      return [createVariationFinding(comparison.run, file, bytes, other)];
     const { line, ...differences } = findDifferences(bytes, other);
     const message = `differs at line ${line} in a second execution with a different directory, time zone, locale and listing order`;
     const digests = { accepted: sha256(bytes), actual: sha256(other) };
@@ -162,10 +170,15 @@ export function compareSecondExecution(
   return { ...comparison, verdict: "fail", findings: [...comparison.findings, ...findings] };
 }
 
-function createVariationFinding(file: string, first: Buffer, second: Buffer): RerunFinding {
+function createVariationFinding(
+  run: Run,
+  file: string,
+  first: Buffer,
+  second: Buffer,
+): RerunFinding {
   const lines = [
     "differs in a second execution with a different time zone and locale:",
-    ...formatDifferingLines(first, second),
+    ...formatDifferingLines(first, second, run),
     variationAdvice,
   ];
   return createFinding("product", file, lines.join("\n    "));
@@ -229,7 +242,7 @@ export function findChangedOutputs(run: Run, outputs: RunOutputs): readonly Chan
 }
 
 /** Points each finding without a source at the manifest line that names its file. */
-function locate(findings: readonly RerunFinding[], run: Run, text: string): RerunFinding[] {
+export function locate(findings: readonly RerunFinding[], run: Run, text: string): RerunFinding[] {
   return findings.map((each) => {
     const source = each.source ?? {
       path: manifestPath,

@@ -10,7 +10,7 @@ import type { Execution } from "../execution/execution.ts";
 import { getKindOnDisk } from "../inputs/project-view.ts";
 import { isSamePicture } from "../png.ts";
 import { isEquivalent, normalizeOutput } from "../variation.ts";
-import { createFinding, type RunComparison } from "./compare.ts";
+import { createFinding, isPassing, type RunComparison } from "./compare.ts";
 import { findDifferences } from "./differences.ts";
 import { findWriteBan, isShared, type Place, type Places } from "./output-places.ts";
 
@@ -65,14 +65,14 @@ export function isRefreshable({ state, file, bytes }: DifferingCopy): boolean {
   return state === "ignored" && bytes !== undefined && wasPlaced(file, bytes);
 }
 
-/** Turns `good` and `unavailable` into `bad` if a copy is stale, unless it can be refreshed. */
+/** Turns a passing verdict into `bad` if a copy is stale, unless it can be refreshed. */
 export function checkCopies(
   comparison: RunComparison,
   outputs: Outputs | undefined,
   getPlaces: () => Places,
 ): RunComparison {
   const { run, verdict } = comparison;
-  if (outputs === undefined || (verdict !== "good" && verdict !== "unavailable")) return comparison;
+  if (outputs === undefined || !isPassing(verdict)) return comparison;
   const stale = findDifferingCopies(run, outputs.products, getPlaces).filter(isStale);
   // A placeholder of `normalize` would show on the page, or break the file.
   const written = run.normalize ? outputs.rawProducts : outputs.products;

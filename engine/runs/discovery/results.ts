@@ -25,9 +25,10 @@ export function findResultDifferences(
   return [...new Set([...left.keys(), ...right.keys()])].flatMap((name) => {
     const [before, after] = [left.get(name), right.get(name)];
     if (before === undefined || after === undefined) return [`${name} was written only once`];
-    if (isEquivalent(run, before, after)) return [];
+    // The outputs of a recorded run may vary.
+    if (run.recorded || isEquivalent(run, before, after)) return [];
     if (differsOnlyInFileTimes(before, after, latestSeconds)) return [];
-    return [`${name} differs:`, ...indent(formatDifferingLines(before, after))];
+    return [`${name} differs:`, ...indent(formatDifferingLines(before, after, run))];
   });
 }
 

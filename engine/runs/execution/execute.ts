@@ -13,6 +13,7 @@ import { readInputs } from "../inputs/read-inputs.ts";
 import { listProgramFiles, type Program } from "../programs/program.ts";
 import { normalizeOutput } from "../variation.ts";
 import { checkTrackedLinks } from "./changed-links.ts";
+import { findDiskDirectory } from "./disk-directory.ts";
 import type { Execution } from "./execution.ts";
 import { createLaunch } from "./launch.ts";
 import { findRefusedFiles } from "./private-copies.ts";
@@ -86,7 +87,8 @@ export async function executeInWorkspace(
   program: Program,
   settings: ExecutionSettings,
 ): Promise<WorkspaceResult> {
-  const scratch = resolveRealPath(createTemporaryDirectory(path.join(os.tmpdir(), "receipts-")));
+  const parent = settings.isBare ? findDiskDirectory() : os.tmpdir();
+  const scratch = resolveRealPath(createTemporaryDirectory(path.join(parent, "receipts-")));
   let refused: readonly string[];
   try {
     const workspace = createWorkspace({ scratch, run, program, settings }, layout);

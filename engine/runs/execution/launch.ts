@@ -33,7 +33,10 @@ export function createLaunch(workspace: Workspace): Command & { readonly sandbox
   const environment = getEnvironment(workspace, isRestricted);
   const profile = chooseProfile(workspace, isRestricted);
   // An untrusted run that may start servers never executes without its sandbox.
-  if (!(options.allowsServers && !settings.isTrusted) && !hasBubblewrap(profile)) {
+  if (
+    !(options.allowsServers && !settings.isTrusted) &&
+    (settings.isBare || !hasBubblewrap(profile))
+  ) {
     const sandbox = isRestricted ? "node" : "none";
     return { argv, environment, sandbox, ...(tracer && { findLeftovers }) };
   }
@@ -66,6 +69,7 @@ function getEnvironment(workspace: Workspace, isRestricted: boolean): Command["e
       ...settings.environment,
       ...getFixedVariables(settings, path.join(visible.scratch, scratchNames.matplotlibrc)),
       PWD: visible.directory,
+      ...(settings.isBare && { TMPDIR: createTemporarySpace(workspace) }),
       // A published manifest must not be able to read the variables of whoever audits it.
       ...getVariableValues(run, settings.inputDirectory === undefined ? process.env : {}),
       ...settings.variables,
@@ -80,6 +84,12 @@ function getEnvironment(workspace: Workspace, isRestricted: boolean): Command["e
   const PATH = [...first, system.PATH].join(path.delimiter);
   // Python would leave undeclared compiled modules beside their sources.
   return { ...base, ...system, PATH, PYTHONDONTWRITEBYTECODE: "1" };
+}
+
+function createTemporarySpace({ scratch }: Workspace): string {
+  const directory = path.join(scratch, "tmp");
+  mkdirSync(directory);
+  return directory;
 }
 
 function chooseProfile(

@@ -22,6 +22,8 @@ export type ExecutionSettings = {
   readonly times?: "real" | "reversed";
   /** Executes an observed run untraced, even where strace works. */
   readonly withoutTracer?: boolean;
+  /** Executes a recorded run on disk and without bubblewrap, whose temporary directory is in memory. */
+  readonly isBare?: boolean;
   /** The directory of a published copy's inputs, in place of the project. */
   readonly inputDirectory?: string;
   /** Provides the inputs that other runs write. By default they are read like the others. */

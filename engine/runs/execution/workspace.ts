@@ -82,7 +82,7 @@ export function createWorkspace(request: WorkspaceRequest, layout: WorkspaceLayo
   const options = getRunOptions(run);
   const { isTraced } = options;
   const name = isTraced ? "project" : settings.directoryName;
-  const base = isTraced && hasBubblewrap() ? fixedScratch : scratch;
+  const base = isTraced && usesBubblewrap(settings) ? fixedScratch : scratch;
   const [copy, home] = [path.join(base, name), path.join(base, "home")];
   const libraries = layout.readOnly.filter((each) => fs.existsSync(getDependencyPath(each)));
   const inHome = libraries.filter(isInHome);
@@ -116,6 +116,10 @@ export function createWorkspace(request: WorkspaceRequest, layout: WorkspaceLayo
 export function getFileIdentity(file: string): string {
   const { ino, size, mtimeMs } = fs.statSync(file);
   return `${ino}:${size}:${mtimeMs}`;
+}
+
+function usesBubblewrap({ isBare }: ExecutionSettings): boolean {
+  return !isBare && hasBubblewrap();
 }
 
 function usesTracer({ withoutTracer }: ExecutionSettings): boolean {
@@ -163,7 +167,7 @@ function keepOutermost(names: readonly string[]): readonly string[] {
 
 function stageFiles(workspace: Workspace, layout: WorkspaceLayout): void {
   const { copy, readOnly, mounts, copies, options, settings } = workspace;
-  const canMount = options.isTraced && hasBubblewrap();
+  const canMount = options.isTraced && usesBubblewrap(settings);
   const isShown = (name: string) => readOnly.some((directory) => isWithin(name, directory));
   for (const name of readOnly) {
     if (canMount) mounts.set(name, resolveRealPath(inRoot(name)));

@@ -32,7 +32,7 @@ export function readInputs(
   );
   if (missing !== undefined && run.observed) {
     throw new MissingWithheldError(
-      `needs the withheld input ${missing.name}, which is missing. Provide the file, or publish with --allow-unavailable. If it was renamed or is no longer read, repeat: receipts add ${run.id} -- COMMAND`,
+      `needs the withheld input ${missing.name}, which is missing. Provide the file. To deploy without it, run this where the file is: receipts accept ${run.id} --as recorded. If it was renamed or is no longer read, repeat: receipts add ${run.id} -- COMMAND`,
     );
   }
   return new Map(

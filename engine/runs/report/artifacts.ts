@@ -48,8 +48,8 @@ export function replaceArtifacts(rerun: RerunResult): void {
   checkArtifacts(rerun.before.runs, rerun.before.runs);
   clearArtifacts(rerun.before.runs);
   for (const { run } of rerun.comparisons) {
-    const execution = rerun.executions.get(run.id);
-    if (execution !== undefined) writeArtifacts(run, execution);
+    const outputs = rerun.executions.get(run.id) ?? rerun.unavailable.get(run.id);
+    if (outputs !== undefined) writeArtifacts(run, outputs);
   }
   writeReports(rerun);
 }

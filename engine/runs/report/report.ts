@@ -1,10 +1,10 @@
 import path from "node:path";
-import { isWithheld, verdicts } from "@receipts/formats/engine/manifest.ts";
+import { isWithheld, type Verdict, verdicts } from "@receipts/formats/engine/manifest.ts";
 import type { RerunFinding, RerunReport } from "@receipts/formats/engine/rerun-report.ts";
 import { escapeHtml } from "@receipts/formats/text/escape-html.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { getProjectPathInRepository } from "../../git/git.ts";
-import { isAboutLineEndings, type RunComparison } from "../comparison/compare.ts";
+import { isAboutLineEndings, isPassing, type RunComparison } from "../comparison/compare.ts";
 import { isAboutUnwritableCopy } from "../comparison/output-copies.ts";
 import { findToolChanges } from "../programs/tools.ts";
 import { formatCommand } from "./format-command.ts";
@@ -37,9 +37,14 @@ export function formatRunCounts(order: readonly string[], states: readonly strin
   return [formatCount(states.length, "run"), ...parts].join(", ");
 }
 
-/** Returns whether every run is good or unavailable. A deploy has no unavailable runs: there they fail. */
+/** Returns whether every run is good, recorded or unavailable. A deploy has no unavailable runs: there they fail. */
 export function canPublish(comparisons: readonly RunComparison[]): boolean {
-  return comparisons.every(({ verdict }) => verdict === "good" || verdict === "unavailable");
+  return comparisons.every(({ verdict }) => isPassing(verdict));
+}
+
+/** Returns whether a verdict is one that the user does not expect. */
+export function needsExplanation({ verdict }: { readonly verdict: Verdict }): boolean {
+  return verdict !== "good" && verdict !== "recorded";
 }
 
 /** Returns the error for a command that needs every run to be executed; undefined if none is unavailable. */
@@ -68,7 +73,9 @@ export function formatProgressLine(
 ): string {
   const { run, exitCode } = comparison;
   const ended = exitCode === undefined ? "not run" : `exit ${exitCode}`;
-  return `${label.padEnd(8)} ${run.id.padEnd(width)} ${ended}  ${formatDigests(comparison).join("  ")}`;
+  const aged = comparison.verdict === "recorded" ? comparison.findings.length : 0;
+  const notes = aged === 0 ? [] : [`(${formatCount(aged, "input")} changed since the recording)`];
+  return `${label.padEnd(8)} ${run.id.padEnd(width)} ${ended}  ${[...formatDigests(comparison), ...notes].join("  ")}`;
 }
 
 /** Formats a run's findings for a terminal, with the command that accepts the change. */
@@ -78,7 +85,11 @@ export function formatExplanation(comparison: RunComparison): string {
   const needsOtherFix = findings.some(
     (each) => each.part === "requires" || isAboutLineEndings(each) || isAboutUnwritableCopy(each),
   );
-  if (verdict === "bad" && !needsOtherFix) {
+  const isOutdated = findings.some(({ part }) => part === "material" || part === "process");
+  if (run.recorded && (verdict === "bad" || verdict === "fail") && !needsOtherFix) {
+    if (!isOutdated) lines.push("  Restore the file. `accept` restores a copy outside accepted/.");
+    lines.push(`  To record it again: npx --no -- receipts accept ${run.id} --record`);
+  } else if (verdict === "bad" && !needsOtherFix) {
     lines.push(`  To accept this change: npx --no -- receipts accept ${run.id}`);
   }
   return lines.join("\n");

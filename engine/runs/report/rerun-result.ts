@@ -10,7 +10,7 @@ import type { ManifestFile } from "../manifest/manifest-file.ts";
 export type RerunResult = {
   readonly comparisons: readonly RunComparison[];
   readonly executions: ReadonlyMap<string, Execution>;
-  /** The accepted outputs of the runs that this machine could not execute, by ID. */
+  /** The accepted outputs of the recorded runs, and of those that this machine could not execute, by ID. */
   readonly unavailable: ReadonlyMap<string, NonNullable<RunResult["accepted"]>>;
   /** The content of `artifacts/rerun.json`. */
   readonly report: RerunReport;

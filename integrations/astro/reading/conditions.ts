@@ -41,7 +41,7 @@ export function describeConditions(run: Run, messages: Messages): readonly strin
   );
   return [
     normalize.length > 0 && interpolate(messages.normalized, { patterns }),
-    tolerance !== undefined && interpolate(messages.tolerance, { tolerance }),
+    tolerance !== undefined && !run.recorded && interpolate(messages.tolerance, { tolerance }),
     variables.length > 0 && interpolate(messages.variables, { names: variables.join(", ") }),
     dependencies.length > 0 && interpolate(messages.libraries, { names: dependencies.join(", ") }),
     discardsStderr(run) && messages.noStderr,

@@ -65,7 +65,10 @@ function decodeRuns(manifestText: string, reportText: string): readonly Publishe
   const report = rerunReportSchema.parse(JSON.parse(reportText));
   return manifest.runs.map((run) => {
     const entry = report.runs.find(({ id }) => id === run.id);
-    return { run, verdict: entry?.verdict ?? "unavailable", findings: entry?.findings ?? [] };
+    // The report can be older than a run's conversion.
+    const isOutdated = entry?.verdict === (run.recorded ? "good" : "recorded");
+    if (entry === undefined || isOutdated) return { run, verdict: "unavailable", findings: [] };
+    return { run, verdict: entry.verdict, findings: entry.findings };
   });
 }
 

@@ -47,8 +47,8 @@ export const executionSchema = z.strictObject({
     }),
   ),
   /**
-   * The runs that were skipped because this machine lacks one of their requirements. Their previously accepted results
-   * are published instead.
+   * The runs that were skipped because this machine lacks one of their requirements, and the recorded runs. Their
+   * previously accepted results are published instead.
    */
   notRun: z.array(z.strictObject({ id: z.string(), reason: z.string() })),
   /** The total size of the files that `SHA256SUMS` covers. Older reports lack it. */

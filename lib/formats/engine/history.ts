@@ -16,6 +16,8 @@ const deploySchema = z.strictObject({
   verdicts: z.strictObject({
     good: z.int().nonnegative(),
     unavailable: z.int().nonnegative(),
+    /** The number of recorded runs, if there are any. */
+    recorded: z.int().positive().optional(),
   }),
   /** The runs whose results differ from the previous deploy, with their new digests. */
   changed: z.array(

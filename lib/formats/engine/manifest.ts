@@ -2,7 +2,9 @@ import * as z from "zod";
 import { encodeWith } from "../json/encode-with.ts";
 import { parsePlainJson } from "../json/plain-json.ts";
 import { parseWith } from "../json/schema-problems.ts";
+import { digestSchema } from "./digest.ts";
 import { formatManifestProblem } from "./manifest-problems.ts";
+import { recordedSchema } from "./recorded.ts";
 
 /**
  * A repository-relative POSIX path that never escapes its directory. The pattern uses no regular expression flags,
@@ -14,9 +16,7 @@ const pathSchema = z.string().regex(
   "a relative path with forward slashes, without . or .. parts and control characters",
 );
 
-export const digestSchema = z.strictObject({
-  sha256: z.string().regex(/^[0-9a-f]{64}$/, "64 lowercase hex digits"),
-});
+export { digestSchema };
 
 /**
  * A file that a run reads. A run that has not been accepted yet may omit the digest and size; its verdict is then
@@ -219,7 +219,12 @@ const runV5Schema = runV4Schema.extend({
   outputRule: z.literal("managed").optional(),
 });
 
-export const runSchema = runV5Schema.extend({ id: runIdSchema, materials: z.array(inputSchema) });
+const runV6Schema = runV5Schema.extend({ id: runIdSchema, materials: z.array(inputSchema) });
+
+export const runSchema = runV6Schema.extend({
+  /** Present if the run executes only when its author asks. A build checks its digests, and never reproduces it. */
+  recorded: recordedSchema.optional(),
+});
 
 export const manifestV1Schema = z.strictObject({
   schema: z.literal("receipts.manifest/1"),
@@ -255,11 +260,17 @@ export const manifestV5Schema = z.strictObject({
 /** Version 6 allows a run ID without a slash. */
 export const manifestV6Schema = manifestV5Schema.extend({
   schema: z.literal("receipts.manifest/6"),
+  runs: z.array(runV6Schema),
+});
+
+/** Version 7 adds recorded runs. */
+export const manifestV7Schema = manifestV5Schema.extend({
+  schema: z.literal("receipts.manifest/7"),
   runs: z.array(runSchema),
 });
 
 /** A manifest of any version. */
-export const manifestSchema = manifestV6Schema.extend({
+export const manifestSchema = manifestV7Schema.extend({
   schema: z.enum([
     "receipts.manifest/1",
     "receipts.manifest/2",
@@ -267,6 +278,7 @@ export const manifestSchema = manifestV6Schema.extend({
     "receipts.manifest/4",
     "receipts.manifest/5",
     "receipts.manifest/6",
+    "receipts.manifest/7",
   ]),
 });
 
@@ -278,8 +290,17 @@ export type Manifest = z.infer<typeof manifestSchema>;
  * The verdicts on a run. `good`: identical to the accepted result. `bad`: it ran and differs. `fail`: it did not
  * finish as declared. `unknown`: nothing was accepted yet. `unavailable`: this machine lacks a requirement. `edited`:
  * an author has changed its sources since they were accepted, so there is nothing to compare with.
+ * `recorded`: a recorded run was not executed, and its inputs and accepted outputs passed the check of their digests.
  */
-export const verdicts = ["good", "bad", "fail", "unknown", "unavailable", "edited"] as const;
+export const verdicts = [
+  "good",
+  "bad",
+  "fail",
+  "unknown",
+  "unavailable",
+  "edited",
+  "recorded",
+] as const;
 
 export type Verdict = (typeof verdicts)[number];
 
@@ -293,6 +314,7 @@ export function getManifestVersion({
   runs,
   withheld,
 }: Omit<Manifest, "schema">): Manifest["schema"] {
+  if (runs.some(({ recorded }) => recorded)) return "receipts.manifest/7";
   if (findIdWithoutSlash(runs) !== undefined) return "receipts.manifest/6";
   if (withheld !== undefined) return "receipts.manifest/5";
   return findNewestField(runs)?.schema ?? "receipts.manifest/1";
@@ -342,13 +364,7 @@ export function decodeManifest(text: string): Manifest {
       `/schema: ${manifest.schema} has no "withheld" field. Change the schema to receipts.manifest/5.`,
     );
   }
-  for (const [index, run] of manifest.runs.entries()) {
-    const field = run.observed ? undefined : findObservedField(run);
-    if (field === undefined) continue;
-    throw new Error(
-      `run "${run.id}": /runs/${index}: only an observed run has "${field}". Add "observed": true.`,
-    );
-  }
+  for (const [index, run] of manifest.runs.entries()) checkFields(run, index);
   const ids = new Set<string>();
   for (const { id } of manifest.runs) {
     if (ids.has(id)) throw new Error(`duplicate run ID ${id}`);
@@ -357,11 +373,26 @@ export function decodeManifest(text: string): Manifest {
   return manifest;
 }
 
+/** Throws if a run has a field that its kind does not allow. */
+function checkFields(run: Run, index: number): void {
+  const location = `run "${run.id}": /runs/${index}`;
+  if (run.recorded && run.browser)
+    throw new Error(
+      `${location}: a recorded run is never repeated in a browser. Remove "browser".`,
+    );
+  const field = run.observed ? undefined : findObservedField(run);
+  if (field !== undefined)
+    throw new Error(`${location}: only an observed run has "${field}". Add "observed": true.`);
+}
+
 /**
  * Returns the newest schema version that the runs require, with a run and a field that require it. Returns undefined if
  * version 1 is sufficient.
  */
 function findNewestField(runs: readonly Run[]) {
+  const recorded = runs.find((run) => run.recorded);
+  if (recorded)
+    return { id: recorded.id, field: "recorded", schema: "receipts.manifest/7" } as const;
   for (const run of runs) {
     const field = findV5Field(run);
     if (field !== undefined) return { id: run.id, field, schema: "receipts.manifest/5" } as const;

@@ -50,6 +50,7 @@ export function isDownloadable(name: string): boolean {
  * repeats an observed run.
  */
 export function listArchivePackages(run: Run, version: string): readonly string[] | undefined {
+  if (run.recorded) return undefined;
   const [program] = run.command;
   const programPackage = isDownloadable(program) ? getProgramPath(program, version) : siteAuditFile;
   const ownPackages = isSiteProgram(program) ? [programPackage] : [];

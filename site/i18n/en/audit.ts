@@ -72,6 +72,7 @@ const messages = {
   noRun: "–",
   // The reasons why a run cannot be repeated in the browser.
   needs: {
+    author: "recorded: the result is the publisher’s word",
     server: "needs a PostgreSQL server",
     program: "its program does not run in a browser",
     database:
@@ -92,12 +93,15 @@ const messages = {
     count === 1 ? "1 run has no verdict." : `${count} runs have no verdict.`,
   runsUnavailable: (count: number) =>
     `${count === 1 ? "1 run" : `${count} runs`} cannot run in a browser.`,
+  runsRecorded: (count: number) =>
+    `${count === 1 ? "1 run is" : `${count} runs are`} recorded, and never rerun.`,
   stopped: "You stopped the audit, so it is incomplete.",
   programLoadFailed: (reason: string) =>
     `The audit program could not be loaded, so nothing was checked: ${reason}`,
   notChecked: "Not checked",
   // What the audit did not check. The keys are the codes that the audit program reports.
   uncheckedAspects: {
+    recorded: () => "Recorded results. Their files were checked, but they are the publisher’s word.",
     origin: (manifest: string) =>
       `Whether this manifest matches the repository. An attacker who controls the host can recompute every digest. This manifest has SHA-256 ${manifest}; enter the digest from a checkout under “Audit options” to compare them.`,
     signature: () => "The publisher: no signature was verified.",

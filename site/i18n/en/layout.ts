@@ -21,10 +21,11 @@ const messages = {
   searchShortcut: "Press / or Ctrl+K",
   theme: { toLight: "Switch to the light theme", toDark: "Switch to the dark theme" },
   // `good` is the number of reproduced runs, and `mark` is the overall verdict.
-  runSummary: ({ all, good, notRun, mark }: RunTally) =>
+  runSummary: ({ all, good, notRun, recorded, mark }: RunTally) =>
     [
       ...(mark === "unavailable" ? [] : [`${all} ${all === 1 ? "run" : "runs"}`]),
       `${good} reproduced`,
+      ...(recorded > 0 ? [`${recorded} recorded`] : []),
       ...(notRun > 0 ? [`${notRun} not run`] : []),
     ].join(", "),
   readingTime: (minutes: number) => `${minutes} min read`,

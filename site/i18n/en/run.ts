@@ -27,6 +27,8 @@ const messages = {
   installProgram: (program: string) => `To install ${program} in the current directory:`,
   installFromRepository:
     "You need Git, Node and npm. Run these commands in a clone of the repository to put its programs on your PATH:",
+  measureInRepository:
+    "A recorded run has no archive. Execute it in a clone of the repository, and expect different values.",
   rerunInRepository: "Repeat this run in a clone of the repository. You need Git, Node and npm.",
   rerunNeedsUnpublished: (needs: readonly string[]) =>
     `You must provide ${needs.join(", ")}, which the site does not publish.`,

@@ -18,10 +18,13 @@ export const messages: LayoutMessages = {
   contents: "このページの内容",
   searchShortcut: "/ または Ctrl+K で開きます",
   theme: { toLight: "ライトテーマに切り替える", toDark: "ダークテーマに切り替える" },
-  runSummary: ({ all, good, notRun, mark }) =>
-    notRun === 0
-      ? `${all}件の実行、再現${good}件`
-      : `${mark === "unavailable" ? "" : `${all}件中、`}再現${good}件、未実行${notRun}件`,
+  runSummary: ({ all, good, notRun, recorded, mark }) =>
+    [
+      ...(mark === "unavailable" ? [] : [notRun === 0 ? `${all}件の実行` : `${all}件中`]),
+      `再現${good}件`,
+      ...(recorded > 0 ? [`記録値${recorded}件`] : []),
+      ...(notRun > 0 ? [`未実行${notRun}件`] : []),
+    ].join("、"),
   readingTime: (minutes) => `読了 約 ${minutes} 分`,
   team: "Receipts 編集部",
   byline: (authors) => `文 ${authors.join("、")}`,

@@ -26,6 +26,8 @@ export const messages: RunMessages = {
     `次のコマンドで、${program}を現在のディレクトリにインストールします。`,
   installFromRepository:
     "Git、Node、npmが必要です。リポジトリをクローンし、次の行を実行すると、プログラムを使えるようになります。",
+  measureInRepository:
+    "記録値にはアーカイブがありません。リポジトリのクローンで実行できますが、値は一致しません。",
   rerunInRepository: "リポジトリのクローンで再実行できます。Git、Node、npmが必要です。",
   rerunNeedsUnpublished: (needs) =>
     `${needs.join("、")}は公開していないため、手元で用意してください。`,

@@ -54,4 +54,7 @@ export type AuditModuleReport = {
  */
 export type AuditProblem = { kind: string; name: string; sentence: string };
 
-export type AuditedRun = RerunnableRun & { readonly requires: readonly string[] };
+export type AuditedRun = RerunnableRun & {
+  readonly requires: readonly string[];
+  readonly recorded?: { readonly historical: boolean };
+};

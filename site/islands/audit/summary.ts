@@ -20,7 +20,10 @@ export function summarizeAudit(
   ];
   const count = (mark: AuditMark) => [...runs.values()].filter((run) => run.mark === mark).length;
   const skipped = [...runs.values()].filter(isSkipped).length;
-  const unavailable = count("unavailable") - skipped;
+  const recorded = [...runs.values()].filter(
+    (run) => "needs" in run && run.needs === "author",
+  ).length;
+  const unavailable = count("unavailable") - skipped - recorded;
   const problemCount = report.problems.length;
   const reasons = [
     problemCount === 0 ? messages.allFilesMatch(report.files) : messages.fileProblems(problemCount),
@@ -31,6 +34,7 @@ export function summarizeAudit(
     ...(count("edited") > 0 ? [messages.runsEdited(count("edited"))] : []),
     ...(skipped > 0 ? [messages.runsSkipped(skipped)] : []),
     ...(unavailable > 0 ? [messages.runsUnavailable(unavailable)] : []),
+    ...(recorded > 0 ? [messages.runsRecorded(recorded)] : []),
     ...(isStopped ? [messages.stopped] : []),
   ];
   const mark = isStopped
@@ -78,6 +82,7 @@ function formatReason(verdict: RerunVerdict): string {
     case "good":
       return "";
     case "unavailable":
+      if (verdict.needs === "author") return ": recorded, so it is the publisher's word";
       return isSkipped(verdict)
         ? ": skipped, the database was not included"
         : `: needs a ${verdict.needs} that is not available in a browser`;

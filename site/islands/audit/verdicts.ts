@@ -41,7 +41,7 @@ export type RerunVerdict =
       /** The inputs whose served content differs from the manifest. */
       readonly mismatchedInputs: readonly string[];
     }
-  | { readonly mark: "unavailable"; readonly needs: "server" | "program" | "database" };
+  | { readonly mark: "unavailable"; readonly needs: "server" | "program" | "database" | "author" };
 
 /** Returns the verdict on the files of each file group and each run. `filesRead` names the files that the audit read. */
 export function checkServedFiles(
@@ -103,6 +103,7 @@ export function getUnavailableVerdict(
   run: AuditedRun,
   withDatabase: boolean,
 ): RerunVerdict | undefined {
+  if (run.recorded) return { mark: "unavailable", needs: "author" };
   if (run.requires.length > 0) return { mark: "unavailable", needs: "server" };
   if (run.worker === undefined) return { mark: "unavailable", needs: "program" };
   if (run.worker === "ledger" && !withDatabase) return { mark: "unavailable", needs: "database" };

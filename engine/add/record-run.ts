@@ -1,0 +1,97 @@
+import { statSync } from "node:fs";
+import { discardsStderr, type Run } from "@receipts/formats/engine/manifest.ts";
+import { getOutputPath } from "../paths/outputs.ts";
+import { inRoot, root } from "../project.ts";
+import { withUntracedPaths, withUsedFiles } from "../runs/discovery/declare.ts";
+import { CannotRecordError, type Observation } from "../runs/discovery/observe.ts";
+import { indent } from "../runs/discovery/results.ts";
+import { withoutGitAccesses } from "../runs/discovery/unread-inputs.ts";
+import { verifyObservation } from "../runs/discovery/verify.ts";
+import type { Execution } from "../runs/execution/execution.ts";
+import { createExecutor, type Executor, type ExecutorContext } from "../runs/execution/executor.ts";
+import { hasBubblewrap } from "../runs/execution/sandbox/bubblewrap.ts";
+import { defaultSettings } from "../runs/execution/settings.ts";
+import { withCurrentInputs } from "../runs/inputs/current-inputs.ts";
+import { readInputs } from "../runs/inputs/read-inputs.ts";
+import { normalizeOutput } from "../runs/variation.ts";
+import { createProjectGuard } from "./project-guard.ts";
+
+type Recording = { readonly run: Run; readonly execution: Execution };
+
+type RecordingContext = ExecutorContext & { readonly warn: (line: string) => void };
+
+/** A tracer can make a command several times slower. */
+export const bareSettings = { ...defaultSettings, withoutTracer: true, isBare: true };
+
+/** Obtains the execution that a recorded run keeps, once its inputs are observed. Throws `CannotRecordError`. */
+export async function recordObserved(
+  observed: Run,
+  observation: Observation,
+  executor: Executor,
+  context: RecordingContext,
+): Promise<Recording> {
+  // No comparison of outputs can show that a file is not needed, so every file that was used is an input.
+  const used = withUsedFiles(
+    withUntracedPaths(observed, observation),
+    withoutGitAccesses(observed, observation),
+    executor,
+  );
+  const run = withCurrentInputs(used, executor.view, executor.runs);
+  if (run.recorded?.network) return keepObservation(run, observation, executor);
+  await checkWithoutNetwork(run, observation, executor);
+  const project = createProjectGuard(run, context.warn, true);
+  try {
+    const bare = createExecutor(run, { ...context, guard: project?.guard });
+    const isolate = (entry: Run) => bare.isolate(entry, bareSettings);
+    const verified = await verifyObservation(run, observation, { ...executor, isolate });
+    if (verified.differences.length === 0) return verified;
+    const lines = [
+      "the command behaves differently with only its inputs:",
+      ...indent(verified.differences),
+      "Likely cause: an environment variable (pass --env NAME), an undeclared file (pass --reads FILE), the network (pass --network), git's history, or an output whose name varies.",
+    ];
+    throw new CannotRecordError(lines.join("\n"));
+  } finally {
+    project?.close();
+  }
+}
+
+/** The kept execution has no sandbox, so a command that opens a socket must first work in one, which has no network. */
+async function checkWithoutNetwork(run: Run, observation: Observation, executor: Executor) {
+  if (!observation.accesses?.usedNetwork || !hasBubblewrap()) return;
+  const { differences } = await verifyObservation(run, observation, executor);
+  if (differences.length === 0) return;
+  const lines = [
+    "the command opens a connection, and behaves differently without the network:",
+    ...indent(differences),
+    "To let it use the network, pass --recorded --network.",
+  ];
+  throw new CannotRecordError(lines.join("\n"));
+}
+
+/** A download is not repeated, so the observation itself is kept. */
+function keepObservation(run: Run, observation: Observation, executor: Executor): Recording {
+  const { exitCode, usage, sandbox, written, used } = observation;
+  if (used === undefined && run.materials.length === 0) {
+    throw new CannotRecordError(
+      "the files that the command reads cannot be found on this machine. Name each with --reads, or install strace.",
+    );
+  }
+  const materials = readInputs(run, root, executor.readOutput);
+  const edited = run.materials.find(
+    ({ name, from }) =>
+      from === undefined && statSync(inRoot(name)).ctimeMs > Date.parse(usage.startedOn),
+  );
+  if (edited !== undefined)
+    throw new CannotRecordError(`${edited.name} changed while the command ran. Try again.`);
+  const products = run.products.flatMap((output) => {
+    const bytes = written.get(getOutputPath(run, output));
+    return bytes === undefined ? [] : [[output.name, normalizeOutput(run, bytes)] as const];
+  });
+  const outputs = {
+    products: new Map(products),
+    stdout: normalizeOutput(run, observation.stdout),
+    stderr: discardsStderr(run) ? Buffer.of() : normalizeOutput(run, observation.stderr),
+  };
+  return { run, execution: { ...outputs, exitCode, usage, sandbox, materials, undeclared: [] } };
+}

@@ -1,0 +1,82 @@
+import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
+import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
+import { isWithin } from "../../paths/globs.ts";
+import { getOutputPath } from "../../paths/outputs.ts";
+import { isSecret } from "../../privacy/credentials.ts";
+import { inRoot } from "../../project.ts";
+import { createFinding, findChangedInputs } from "../comparison/compare.ts";
+import { findEntryChanges } from "../comparison/entry-changes.ts";
+import { getContentDigest, type InputContent, readContent } from "../inputs/content.ts";
+import { withCurrentInputs } from "../inputs/current-inputs.ts";
+import { getKindOnDisk } from "../inputs/project-view.ts";
+import type { RunGraph } from "../inputs/run-graph.ts";
+
+type Input = Run["materials"][number];
+
+type CheckedInputs = {
+  /** The inputs that still have their digests. No other version may be published for the run. */
+  readonly materials: ReadonlyMap<string, InputContent>;
+  /** One finding for each input or variable that has changed, appeared or disappeared. */
+  readonly changes: readonly RerunFinding[];
+};
+
+/** Compares the inputs of a run with its digests. Withheld inputs and secrets may be absent. */
+export function checkInputs(run: Run, graph: RunGraph): CheckedInputs {
+  const current = withCurrentInputs(run, graph.getView(run), graph.runs);
+  const contents = new Map<string, InputContent>();
+  const absent = new Set<string>();
+  const missing: RerunFinding[] = [];
+  for (const input of run.materials) {
+    const content = readInput(input, graph);
+    if (content !== undefined) contents.set(input.name, content);
+    else if (mayBeAbsent(input, graph)) absent.add(input.name);
+    else missing.push(createFinding("material", input.name, "is missing"));
+  }
+  const present = run.materials.filter(({ name }) => contents.has(name));
+  const excused = new Set([
+    ...absent,
+    ...(run.links ?? [])
+      .filter(({ name }) => getKindOnDisk(name) === undefined)
+      .filter(({ target }) => [...absent].some((name) => isWithin(name, target)))
+      .map(({ name }) => name),
+    // A workflow gives a secret that it lacks as empty text.
+    ...(run.environment ?? [])
+      .filter((variable) => isSecret(variable) && !process.env[variable.name])
+      .map(({ name }) => `$${name}`),
+  ]);
+  const all = [
+    ...findEntryChanges(run, current).filter(({ name }) => !excused.has(name)),
+    ...missing,
+    ...findChangedInputs({ ...run, materials: present }, contents),
+  ];
+  const changes = [...new Map(all.map((finding) => [finding.name, finding])).values()];
+  const digests = new Map(present.map(({ name, digest }) => [name, digest?.sha256]));
+  const unchanged = [...contents].filter(
+    ([name, it]) => getContentDigest(it) === digests.get(name),
+  );
+  return { materials: new Map(unchanged), changes };
+}
+
+/** Returns the recorded run whose withheld output an input is. A deploy does not have such an input. */
+export function findWithholdingRecording({ name, from }: Input, { runs }: RunGraph) {
+  const producer = runs.find(({ id, recorded }) => id === from && recorded);
+  return producer && withholdsOutput(producer, name) ? producer : undefined;
+}
+
+function mayBeAbsent(input: Input, { runs }: RunGraph): boolean {
+  if (input.from === undefined) return isWithheld(input) && getKindOnDisk(input.name) === undefined;
+  return runs.some((run) => run.id === input.from && withholdsOutput(run, input.name));
+}
+
+function withholdsOutput(run: Run, name: string): boolean {
+  return run.products.some((output) => isWithheld(output) && getOutputPath(run, output) === name);
+}
+
+function readInput({ name, from }: Input, graph: RunGraph): InputContent | undefined {
+  try {
+    if (from !== undefined) return graph.readOutput(from, name);
+    return getKindOnDisk(name) === "file" ? readContent(inRoot(name)) : undefined;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,132 @@
+import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
+import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
+import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
+import { sha256 } from "../../bytes.ts";
+import { getOutputPath, listRunOutputs } from "../../paths/outputs.ts";
+import { artifactsDirectory, manifestPath } from "../../project.ts";
+import { getAcceptedPath, readAcceptedFiles } from "../comparison/accepted-files.ts";
+import {
+  createFinding,
+  describeAcceptedMismatch,
+  isUnaccepted,
+  locate,
+} from "../comparison/compare.ts";
+import type { RunResult } from "../comparison/compare-run.ts";
+import { readCopy } from "../comparison/output-copies.ts";
+import type { Execution, RunOutputs } from "../execution/execution.ts";
+import type { RunGraph } from "../inputs/run-graph.ts";
+import { normalizeOutput } from "../variation.ts";
+import { checkInputs } from "./check-inputs.ts";
+import { findPendingRun, readRecordedFile } from "./recordings.ts";
+import { isSealed } from "./seal.ts";
+
+export type RecordedContext = {
+  readonly graph: RunGraph;
+  readonly manifestText: string;
+  /** Whether `accept` is to save the results. It then gets a recorded one as an execution. */
+  readonly isAccepting?: boolean;
+};
+
+const reason = "it is a recorded run, which executes only when its author asks";
+
+/**
+ * Gives a recorded run its verdict, which no other function does. Executes nothing, and needs none of the run's tools.
+ * The findings of the verdict `recorded` are the inputs of a historical run that have changed since.
+ */
+export function checkRecordedRun(entry: Run, context: RecordedContext): RunResult {
+  const isAccepted = isSealed(entry) && !isUnaccepted(entry);
+  const pending = context.isAccepting || !isAccepted ? findPendingRun(entry) : undefined;
+  if (pending !== undefined) return checkPending(entry, pending, context);
+  if (isAccepted) return checkAccepted(entry, context);
+  const message = entry.recorded?.seal
+    ? `was edited or merged in ${manifestPath}, so its result may be that of another command or other inputs`
+    : "has no accepted result, and no recording on this machine";
+  const findings = [createFinding("process", entry.id, message)];
+  return { comparison: { run: entry, verdict: "fail", findings } };
+}
+
+function checkAccepted(run: Run, context: RecordedContext): RunResult {
+  const { materials, changes } = checkInputs(run, context.graph);
+  const { outputs, problems, isComplete } = readOutputs(run, context);
+  const findings = [...(run.recorded?.historical ? [] : changes), ...problems];
+  const accepted = { ...outputs, materials, reason };
+  if (findings.length > 0) {
+    return {
+      comparison: { run, verdict: "bad", findings: locate(findings, run, context.manifestText) },
+      ...(problems.length === 0 && { accepted }),
+    };
+  }
+  const aged = changes.map(({ name }) =>
+    createFinding("material", name, "has changed since the recording"),
+  );
+  const comparison = { run, verdict: "recorded", findings: aged } as const;
+  return context.isAccepting && isComplete
+    ? { comparison, execution: toExecution(run, outputs, materials) }
+    : { comparison, accepted };
+}
+
+/** A recording that is not accepted yet never passes. */
+function checkPending(entry: Run, run: Run, { graph }: RecordedContext): RunResult {
+  const { materials, changes } = checkInputs(run, graph);
+  if (changes.length > 0 && !run.recorded?.historical) {
+    const findings = changes.map(({ part, name }) =>
+      createFinding(part, name, "has changed since the recording"),
+    );
+    return { comparison: { run: entry, verdict: "fail", findings } };
+  }
+  const message = `has a recording that is not accepted yet. Review ${artifactsDirectory}/${run.id}/, then run \`npx --no -- receipts accept ${run.id}\``;
+  const files = listRunOutputs(run).map(
+    ({ file, digest }) => [file, readRecordedFile(run, digest)] as const,
+  );
+  return {
+    comparison: {
+      run,
+      verdict: isSealed(entry) ? "bad" : "unknown",
+      findings: [createFinding("process", run.id, message)],
+    },
+    execution: toExecution(run, toOutputs(run, new Map(files)), materials),
+  };
+}
+
+/** Reads the accepted outputs, and the withheld ones that this machine has. */
+function readOutputs(run: Run, { isAccepting }: RecordedContext) {
+  const { outputs, wrong } = readAcceptedFiles(run);
+  const problems: RerunFinding[] = wrong.map((file) => {
+    const path = getAcceptedPath(run, file);
+    const message = `does not match ${manifestPath}: ${path} ${describeAcceptedMismatch(run, file)}`;
+    return { ...createFinding("product", file, message), source: { path, line: 1 } };
+  });
+  const files = new Map<string, Buffer | undefined>(outputs.products);
+  files.set("stdout.txt", outputs.stdout).set("stderr.txt", outputs.stderr);
+  const withheld = listRunOutputs(run).filter(isWithheld);
+  for (const { part, name, file, digest } of withheld) {
+    const kept = readRecordedFile(run, digest);
+    const isPlaced = part === "product" && getRunPolicy(run).updatesTrackedCopies;
+    const raw = isPlaced ? readCopy(getOutputPath(run, { name })) : undefined;
+    const copy =
+      raw && [raw, normalizeOutput(run, raw)].find((it) => sha256(it) === digest?.sha256);
+    // `accept` restores the copy from the recording.
+    if (raw && !copy && !(isAccepting && kept))
+      problems.push(createFinding("product", name, "differs from the accepted version"));
+    files.set(file, kept ?? copy);
+  }
+  const isComplete = withheld.every(({ file }) => files.get(file) !== undefined);
+  return { outputs: toOutputs(run, files), problems, isComplete };
+}
+
+function toOutputs(run: Run, files: ReadonlyMap<string, Buffer | undefined>): RunOutputs {
+  const products = run.products.flatMap(({ name }) => {
+    const bytes = files.get(name);
+    return bytes === undefined ? [] : [[name, bytes] as const];
+  });
+  return {
+    products: new Map(products),
+    stdout: files.get("stdout.txt") ?? Buffer.of(),
+    stderr: files.get("stderr.txt") ?? Buffer.of(),
+  };
+}
+
+function toExecution(run: Run, outputs: RunOutputs, materials: Execution["materials"]): Execution {
+  const usage = { startedOn: run.recorded?.date ?? "", durationMs: 0 };
+  return { ...outputs, materials, exitCode: run.exitCode, undeclared: [], usage };
+}

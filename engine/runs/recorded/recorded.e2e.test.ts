@@ -1,0 +1,295 @@
+import fs from "node:fs";
+import http from "node:http";
+import type { AddressInfo } from "node:net";
+import os from "node:os";
+import path from "node:path";
+import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
+import { expect, onTestFinished, test, vi } from "vitest";
+import type { AcceptSettings } from "../../accept/acceptable.ts";
+import { formatTestResult } from "../../attest/statements.ts";
+import { accept } from "../../commands/accept.ts";
+import { audit } from "../../commands/audit.ts";
+import { publish } from "../../commands/publish.ts";
+import { status } from "../../commands/status.ts";
+import { git } from "../../git/git.ts";
+import { inRoot, manifestPath } from "../../project.ts";
+import { collectAcceptedChanges } from "../../workflow/accepted-changes.ts";
+import { formatResults } from "../../workflow/text.ts";
+import {
+  acceptAll,
+  added,
+  newProject,
+  printed,
+  read,
+  rerunReport,
+  runNamed,
+  write,
+} from "../discovery/project.testing.ts";
+import { emptyProvider } from "../programs/provider.ts";
+import { rerunAll } from "../rerun-all.ts";
+import { joinShards, saveShard } from "../shards.ts";
+
+const recorded = { recorded: true };
+const timing = "cat work.txt > /dev/null; date +%s%N > time.txt";
+
+/** Creates a repository with a recorded timing, and a run that is derived from it. */
+async function createBenchmark(options: { historical?: boolean } = {}): Promise<void> {
+  newProject({ "work.txt": "one\n", ".gitignore": ".receipts\nsite\n" });
+  git("init", "-q");
+  commit();
+  await added("bench", timing, { ...recorded, ...options });
+  await added("digits", "wc -c < time.txt");
+  await acceptAll();
+}
+
+function commit(): string {
+  git("add", "-A");
+  git("-c", "user.name=t", "-c", "user.email=t@example.org", "commit", "-qm", "step");
+  return git("rev-parse", "HEAD").toString().trim();
+}
+
+function acceptWith(ids: string[], settings: Partial<AcceptSettings>, previewOnly = false) {
+  const all = { publish: [], withhold: [], ...settings };
+  return printed(() => accept(ids, { provider: emptyProvider, previewOnly, settings: all }));
+}
+
+async function deploy() {
+  vi.stubEnv("RECEIPTS_DEPLOY", "1");
+  const { result, output } = await printed(() => publish("site", { allowUnavailable: false }));
+  expect(result, output).toBe(0);
+}
+
+function auditSite() {
+  const digests = { manifest: undefined, execution: undefined, wait: undefined };
+  return printed(() =>
+    audit("site", { ...digests, rerun: true, "allow-partial": false, json: false }),
+  );
+}
+
+function remove(...names: string[]): void {
+  for (const name of names) fs.rmSync(inRoot(name), { recursive: true });
+}
+
+test("a recorded run keeps an execution without tracer or sandbox, on disk, with only its inputs", async () => {
+  newProject({ "work.txt": "one\n", "other.txt": "" });
+  const script =
+    'cat work.txt; grep TracerPid /proc/self/status; readlink /proc/self/ns/mnt; stat -f -c %T . "$TMPDIR"; echo *';
+  await added("bench", script, recorded);
+  await acceptAll();
+  const output = read("accepted/bench/stdout.txt");
+  expect(output).toContain(`TracerPid:\t0\n${fs.readlinkSync("/proc/self/ns/mnt")}\n`);
+  expect(output).not.toMatch(/tmpfs|other\.txt/);
+});
+
+test("accept keeps the reviewed recording, and executes it again only for a named run with --record", async () => {
+  newProject({ "work.txt": "one\n" });
+  await added("bench", timing, recorded);
+  const reviewed = read(".receipts/artifacts/bench/time.txt");
+  expect(await rerunReport({ reuse: false })).toMatch(/^unknown bench/);
+  await acceptAll();
+  await acceptAll();
+  expect(read("accepted/bench/time.txt")).toBe(reviewed);
+  await expect(acceptWith([], { record: true })).rejects.toThrow("needs the ID");
+  await acceptWith(["bench"], { record: true }, true);
+  const previewed = read(".receipts/artifacts/bench/time.txt");
+  expect(previewed).not.toBe(reviewed);
+  expect(read("accepted/bench/time.txt")).toBe(reviewed);
+  await acceptAll();
+  expect([read("accepted/bench/time.txt"), read("time.txt")]).toEqual([previewed, previewed]);
+});
+
+test("accept refuses a recording whose input has changed since", async () => {
+  newProject({ "work.txt": "one\n" });
+  await added("bench", timing, recorded);
+  write("work.txt", "two\n");
+  await expect(acceptAll()).rejects.toThrow(
+    /work.txt has changed since[\s\S]*accept bench --record/,
+  );
+});
+
+test("a download needs --network, is fetched once, and deploys without its server", async () => {
+  let requests = 0;
+  const server = http.createServer((_, response) => response.end(`request ${++requests}`));
+  onTestFinished(() => void server.close());
+  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+  newProject({ "get.mjs": "console.log(await (await fetch(process.argv[2])).text());" });
+  for (const options of [{}, recorded])
+    await expect(added("data", ["node", "get.mjs", url], options)).rejects.toThrow(
+      "--recorded --network",
+    );
+  requests = 0;
+  await added("data", ["node", "get.mjs", url], { ...recorded, network: true });
+  await acceptAll();
+  await deploy();
+  expect([requests, read("site/artifacts/data/stdout.txt")]).toEqual([1, "request 1\n"]);
+  expect(await auditSite()).toMatchObject({
+    result: 0,
+    output: expect.stringContaining("reran 0 of 1"),
+  });
+  write("get.mjs", "");
+  expect(await rerunReport()).toMatch(/^bad data/);
+});
+
+const editManifest = (from: string, to: string) =>
+  write(manifestPath, read(manifestPath).replace(from, to));
+
+test.each<[string, () => unknown]>([
+  ["an edited input", () => write("work.txt", "two\n")],
+  ["a deleted input", () => remove("work.txt")],
+  ["an edited accepted output", () => write("accepted/bench/time.txt", "1\n")],
+  ["an edited copy of an output", () => write("time.txt", "1\n")],
+  ["an edited command", () => editManifest("date +", "sleep 60; date +")],
+  [
+    "an edited digest",
+    () => {
+      write("work.txt", "");
+      editManifest(
+        runNamed("bench").materials[0]?.digest?.sha256 ?? "",
+        "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855",
+      );
+    },
+  ],
+])(
+  "a recorded run fails after %s, and names the command that records it again",
+  async (_, change) => {
+    await createBenchmark();
+    change();
+    expect(await rerunReport()).toMatch(/^(bad|fail) bench[\s\S]*receipts accept bench --record/);
+    expect((await printed(() => status({ json: false }))).output).toMatch(/^stale +bench/);
+  },
+);
+
+test("a run without inputs that is added again does not pass on the earlier result", async () => {
+  newProject({});
+  await added("clock", "date +%N", recorded);
+  await acceptAll();
+  await added("clock", "date +%s", recorded);
+  remove(".receipts/artifacts");
+  expect(await rerunReport()).toMatch(/^fail clock/);
+});
+
+test("a recorded run is counted apart in the cache, shards, attestation, history and audit", async () => {
+  await createBenchmark();
+  const rerun = await rerunAll({ provider: emptyProvider, twice: true });
+  expect([...rerun.executions.keys()]).toEqual(["digits"]);
+  expect(Object.keys(JSON.parse(read(".receipts/artifacts/reuse.json")).runs)).toEqual(["digits"]);
+  expect(formatTestResult(rerun.after, rerun.comparisons, null)).not.toContain("bench");
+  await saveShard(inRoot(".receipts/shard"), rerun);
+  const joined = await joinShards(inRoot(".receipts/shard"), () => undefined);
+  expect(joined.comparisons.map(({ verdict }) => verdict)).toEqual(["recorded", "good"]);
+  await deploy();
+  expect(JSON.parse(read("site/history.json")).deploys[0].verdicts).toEqual({
+    good: 1,
+    unavailable: 0,
+    recorded: 1,
+  });
+  expect(read("site/deploy-manifest.json")).toBe(read(manifestPath));
+  expect(read(manifestPath)).not.toContain(`"${os.hostname()}`);
+  const { result, output } = await auditSite();
+  expect(output).toMatch(
+    /publisher's word.*depend on it: digits[\s\S]*reran 1 of 2 \(1 recorded\)/,
+  );
+  expect(result).toBe(0);
+  remove("site/sources/work.txt");
+  expect((await auditSite()).result).toBe(1);
+});
+
+test("a pull request comment names a new or converted recorded result, and does not count it as matching", async () => {
+  await createBenchmark();
+  const comment = async (base: string) => {
+    const { report, after } = await rerunAll({ provider: emptyProvider });
+    const results = {
+      commit: base,
+      projectPath: ".",
+      runs: report.runs,
+      changes: collectAcceptedChanges(base, after),
+    };
+    return formatResults(results, { max: 9999, measure: ({ length }) => length, more: "" });
+  };
+  expect(await comment("HEAD")).toMatch(/1 of 2 runs match.*1 recorded[\s\S]*\*\*new\*\* `bench`/);
+  const base = commit();
+  await acceptWith(["digits"], { as: "recorded" });
+  expect(await comment(base)).toMatch(/0 of 2 runs match[\s\S]*\*\*changed\*\* `digits`/);
+});
+
+test("a historical run passes after its input changes, and only the digest of that input is published", async () => {
+  await createBenchmark({ historical: true });
+  expect(runNamed("bench").recorded?.commit).toEqual({
+    sha: git("rev-parse", "HEAD").toString().trim(),
+    clean: true,
+  });
+  write("work.txt", "two\n");
+  expect(await rerunReport()).toMatch(
+    /^recorded bench[\s\S]*work.txt has changed since the recording/,
+  );
+  await deploy();
+  expect(fs.existsSync(inRoot("site/sources/work.txt"))).toBe(false);
+  await added("lines", "wc -l work.txt");
+  await acceptAll();
+  await deploy();
+  expect(read("site/sources/work.txt")).toBe("two\n");
+  expect(await auditSite()).toMatchObject({
+    result: 0,
+    output: expect.stringContaining("changed since: work.txt"),
+  });
+});
+
+test("an accepted run becomes recorded without its tool, and must execute after it is converted back", async () => {
+  newProject({ "data.txt": "40\n" });
+  const tools = inRoot("../tools");
+  fs.mkdirSync(tools);
+  fs.writeFileSync(path.join(tools, "plot"), "#!/bin/sh\ncat data.txt\n", { mode: 0o755 });
+  const original = process.env["PATH"];
+  vi.stubEnv("PATH", `${tools}:${original}`);
+  await added("old", ["plot"]);
+  await acceptAll();
+  const before = read(manifestPath);
+  vi.stubEnv("PATH", original);
+  write("data.txt", "41\n");
+  await expect(acceptWith(["old"], { as: "recorded" })).rejects.toThrow("data.txt differs");
+  write("data.txt", "40\n");
+  await acceptWith(["old"], { as: "recorded" });
+  expect(decodeManifest(read(manifestPath)).schema).toBe("receipts.manifest/7");
+  expect(Object.keys(runNamed("old").recorded ?? {})).toEqual(["seal"]);
+  vi.stubEnv("PATH", `${tools}:${original}`);
+  await acceptWith(["old"], { as: "rerun" });
+  expect(read(manifestPath)).toBe(before);
+  expect(await rerunReport()).toBe("good old");
+});
+
+test("withheld inputs, outputs and secrets may be absent at a deploy, and fail where they differ", async () => {
+  newProject({ "staff.csv": "52000\n61000\n", ".gitignore": ".receipts\nstaff.csv\nclean.csv\n" });
+  git("init", "-q");
+  vi.stubEnv("TOKEN", "the first secret");
+  await added("clean", "sort -r staff.csv > clean.csv", { ...recorded, "secret-env": ["TOKEN"] });
+  await acceptAll();
+  await added("count", "wc -l < clean.csv");
+  expect(await rerunReport()).toContain("Add it again with --recorded");
+  await added("count", "wc -l < clean.csv", recorded);
+  await acceptAll();
+  expect(fs.existsSync(inRoot("accepted/clean/clean.csv"))).toBe(false);
+  for (const name of ["staff.csv", "clean.csv"]) {
+    const text = read(name);
+    write(name, "1\n");
+    expect(await rerunReport()).toMatch(/^bad clean/);
+    write(name, text);
+  }
+  vi.stubEnv("TOKEN", "another secret");
+  expect(await rerunReport()).toMatch(/^bad clean/);
+  vi.stubEnv("TOKEN", undefined);
+  remove("staff.csv", "clean.csv", ".receipts");
+  await deploy();
+  expect(read("site/artifacts/count/stdout.txt")).toBe("2\n");
+  expect(read("site/deploy-manifest.json")).not.toContain("seal");
+  expect((await auditSite()).result).toBe(0);
+});
+
+test("add refuses varying output with the line beyond the tolerance, and names --recorded", async () => {
+  newProject({});
+  const script = "for n in a b c d; do date +$n\\ 1.1%N; done; date +peak\\ %s%N";
+  await expect(added("bench", script, { tolerance: "0.5" })).rejects.toThrow(
+    /\+ peak[\s\S]*--recorded/,
+  );
+  expect(decodeManifest(read(manifestPath)).runs).toEqual([]);
+});

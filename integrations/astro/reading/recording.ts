@@ -1,0 +1,48 @@
+import type { Messages } from "../language/english.ts";
+import { interpolate } from "../language/messages.ts";
+import type { PublishedRun } from "./runs.ts";
+
+const commitLength = 12;
+
+/** Returns the names of a recorded run's inputs and variables that have changed, appeared or disappeared since. */
+export function listChangedInputs({ run, findings }: PublishedRun): readonly string[] {
+  if (!run.recorded) return [];
+  return findings.filter(({ part }) => part === "material").map(({ name }) => name);
+}
+
+/**
+ * Returns the sentences that say when, where and from what a run was recorded. `withheld` are the names of its withheld
+ * files. A list is cut after `namesMax` names.
+ */
+export function describeRecording(
+  published: PublishedRun,
+  withheld: readonly string[],
+  messages: Messages,
+  namesMax = Infinity,
+): readonly string[] {
+  const { recorded, environment = [] } = published.run;
+  if (recorded === undefined) return [];
+  const { date, machine, commit, historical, network } = recorded;
+  const list = (template: string, names: readonly string[]) => {
+    const count = names.length - namesMax;
+    const shown = [
+      ...names.slice(0, namesMax),
+      ...(count > 0 ? [interpolate(messages.more, { count })] : []),
+    ];
+    return names.length > 0 && interpolate(template, { names: shown.join(messages.separator) });
+  };
+  const secrets = environment.filter(({ value }) => value === undefined).map(({ name }) => name);
+  const origin = commit
+    ? interpolate(commit.clean ? messages.recordedAt : messages.recordedAtUnclean, {
+        commit: commit.sha.slice(0, commitLength),
+      })
+    : messages.recordedWithoutCommit;
+  return [
+    date && interpolate(messages.recordedOn, { date }),
+    machine && interpolate(messages.recordedMachine, machine),
+    network && messages.recordedNetwork,
+    historical && origin,
+    list(messages.recordedChanged, listChangedInputs(published)),
+    list(messages.recordedWithheld, [...withheld, ...secrets]),
+  ].filter((sentence) => typeof sentence === "string");
+}
