@@ -325,3 +325,28 @@ describe("--carry", () => {
     await expectFailure(admit(files, "--carry queue"), "Pass --scale 2 until the queue is empty");
   });
 });
+
+describe("--next-state keeps an empty string apart from NULL", () => {
+  const csv = 'account,balance,note,tag\nann,200,"",\nbo,60,,""\n';
+  const records = [
+    { account: "ann", balance: "200", note: "", tag: null },
+    { account: "bo", balance: "60", note: null, tag: "" },
+  ];
+  const convert = async (state: string, next: string) => {
+    const flags = `--key-column account --balance-column balance --next-state ${next}`;
+    const files = { state, batch: toBatchCsv("nothing,ann,bo,0") };
+    const { written } = await yichus(
+      `admit rules.json --batch batch --state state ${flags}`,
+      files,
+    );
+    return written[next] ?? "";
+  };
+
+  test.each([
+    ["CSV", csv],
+    ["JSON", JSON.stringify(records)],
+  ])("in a %s file", async (_, state) => {
+    expect(await convert(state, "next.csv")).toBe(csv);
+    expect(JSON.parse(await convert(state, "next.json"))).toEqual(records);
+  });
+});

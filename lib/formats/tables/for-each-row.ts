@@ -1,5 +1,12 @@
 import { type CellSeparator, readRow } from "./split-rows.ts";
 
+/** `emptyStrings` has the indexes of the cells that are written as `""`. */
+export type RowVisitor = (
+  cells: readonly string[],
+  row: number,
+  emptyStrings?: readonly number[],
+) => void;
+
 /**
  * Passes each row to `onRow`, split as by `splitRows`, and keeps none in memory. Returns the number of the first row
  * with a misplaced quote, or undefined. `trimCells` removes the spaces around unquoted cells.
@@ -7,7 +14,7 @@ import { type CellSeparator, readRow } from "./split-rows.ts";
 export function forEachRow(
   text: string,
   separator: CellSeparator,
-  onRow: (cells: readonly string[], row: number) => void,
+  onRow: RowVisitor,
   trimCells = false,
 ): number | undefined {
   const findQuote = createCharFinder(text, '"');
@@ -25,7 +32,7 @@ export function forEachRow(
     }
     const split = readRow(text, offset, separator, trimCells);
     if (split === undefined) return row;
-    onRow(split.cells, row);
+    onRow(split.cells, row, split.emptyStrings);
     offset = split.next;
   }
   return undefined;

@@ -31,20 +31,29 @@ export function splitRows(
   return { ok: true, value: rows };
 }
 
+type Row = {
+  readonly cells: readonly string[];
+  /** The indexes of the cells that are written as `""`. For PostgreSQL's `COPY`, any other empty cell is NULL. */
+  readonly emptyStrings: readonly number[];
+  readonly next: number;
+};
+
 /** Reads the row at `start`. Returns undefined if a quote is misplaced or unclosed. */
 export function readRow(
   text: string,
   start: number,
   separator: CellSeparator,
   trimCells = false,
-): { readonly cells: readonly string[]; readonly next: number } | undefined {
+): Row | undefined {
   const cells: string[] = [];
+  const emptyStrings: number[] = [];
   for (let offset = start; ; ) {
     const match = readCell(text, offset, patternsBySeparator[separator]);
     if (match === undefined) return undefined;
+    if (match.isQuoted && match.cell === "") emptyStrings.push(cells.length);
     cells.push(trimCells && !match.isQuoted ? match.cell.trim() : match.cell);
     offset = match.next;
-    if (match.end !== separator) return { cells, next: offset };
+    if (match.end !== separator) return { cells, emptyStrings, next: offset };
   }
 }
 

@@ -1,5 +1,5 @@
 import type { ParsedTable } from "@receipts/formats/tables/find-table.ts";
-import { forEachRow } from "@receipts/formats/tables/for-each-row.ts";
+import { forEachRow, type RowVisitor } from "@receipts/formats/tables/for-each-row.ts";
 import { type DecimalMark, inferDecimalMark } from "@receipts/formats/tables/normalize-number.ts";
 import { splitRows } from "@receipts/formats/tables/split-rows.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
@@ -11,7 +11,7 @@ import type { FileLayout } from "./layout.ts";
 export type TableHeader = Pick<ParsedTable, "separator" | "heading" | "row">;
 
 /** Passes each non-empty row below the header to `onRow`. Throws for a malformed row. */
-export type RowIterator = (onRow: (cells: readonly string[], row: number) => void) => void;
+export type RowIterator = (onRow: RowVisitor) => void;
 
 /**
  * Returns an iterator over a table's rows. Cells keep their spaces, unless the header has a space after every
@@ -21,7 +21,7 @@ export function createRowIterator({ path, text }: Source, header: TableHeader): 
   const width = header.heading.length;
   const isPadded = hasPadding(text, header);
   return (onRow) => {
-    const visitRow = (cells: readonly string[], row: number): void => {
+    const visitRow: RowVisitor = (cells, row, emptyStrings) => {
       if (row <= header.row || cells.every(isBlank)) return;
       const extraCell = cells.length > width ? cells.slice(width).find(isFilled) : undefined;
       if (extraCell !== undefined) {
@@ -30,7 +30,7 @@ export function createRowIterator({ path, text }: Source, header: TableHeader): 
           `Put quotes around a value that contains ${quoteInput(header.separator)}.`,
         );
       }
-      onRow(cells, row);
+      onRow(cells, row, emptyStrings);
     };
     const unclosedQuoteRow = forEachRow(text, header.separator, visitRow, isPadded);
     if (unclosedQuoteRow !== undefined) throw createQuoteError(path, unclosedQuoteRow);

@@ -24,6 +24,9 @@ export type SendQuery = (
   query: pg.QueryConfig & { readonly rowMode?: "array" },
 ) => Promise<pg.QueryResult>;
 
+const readOnlyHint =
+  "; if this server is a standby, list the primary in the URL too, and add target_session_attrs=read-write";
+
 /** An error that comes from the server or the driver rather than from this package. */
 export class QueryFailure extends Error {
   /** The SQLSTATE, if the server answered. */
@@ -39,7 +42,7 @@ export class QueryFailure extends Error {
   constructor(cause: unknown, isUserCode = false) {
     const { message, code, severity, table, routine, where } = cause as Partial<pg.DatabaseError>;
     // When a host has several addresses and all refuse the connection, the error has a code but no message.
-    super(message || code, { cause });
+    super(code === "25006" ? `${message}${readOnlyHint}` : message || code, { cause });
     this.sqlState = severity === undefined ? undefined : code;
     this.table = table;
     this.routine = routine;

@@ -20,7 +20,7 @@ import { getDefaultColumns, getUnreadColumns, type StateColumns } from "./column
 
 type RowLayout = {
   readonly columns: StateColumns;
-  /** Each key's original row, if the table has columns that are not read. */
+  /** Each key's original row, if the table has columns that are not read or the row has an empty cell. */
   readonly originalRows: ReadonlyMap<string, readonly ExactJson[]>;
 };
 
@@ -61,7 +61,9 @@ export function encodeState(state: Value, context: WriteContext): string {
   // The object format cannot hold extra columns.
   const isRecords =
     inputFormat.tag === "records" ||
-    (inputFormat.tag === "table" && inputFormat.originalRows.size > 0);
+    (inputFormat.tag === "table" &&
+      inputFormat.originalRows.size > 0 &&
+      getUnreadColumns(inputFormat.columns).length > 0);
   if (!isTable && !isRecords) return `${encodeObject(state, context)}\n`;
   if (entry === undefined) {
     throw createInputError(
@@ -77,7 +79,7 @@ export function encodeState(state: Value, context: WriteContext): string {
   const getDecimalMark = () =>
     inputFormat.tag === "table" ? inputFormat.mark() : layout.decimalMark;
   const numberFormat = { scale, point: isTable && scale > 0 ? getDecimalMark() : undefined };
-  const cells = generateRows(state, { ...context, ...rows, entry, format: numberFormat });
+  const cells = generateRows(state, { ...context, ...rows, entry, format: numberFormat, isTable });
   if (!isTable) return encodeRecords(cells, rows.columns);
   const defaultSeparator = extension === ".tsv" ? "\t" : ",";
   const separator = inputFormat.tag === "table" ? inputFormat.separator : defaultSeparator;
@@ -110,9 +112,10 @@ function toDecimal(units: ExactJson, format: NumberFormat): ExactJson {
 /** Yields each key's row, with the cells as JSON text. */
 function* generateRows(
   state: Value,
-  table: StateType & RowLayout & { readonly entry: Type; readonly format: NumberFormat },
+  table: StateType &
+    RowLayout & { readonly entry: Type; readonly format: NumberFormat; readonly isTable: boolean },
 ): Generator<readonly string[]> {
-  const { columns, originalRows, entry, types, amounts, format } = table;
+  const { columns, originalRows, entry, types, amounts, format, isTable } = table;
   const copiedColumns = getUnreadColumns(columns);
   const fields = (getStruct(entry, types)?.fields ?? []).flatMap(({ name, type }, index) => {
     const column = typeof columns.entry === "number" ? undefined : columns.entry[index];
@@ -129,16 +132,23 @@ function* generateRows(
     : types.getEntries(state)) {
     const cells = columns.heading.map(() => "");
     cells[columns.key] = JSON.stringify(key);
-    for (const index of copiedColumns)
-      cells[index] = stringifyExactJson(originalRows.get(String(key))?.[index] ?? null);
+    const original = originalRows.get(String(key));
+    for (const index of copiedColumns) cells[index] = stringifyExactJson(original?.[index] ?? null);
     if (typeof columns.entry === "number") {
       cells[columns.entry] = encodeCell(value, entry, amounts === "itself");
     }
     for (const { index, column, type, isAmount } of fields) {
-      cells[column] = encodeCell(getDataField(expectData(value), index + 1), type, isAmount);
+      const json = encodeCell(getDataField(expectData(value), index + 1), type, isAmount);
+      cells[column] = isTable ? keepEmptyCell(json, original?.[column]) : json;
     }
     yield cells;
   }
+}
+
+/** A field reads `""` and NULL as the same value, so a cell that stays empty is written as it was read. */
+function keepEmptyCell(json: string, original: ExactJson | undefined): string {
+  const staysEmpty = (original === null || original === "") && jsonToCell(json) === "";
+  return staysEmpty ? JSON.stringify(original) : json;
 }
 
 function encodeRecords(rows: Iterable<readonly string[]>, { heading }: StateColumns): string {
@@ -157,11 +167,12 @@ function encodeTable(
   { heading }: StateColumns,
   separator: CellSeparator,
 ): string {
-  const formatLine = (cells: readonly string[]): string =>
-    `${cells.map((cell) => quoteCell(cell, separator)).join(separator)}\n`;
-  const lines = [formatLine(heading)];
-  for (const cells of rows) lines.push(formatLine(cells.map(jsonToCell)));
-  return lines.join("");
+  // PostgreSQL's COPY reads an empty cell as NULL, unless it is quoted.
+  const formatCell = (json: string) =>
+    json === '""' ? json : quoteCell(jsonToCell(json), separator);
+  const lines = [heading.map((name) => quoteCell(name, separator)).join(separator)];
+  for (const cells of rows) lines.push(cells.map(formatCell).join(separator));
+  return `${lines.join("\n")}\n`;
 }
 
 /** Converts JSON to a cell: strings lose their quotes, and null becomes empty. */

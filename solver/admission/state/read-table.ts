@@ -56,11 +56,17 @@ export function readStateTable(source: Source, context: ReadContext): ParsedStat
   const originalRows = new Map<string, readonly ExactJson[]>();
   const hasUnreadColumns = getUnreadColumns(columns).length > 0;
   const lastRow = { key: "", row: 0 };
-  rows((cells, row) => {
+  rows((cells, row, emptyStrings) => {
     const key = cells[columns.key] ?? "";
     lastRow.key = key;
     lastRow.row = row;
-    if (hasUnreadColumns) originalRows.set(key, cells);
+    if (hasUnreadColumns || cells.includes("")) {
+      const isNull = (cell: string, index: number) => cell === "" && !emptyStrings?.includes(index);
+      originalRows.set(
+        key,
+        cells.map((cell, index) => (isNull(cell, index) ? null : cell)),
+      );
+    }
     // Fast path for the most common row: a key and a plain integer.
     const fastValue = readInt(cells[balanceColumn]);
     if (fastValue !== undefined && builder.addValue(key, fastValue)) return;

@@ -2,6 +2,7 @@ import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import { IdConflictError } from "../error.ts";
 import { formatSerialNotice } from "../inspect/serial-cause.ts";
 import type { QueryRows, QuerySession } from "../session.ts";
+import { rollBackAndAwaitStandbys } from "../table/statements.ts";
 import { formatRecordedInput, isSameInput } from "./applied-inputs.ts";
 import { lockAndRead } from "./lock-and-read.ts";
 import type { BatchEntry } from "./model.ts";
@@ -70,7 +71,7 @@ export function commitBatch(
         ? await runSerially(transaction, newEntries, locked, onStep)
         : [await runTogether(transaction, newEntries, locked, newScope)];
     const isCommitted = !isTrial && steps.some(({ isWritten }) => isWritten);
-    await (isCommitted ? commit() : session({ text: "rollback" }));
+    await (isCommitted ? commit() : rollBack(session, target, known.alreadyApplied));
     return { ...known, steps, isCommitted };
   };
   return transact(connection, work, isInDoubt).catch((error: unknown) => {
@@ -88,6 +89,16 @@ export function announceWarnings({ noticeOnce }: CommitTarget, { steps }: Commit
         `Warning: operation ${quoteInput(newEntries[0]?.request.id ?? "")}: ${message}`,
       );
   }
+}
+
+/** `already applied` promises as much as a commit does, so it waits for the synchronous standbys too. */
+function rollBack(
+  session: QuerySession,
+  { ids, isDryRun }: CommitTarget,
+  alreadyApplied: ReadonlySet<BatchEntry>,
+) {
+  const mustWait = alreadyApplied.size > 0 && !isDryRun && ids !== undefined;
+  return session(mustWait ? rollBackAndAwaitStandbys(ids) : { text: "rollback" });
 }
 
 function partitionByAppliedIds(

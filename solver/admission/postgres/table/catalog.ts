@@ -19,6 +19,8 @@ export type CatalogColumn = {
   readonly modifier: number;
   readonly isEnum: boolean;
   readonly isGenerated: boolean;
+  /** Whether the column rejects NULL and has no default. */
+  readonly isRequired: boolean;
   /** The expression of a generated column. */
   readonly generation: string | null;
   /** False if the collation treats different strings as equal. */
@@ -40,6 +42,7 @@ select json_build_object(
       'name', a.attname, 'type', base.typname, 'cast', format_type(base.oid, -1),
       'modifier', greatest(a.atttypmod, t.typtypmod),
       'isGenerated', a.attgenerated <> '' or a.attidentity = 'a',
+      'isRequired', (a.attnotnull or t.typnotnull) and not a.atthasdef and a.attidentity = '' and t.typdefaultbin is null,
       'isEnum', base.typtype = 'e',
       'generation', (select pg_get_expr(adbin, adrelid) from pg_attrdef
         where adrelid = c.oid and adnum = a.attnum and a.attgenerated <> ''),

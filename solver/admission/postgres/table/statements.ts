@@ -3,6 +3,7 @@ import { quoteIdentifier } from "./catalog.ts";
 import type { IdsTable } from "./ids-table.ts";
 import { formatSelectItems } from "./row-expressions.ts";
 import type { BalanceTable } from "./table.ts";
+import { formatTimestampColumns } from "./timestamp-columns.ts";
 
 // All the SQL of a batch's transaction. Names are quoted identifiers, and keys, ids and amounts are parameters.
 
@@ -61,17 +62,31 @@ lateral (select id, operation, input from ${sql} where id = wanted.id limit 1) a
   return { text, values: [ids] };
 }
 
+/**
+ * Rolls back, and waits until the synchronous standbys have every earlier commit. After a restart, the primary shows
+ * commits that they lack. Only a commit that follows a write to the WAL waits, hence the insert that is undone.
+ * `and chain` keeps a pooler on the same server.
+ */
+export function rollBackAndAwaitStandbys({ sql }: IdsTable): SqlStatement {
+  const text = `
+rollback and chain; savepoint yichus_standbys;
+insert into ${sql} (id, operation, input) values (gen_random_uuid()::text, '', 'null');
+rollback to yichus_standbys; commit`;
+  return { text };
+}
+
 /** Rows to create: parallel lists of keys and balances. */
 export type NewRows = { readonly keys: string[]; readonly balances: string[] };
 
 /** Inserts rows in key order, and selects how many now have the intended key and balance. */
 export function createRows(table: BalanceTable, { keys, balances }: NewRows): SqlStatement {
   const { key, balance, amountArrayType } = quoteColumns(table);
+  const timestamps = formatTimestampColumns(table);
   const text = `
 with wanted (key, balance) as (select * from unnest($1::${key.arrayType}, $2::${amountArrayType})),
 created as (
-  insert into ${table.sql} as a (${key.names}, ${balance})
-  select ${key.toValues("w.key")}, w.balance from wanted as w order by w.key
+  insert into ${table.sql} as a (${key.names}, ${balance}${timestamps.names})
+  select ${key.toValues("w.key")}, w.balance${timestamps.values} from wanted as w order by w.key
   on conflict (${key.names}) do nothing returning ${key.columns}, a.${balance})
 select count(*)::text from created as a join wanted as w on ${key.equals("w.key")} and a.${balance} = w.balance`;
   return { name: "create", text, values: [keys, balances] };

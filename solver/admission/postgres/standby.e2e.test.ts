@@ -1,0 +1,116 @@
+import { spawnSync } from "node:child_process";
+import { dirname, join } from "node:path";
+import { createServerDirectory } from "@receipts/postgres/temporary-server.ts";
+import pg from "pg";
+import { expect, onTestFinished, test } from "vitest";
+import {
+  listInstallations,
+  type PostgresServer,
+  startServer,
+} from "../../../scripts/servers/postgres.ts";
+import { accountsTableSql, createRulesFile, transfer } from "./database.testing.ts";
+import { type AdmitterOptions, openAdmitter, type Verdict } from "./index.ts";
+
+const settings = { wal_level: "replica", max_wal_senders: "4", wal_keep_size: "16MB" };
+const rent = transfer("rent", "ann", "bo", 30);
+const waitingCommitsSql = "select from pg_stat_activity where wait_event = 'SyncRep'";
+
+test("an operation whose commit a restart interrupts is already applied only once the synchronous standby has it", async () => {
+  const { primary, standby } = await startPair();
+  const admitter = await open(primary);
+  await standby.halt();
+  const submitted = admitter.submit(rent);
+  await expect.poll(() => query(primary, waitingCommitsSql)).toHaveLength(1);
+  await primary.halt();
+  await primary.restart();
+  await expectToAwaitStandby(submitted, primary, standby);
+});
+
+test("a retry waits for the standby even if it has no row to lock", async () => {
+  const { primary, standby } = await startPair();
+  const admitter = await open(primary);
+  const database = `${primary.url()}&options=-csynchronous_commit%3Dlocal`;
+  const localAdmitter = await open(primary, { database });
+  await standby.halt();
+  await localAdmitter.submit(rent);
+  await query(primary, "set synchronous_commit = local; delete from accounts");
+  await expectToAwaitStandby(admitter.submit(rent), primary, standby);
+});
+
+test("the error on a read-only server names target_session_attrs, with or without an ids table", async () => {
+  const { primary, standby } = await startPair();
+  const submit = async () => (await open(standby)).submit(rent);
+  const error = { message: expect.stringContaining("target_session_attrs=read-write") };
+  await expect(submit()).rejects.toMatchObject(error);
+  await open(primary);
+  await expect
+    .poll(() => query(standby, "select from pg_tables where tablename like 'yichus%'"))
+    .toHaveLength(1);
+  await expect(submit()).rejects.toMatchObject(error);
+});
+
+/** Checks that the verdict waits until the halted standby is back, and holds after its promotion. */
+async function expectToAwaitStandby(
+  submitted: Promise<Verdict>,
+  primary: PostgresServer,
+  standby: PostgresServer,
+) {
+  const observe = () => Promise.race([submitted, query(primary, waitingCommitsSql)]);
+  await expect.poll(observe).toEqual([{}]);
+  await standby.restart();
+  expect(await submitted).toMatchObject({ verdict: "already applied" });
+  await primary.stop();
+  await query(standby, "select pg_promote()");
+  expect(await query(standby, "select id from yichus_applied_accounts_balance")).toEqual([
+    { id: "rent" },
+  ]);
+}
+
+/** Starts a primary with the table of accounts, and its synchronous standby. */
+async function startPair() {
+  const [installation] = await listInstallations();
+  if (installation === undefined) throw new Error("These tests need PostgreSQL.");
+  const primary = await startServer(installation, { settings });
+  onTestFinished(primary.stop);
+  await query(primary, accountsTableSql);
+  const cluster = createServerDirectory("standby-");
+  onTestFinished(cluster.remove);
+  const backup = spawnSync(
+    join(dirname(installation.postgres), "pg_basebackup"),
+    ["-h", primary.directory, "-U", "postgres", "-D", cluster.dataDirectory, "-RN", "-c", "fast"],
+    cluster.spawnOptions,
+  );
+  expect(backup.status, String(backup.error ?? backup.stderr)).toBe(0);
+  const standby = await startServer(installation, { settings, cluster });
+  onTestFinished(standby.stop);
+  await query(primary, "alter system set synchronous_standby_names = '*'");
+  await query(primary, "select pg_reload_conf()");
+  await expect
+    .poll(() => query(primary, "select sync_state from pg_stat_replication"))
+    .toEqual([{ sync_state: "sync" }]);
+  return { primary, standby };
+}
+
+async function open(server: PostgresServer, options: Partial<AdmitterOptions> = {}) {
+  const admitter = await openAdmitter({
+    sources: [createRulesFile()],
+    database: server.url(),
+    table: "accounts",
+    keyColumn: "account",
+    balanceColumn: "balance",
+    onNotice: () => undefined,
+    ...options,
+  });
+  onTestFinished(admitter.close);
+  return admitter;
+}
+
+async function query(server: PostgresServer, text: string): Promise<readonly unknown[]> {
+  const client = new pg.Client(server.url());
+  await client.connect();
+  try {
+    return (await client.query(text)).rows;
+  } finally {
+    await client.end();
+  }
+}
