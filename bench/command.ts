@@ -11,7 +11,9 @@ import {
   encodeBenchmark,
 } from "@receipts/formats/site/benchmark.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
-import { describeMachine, getCommit } from "receipts/runs/index.ts";
+// Not through the engine's entry point, whose modules would all become inputs of a recorded benchmark.
+import { getCommit } from "../engine/publish/commit.ts";
+import { describeMachine } from "../engine/publish/machine.ts";
 import { listInstallations } from "../scripts/servers/postgres.ts";
 import { compareResults, formatComparison } from "./harness/compare.ts";
 import { measureAll } from "./harness/measure.ts";

@@ -3,7 +3,6 @@
 // Executing runs and comparing their outputs.
 
 export { sha256, tryParseJson } from "../bytes.ts";
-export { describeMachine, getCommit } from "../publish/machine.ts";
 export { readAcceptedOutputs } from "../runs/comparison/accepted-files.ts";
 export { compareExecution, type RunComparison } from "../runs/comparison/compare.ts";
 export { execute } from "../runs/execution/execute.ts";

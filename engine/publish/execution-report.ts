@@ -1,10 +1,11 @@
 import { existsSync, readFileSync } from "node:fs";
 import type { ExecutionReport } from "@receipts/formats/engine/execution.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { inRoot } from "../project.ts";
+import { inRoot, root } from "../project.ts";
 import { getInstalledVersion } from "../runs/programs/tools.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
-import { describeMachine, getCommit } from "./machine.ts";
+import { getCommit } from "./commit.ts";
+import { describeMachine } from "./machine.ts";
 
 /** The content of `execution.json` without the digests of the published files. */
 export type BuildExecution = Omit<ExecutionReport, "files">;
@@ -19,7 +20,7 @@ export function createExecutionReport(
     schema: "receipts.execution/1",
     volatile: true,
     manifest: { sha256: manifestSha256 },
-    commit: getCommit(),
+    commit: getCommit(root),
     startedOn: startedOn.toISOString(),
     finishedOn: new Date().toISOString(),
     runner: describeRunner(),
