@@ -12,6 +12,7 @@ import {
 import { readExport } from "../import-export/read-export.ts";
 import type { ImportHints, ParsedExport } from "../import-export/read-splitwise.ts";
 import type { ChangeDecision } from "../import-export/resolve-rows.ts";
+import { type ColumnRole, columnRoles } from "../import-export/sheet-columns.ts";
 import { exportToEvents } from "../import-export/splitwise.ts";
 import { getCurrencyExponent } from "../money/currency.ts";
 import {
@@ -37,6 +38,8 @@ type CsvHints = {
   readonly payments?: string | undefined;
   readonly currency?: string | undefined;
   readonly encoding?: string | undefined;
+  /** Column roles from `--column`, such as `Payé par=payer`. */
+  readonly column?: readonly string[];
 };
 
 type ImportOptions = CsvHints &
@@ -166,6 +169,7 @@ function reportImport(
   );
   context.error(
     joinLines([
+      ...formatReaderNotes(file, imported),
       ...(imported.isNewGroup ? formatPayersWarning(file, exportFile) : []),
       ...formatTotalWarnings(file, exportFile),
       ...warnings.map((warning) => `warning: ${warning}`),
@@ -245,15 +249,25 @@ function parseAlias(mapping: string, people: readonly string[]): readonly [strin
   return [mapping.slice(0, separatorIndex), name];
 }
 
-function toHints({ dates, payments, currency: code }: CsvHints): ImportHints {
+function toHints({ dates, payments, currency: code, column = [] }: CsvHints): ImportHints {
   const currency = code?.toUpperCase();
   if (currency !== undefined && getCurrencyExponent(currency) === undefined) {
     throw new CannotRunError(
       `--currency ${quoteInput(currency)} is not an ISO 4217 currency: use a code such as EUR`,
     );
   }
-  if (dates === undefined) return { payments, currency };
-  return { payments, currency, dates: dates === "day-first" ? "day" : "month" };
+  const hints = { payments, currency, columns: new Map(column.map(parseColumnRole)) };
+  return dates === undefined ? hints : { ...hints, dates: dates === "day-first" ? "day" : "month" };
+}
+
+/** Parses `"Payé par=payer"`. A header may contain `=`. */
+function parseColumnRole(mapping: string): readonly [string, ColumnRole] {
+  const [, header, name] = /^(.+)=(.*)$/s.exec(mapping) ?? [];
+  const role = columnRoles.find((each) => each === name?.trim().toLowerCase());
+  if (header !== undefined && role !== undefined) return [header, role];
+  throw new CannotRunError(
+    `--column ${quoteInput(mapping)} names no role: use --column "HEADER=ROLE", where ROLE is one of ${columnRoles.join(", ")}`,
+  );
 }
 
 /** Reads and decodes the CSV file, and prints the encoding if it had to be guessed. */

@@ -134,6 +134,7 @@ async function importLocked(
     });
   const split = await splitSheet(context, parsed, {
     people: people.value,
+    history,
     stored: storedEntries,
     aliases: options.aliases,
   });
@@ -187,6 +188,7 @@ async function importLocked(
     isNewGroup,
     joiningNames: joining.map(({ name }) => name),
     differences: await findBalanceDifferences(session, file, { group, plan: plan.value }),
+    notes: [...split.value.notes, ...plan.value.notes],
     warnings: [...split.value.warnings, ...recorded.value.warnings],
   });
 }

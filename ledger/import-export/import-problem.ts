@@ -6,11 +6,17 @@ export type RowProblem = {
 } & ( // The row has a different number of cells than the header.
   | { readonly code: "cells"; readonly found: number; readonly expected: number }
   | { readonly code: "date"; readonly text: string }
+  /** A row of a plain sheet has no date, and is not a total. */
+  | { readonly code: "no_date"; readonly text: string }
   /** The day and the month could be swapped. */
   | { readonly code: "date_unclear"; readonly text: string }
   | { readonly code: "currency"; readonly text: string }
   /** The codes and symbols in a row of a plain sheet do not identify one currency. */
   | { readonly code: "sheet_currency"; readonly text: string }
+  /** A Spliit export has a symbol, and `--currency` is missing or contradicts it. */
+  | { readonly code: "currency_symbol"; readonly text: string; readonly example: string }
+  /** The receiver in a row of a plain sheet is its payer, or the row has sharers too. */
+  | { readonly code: "repaid_to_payer" | "shared_repayment" }
   /** The currency had been withdrawn by the row's date. */
   | { readonly code: "former_currency"; readonly currency: string; readonly withdrawnOn: string }
   | { readonly code: "amount"; readonly text: string }
@@ -81,10 +87,29 @@ export type BillProblem =
 export type ImportNote =
   | { readonly code: "assumed_weights"; readonly names: readonly string[] }
   | { readonly code: "not_converted" }
-  | { readonly code: "skipped_total" | "possible_repayment"; readonly row: number };
+  | { readonly code: "ignored_columns"; readonly headers: readonly string[] }
+  | { readonly code: "payer_unlisted"; readonly row: number; readonly column: string }
+  | {
+      readonly code: "skipped_total" | "possible_total" | "possible_repayment";
+      readonly row: number;
+    }
+  /** A changed row replaced an edit that was made in evenly, or its new amount was divided as the edit had divided the old one. */
+  | { readonly code: "replaced_edit" | "scaled_edit"; readonly row: number };
+
+/** The reasons that the columns of a plain sheet cannot be read. */
+export type ColumnProblem = { readonly row: number } & (
+  | {
+      readonly code: "no_such_column";
+      readonly column: string;
+      readonly heading: readonly string[];
+    }
+  | { readonly code: "missing_role"; readonly role: string }
+  | { readonly code: "repeated_role" | "person_column" | "payer_unlisted"; readonly column: string }
+);
 
 export type ImportProblem =
   | TableProblem
+  | ColumnProblem
   /** The name of the group or of a member is invalid. */
   | { readonly code: "name"; readonly owner: "group" | "member"; readonly name: string }
   | { readonly code: "duplicate_name"; readonly name: string }
@@ -100,7 +125,7 @@ export type ImportProblem =
   /** A plain sheet has mostly negative amounts, or nobody to share them with. */
   | { readonly code: "negative_sheet" | "single_payer" }
   | { readonly code: "many_payers"; readonly max: number }
-  /** These payers in a plain sheet are not members of the group. */
+  /** These people in a plain sheet are not members of the group. */
   | { readonly code: "unknown_payers"; readonly names: readonly string[] }
   /** `--currency` contradicts the file. */
   | { readonly code: "other_currency"; readonly currency: string }

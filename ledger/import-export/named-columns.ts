@@ -17,6 +17,8 @@ import { normalizeLabel } from "./splitwise-labels.ts";
 export type ColumnNames = {
   readonly app: string;
   readonly date: string;
+  /** Whether a date cell without a digit, such as that of a total, gives an empty day instead of a problem. */
+  readonly isDateOptional?: boolean;
   /** The required columns that hold numbers. The file's decimal mark is inferred from them. */
   readonly numbers: readonly string[];
   /** Whether the app is known to write numbers with a decimal point and without thousands separators, in any language. */
@@ -24,6 +26,8 @@ export type ColumnNames = {
   /** The other required columns. */
   readonly required: readonly string[];
   readonly optional: readonly string[];
+  /** Whether the caller has dealt with the other columns. */
+  readonly ignoresOthers?: boolean;
 };
 
 /**
@@ -74,7 +78,10 @@ export function parseRows<Value>(
       return failure({ row, code: "cells", found: cells.length, expected });
     const text = getText(cells, columns.date);
     // A spreadsheet's serial date has the time of day as its fraction.
-    const day = normalizeDate(text.replace(/^(\d{5})[.,]\d+$/, "$1"), order ?? dates);
+    const day =
+      columns.isDateOptional && !/\p{Nd}/u.test(text)
+        ? ""
+        : normalizeDate(text.replace(/^(\d{5})[.,]\d+$/, "$1"), order ?? dates);
     if (day === undefined)
       return failure({ row, code: isAmbiguousDate(text) ? "date_unclear" : "date", text });
     const problems: RowProblem[] = [];
@@ -121,7 +128,7 @@ function isPlainNumber(text: string): boolean {
 
 function findColumns(
   { heading, row, rows }: ParsedTable,
-  { app, date, numbers, required, optional }: ColumnNames,
+  { app, date, numbers, required, optional, ignoresOthers }: ColumnNames,
 ): Result<ReadonlyMap<string, number>, ImportProblem> {
   const labels = heading.map(normalizeLabel);
   const locate = (column: string) => [column, labels.indexOf(normalizeLabel(column))] as const;
@@ -133,7 +140,7 @@ function findColumns(
   const column = heading.find(
     (_, index) => !known.has(index) && rows.some(({ cells }) => (cells[index] ?? "").trim() !== ""),
   );
-  return column === undefined
+  return column === undefined || ignoresOthers
     ? success(indexes)
     : failure({ code: "unknown_column", app, row, column });
 }

@@ -13,6 +13,8 @@ import {
   isSameContent,
 } from "./entry-content.ts";
 import { type FileColumns, type FileRow, toFileRows } from "./file-rows.ts";
+import type { ImportNote } from "./import-problem.ts";
+import { mergeChangedRow } from "./keep-edits.ts";
 import type { RowMatch } from "./match-rows.ts";
 import type { ParsedExport } from "./read-splitwise.ts";
 import {
@@ -22,7 +24,7 @@ import {
   resolveRows,
 } from "./resolve-rows.ts";
 import { buildRoundingEntries, isRoundingEntry } from "./rounding.ts";
-import type { StoredEntry } from "./stored-entries.ts";
+import { createLateMemberTest, type StoredEntry } from "./stored-entries.ts";
 
 /** The changes that importing a file makes to a group. */
 export type ImportPlan = {
@@ -34,6 +36,7 @@ export type ImportPlan = {
   /** The first and last date of the rows that match an entry, or no dates if all rows are new. */
   readonly repeatedDays: string[];
   readonly corrected: readonly RowChange[];
+  readonly notes: readonly ImportNote[];
   /** Rows whose entries were edited or deleted in evenly. The import skips these rows, so that the edits are kept. */
   readonly overriddenRows: readonly { readonly row: number; readonly stored: StoredEntry }[];
   /** Entries that an earlier import added and that the file no longer has. */
@@ -73,7 +76,7 @@ export async function planImport(
   const resolved = resolveRows(file, rows, { ...planning, entriesById });
   if (!resolved.ok) return resolved;
   const { matches, corrected, isExpected, olderEntries, unmatched: otherEntries } = resolved.value;
-  const writer = createEventWriter(planning);
+  const writer = createEventWriter(file, planning);
   await writer.prepare(rows.filter((row) => !matches.has(row)));
   const recordedContents: EntryContent[] = [];
   for (const row of rows) recordedContents.push(await writer.write(row, matches.get(row)));
@@ -111,7 +114,11 @@ export async function planImport(
     added: rows.length - matches.size,
     alreadyImported: matches.size - corrected.length,
     repeatedDays: [...matchedDays.slice(0, 1), ...matchedDays.slice(-1)],
-    corrected,
+    corrected: corrected.map((each) => ({
+      ...each,
+      after: writer.mergedByRow.get(each.row) ?? each.after,
+    })),
+    notes: writer.notes,
     overriddenRows: findOverridden(matches),
     missing,
     olderEntries,
@@ -169,7 +176,9 @@ function findOverridden(matches: ReadonlyMap<FileRow, RowMatch>): ImportPlan["ov
  * Creates a collector for the events of an import. Its `write` method adds the events for a row, and returns the row's
  * content as the ledger will store it.
  */
-function createEventWriter({ context, history, columns }: PlanningContext) {
+function createEventWriter(file: ParsedExport, planning: PlanningContext) {
+  const { context, history, columns } = planning;
+  const { keepEdits, ...keptEdits } = createEditKeeper(file, planning);
   const events: Event[] = [];
   const rowByEventId = new Map<string, number>();
   const counts = new Map<string, number>();
@@ -195,12 +204,16 @@ function createEventWriter({ context, history, columns }: PlanningContext) {
       }),
     );
   };
+  const correct = async (row: FileRow, stored: StoredEntry) => {
+    const correction = await reviseThread(stored.thread, buildCorrection(row, stored), context);
+    return [...correction, ...(await keepEdits(row, stored, correction))];
+  };
   const write = async (row: FileRow, match?: RowMatch): Promise<EntryContent> => {
     if (match?.kind === "unchanged") return match.version;
     const rowEvents =
       match === undefined
         ? [prepared.get(row) ?? (await createEntryEvent(row))]
-        : await reviseThread(match.stored.thread, buildCorrection(row, match.stored), context);
+        : await correct(row, match.stored);
     for (const event of rowEvents) {
       events.push(event);
       rowByEventId.set(event.id, row.row);
@@ -210,7 +223,47 @@ function createEventWriter({ context, history, columns }: PlanningContext) {
   const drop = async ({ thread }: StoredEntry) => {
     events.push(...(await reviseThread(thread, undefined, context)));
   };
-  return { events, rowByEventId, prepare, write, drop };
+  return { events, rowByEventId, prepare, write, drop, ...keptEdits };
+}
+
+/**
+ * Creates `keepEdits`, which returns the events that follow the correction from a sheet's row, and restore what the
+ * sheet did not change. The correction stays in the log, so that the next import can tell what has changed since.
+ */
+function createEditKeeper({ sheet }: ParsedExport, { context, history }: PlanningContext) {
+  const notes: ImportNote[] = [];
+  const mergedByRow = new Map<number, EntryContent>();
+  const isLate = createLateMemberTest(history);
+  const rowsWithSharers = new Set(
+    sheet?.bills.filter(({ sharers }) => sharers.length > 0).map(({ row }) => row),
+  );
+  const keepEdits = async (
+    { row, event }: FileRow,
+    stored: StoredEntry,
+    correction: readonly Event[],
+  ): Promise<readonly Event[]> => {
+    const { thread, importedEvent: imported } = stored;
+    const [current, step, corrected] = [
+      getCurrentEvent(thread),
+      thread.at(-1),
+      correction.findLast(createsPostings),
+    ];
+    if (!(sheet && imported && current && step && corrected)) return [];
+    const merged = mergeChangedRow(
+      { imported, current, row: event },
+      (member) => !rowsWithSharers.has(row) && isLate(member, stored),
+    );
+    if (merged.note !== undefined) notes.push({ code: merged.note, row });
+    const content = getEntryContent(merged.event);
+    if (isSameContent(content, getEntryContent(corrected))) return [];
+    mergedByRow.set(row, content);
+    return reviseThread(
+      [...thread, { ...step, id: corrected.id, event: corrected }],
+      merged.event,
+      context,
+    );
+  };
+  return { keepEdits, notes, mergedByRow };
 }
 
 /** Returns the corrected entry. If only the title or date changed, an expense keeps its kind of split. */

@@ -206,3 +206,23 @@ test.each(["ower,receiver,amount\nAnn,Bea,5", '[{"what": "Tea", "amount": 5}]'])
     ]);
   },
 );
+
+test.each([
+  ["$", "USD", "USD"],
+  ["$", "CAD", "CAD"],
+  ["€", undefined, "EUR"],
+  ["Fr.", "CHF", "CHF"],
+  ["$", undefined, undefined],
+  ["$", "EUR", undefined],
+])(
+  "a Spliit export with the symbol %s and --currency %s has the currency %s",
+  (symbol, currency, expected) => {
+    const text = `Date,Description,Category,Currency,Cost,Is Reimbursement,Split mode,Ann,Bea,Cy
+2026-05-03,Dinner,General,${symbol},30.00,No,Evenly,10,-10,-10`;
+    expect(readExport(text, { currency })).toMatchObject(
+      expected === undefined
+        ? { error: { rows: [{ row: 2, code: "currency_symbol", example: "USD" }] } }
+        : { value: { entries: [{ currency: expected, cost: 3000n }] } },
+    );
+  },
+);

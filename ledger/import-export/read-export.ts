@@ -3,9 +3,15 @@ import { findTable } from "@receipts/formats/tables/find-table.ts";
 import type { ImportProblem } from "./import-problem.ts";
 import { isCospendHeader, readCospend } from "./read-cospend.ts";
 import { isSettleUpHeader, readSettleUp } from "./read-settle-up.ts";
-import { hasSheetColumns, isSheetHeader, readSheet } from "./read-sheet.ts";
+import { readSheet } from "./read-sheet.ts";
 import { type ImportHints, type ParsedExport, readSplitwise } from "./read-splitwise.ts";
 import { isTricountHeader, readTricount } from "./read-tricount.ts";
+import {
+  type DeclaredRoles,
+  hasDeclaredHeader,
+  hasSheetColumns,
+  isSheetHeader,
+} from "./sheet-columns.ts";
 
 /** The formats that have headers of their own. Any other file is read in Splitwise's layout. */
 const readers = [
@@ -20,12 +26,28 @@ export function readExport(
   text: string,
   hints: ImportHints = {},
 ): Result<ParsedExport, ImportProblem> {
-  const file = readAnyFormat(text, hints);
+  const file = hints.columns?.size
+    ? readDeclaredSheet(text, hints.columns, hints)
+    : readAnyFormat(text, hints);
   const { currency } = hints;
   if (!file.ok || currency === undefined) return file;
   const { sums } = file.value;
   const isUsed = sums.length === 0 || sums.some((each) => each.currency === currency);
   return isUsed ? file : failure({ code: "other_currency", currency });
+}
+
+/** Reads a file as a sheet. If no row is a complete header, the likeliest one is read, so that the error says what it lacks. */
+function readDeclaredSheet(
+  text: string,
+  roles: DeclaredRoles,
+  hints: ImportHints,
+): Result<ParsedExport, ImportProblem> {
+  const complete = findTable(text, (cells) => hasSheetColumns(cells, roles));
+  const table =
+    complete.ok || complete.error.code !== "heading"
+      ? complete
+      : findTable(text, (cells) => hasDeclaredHeader(cells, roles) || hasSheetColumns(cells));
+  return table.ok ? readSheet(table.value, hints) : table;
 }
 
 function readAnyFormat(text: string, hints: ImportHints): Result<ParsedExport, ImportProblem> {
@@ -36,7 +58,8 @@ function readAnyFormat(text: string, hints: ImportHints): Result<ParsedExport, I
   const file = readSplitwise(text, hints);
   if (file.ok || table.ok) return file;
   // A sheet with other columns is tried last, because they may be the people of Splitwise's layout.
-  const sheet = file.error.code === "heading" ? findTable(text, hasSheetColumns) : undefined;
+  const sheet =
+    file.error.code === "heading" ? findTable(text, (cells) => hasSheetColumns(cells)) : undefined;
   if (sheet?.ok) return readSheet(sheet.value, hints);
   // Several of the apps also export JSON, which is an unknown format and not a CSV file with a misplaced quote.
   if (file.error.code === "quote" && /^\s*[[{]/.test(text))

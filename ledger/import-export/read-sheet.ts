@@ -1,203 +1,156 @@
 import { failure, type Result, success } from "@receipts/formats/result.ts";
-import type { ParsedTable, TableRow } from "@receipts/formats/tables/find-table.ts";
-import { getCurrencyExponent } from "../money/currency.ts";
-import { currencySymbols } from "../money/symbols.ts";
+import type { ParsedTable } from "@receipts/formats/tables/find-table.ts";
 import type { Bill } from "./bill.ts";
-import { billDigits, billsToExport } from "./bills.ts";
-import { absAmount } from "./entry-content.ts";
-import type { ImportNote, ImportProblem } from "./import-problem.ts";
-import { parseRows, type RowCells } from "./named-columns.ts";
+import { billsToExport } from "./bills.ts";
+import type { ImportNote, ImportProblem, RowProblem } from "./import-problem.ts";
 import type { ImportHints, ParsedExport } from "./read-splitwise.ts";
-import { headerLabels, normalizeLabel, paymentLabels } from "./splitwise-labels.ts";
+import { findSheetColumns, mayOmitPayer, type SheetColumn } from "./sheet-columns.ts";
+import { createMentionTest, hasRepaymentWord } from "./sheet-repayments.ts";
+import { parseSheetRows, type SheetRow, toNameKey } from "./sheet-rows.ts";
 
-// A plain sheet lists expenses with their payers, and does not say who shares them. Here they are split equally among
-// the payers. An import into a group splits them again with `splitSheet`.
+// A plain sheet lists expenses with their payers. Here a row that names no sharers is split equally among the people
+// of the sheet. An import into a group splits it again with `splitSheet`.
 
-/** The headers that people give each column, in lower case. */
-const sheetLabels = {
-  date: [...headerLabels.date, ..."day,when,日付".split(",")],
-  description: [
-    ...headerLabels.description,
-    ..."what,item,title,expense,details,内容,項目,品目".split(","),
-  ],
-  amount: [
-    ...headerLabels.cost,
-    ..."amount,price,total,betrag,montant,importe,importo,valor,金額".split(","),
-  ],
-  payer:
-    "payer,paid by,paidby,who paid,who,bezahlt von,payé par,pagado por,pagato da,pago por,支払者,支払った人".split(
-      ",",
-    ),
-  currency: [...headerLabels.currency, "通貨"],
-  category: [...headerLabels.category, "カテゴリ"],
-  note: "note,notes,comment,comments,remark,remarks,memo,メモ,備考".split(","),
-};
+/** Every person may share every row, so a sheet with more is rejected. Its column probably holds something else. */
+const payersMax = 100;
 
-const columns = {
-  app: "spreadsheet",
-  date: "date",
-  numbers: ["amount"],
-  required: ["description", "payer"],
-  optional: ["currency", "category", "note"],
-};
-
-/** Returns whether a row has the required headers of a sheet, and no unknown one. */
-export function isSheetHeader(cells: readonly string[]): boolean {
-  const isKnown = (cell: string) =>
-    cell === "" || Object.hasOwn(sheetLabels, parseHeader(cell).name);
-  return hasSheetColumns(cells) && cells.every(isKnown);
-}
-
-export function hasSheetColumns(cells: readonly string[]): boolean {
-  const names = cells.map((cell) => parseHeader(cell).name);
-  return [columns.date, ...columns.numbers, ...columns.required].every((it) => names.includes(it));
-}
+/** The first spelling of each name, by `toNameKey`. */
+type Spellings = Map<string, string>;
 
 /** Reads a sheet with a date, a description, an amount and a payer in each row. */
 export function readSheet(
   table: ParsedTable,
   hints: ImportHints,
 ): Result<ParsedExport, ImportProblem> {
-  const headers = table.heading.map(parseHeader);
-  const heading = headers.map(({ name }) => name);
-  const amountIndex = heading.indexOf("amount");
-  const totalRow = table.rows.slice(-1).find((row) => isTotalRow(row, heading));
-  const units = new Map<number, readonly string[]>();
-  const rows = table.rows
-    .filter((each) => each !== totalRow)
-    .map(({ row, cells }) => {
-      const amount = splitAmountCell(cells[amountIndex] ?? "");
-      units.set(row, [...amount.units, headers[amountIndex]?.unit ?? ""]);
-      // Some programs omit the empty cells at the end of a row.
-      const padded = [...cells, ...heading.slice(cells.length).map(() => "")];
-      return { row, cells: padded.with(amountIndex, amount.number) };
-    });
-  const payers = new Map<string, string>();
-  const notes: ImportNote[] = totalRow ? [{ code: "skipped_total", row: totalRow.row }] : [];
-  const parsed = parseRows(
-    { ...table, heading, rows },
-    { columns, dates: hints.dates },
-    (cells) => {
-      if (mayBeRepayment(cells)) notes.push({ code: "possible_repayment", row: cells.row });
-      const currency = findCurrency(cells, units.get(cells.row) ?? [], hints.currency);
-      return parseBill(cells, currency, payers);
-    },
-  );
+  const columns = findSheetColumns(table, hints.columns);
+  if (!columns.ok) return columns;
+  const parsed = parseSheetRows(table, columns.value, hints);
   if (!parsed.ok) return parsed;
-  const bills = parsed.value.flatMap((row) => (row.ok ? [row.value] : []));
+  const rows = parsed.value.rows.flatMap((row) => (row.ok ? [row.value] : []));
+  const sharersColumn = columns.value.find(({ role }) => role?.endsWith("sharers"));
+  const spellings: Spellings = new Map();
+  for (const { payer } of rows) getSpelling(payer, spellings);
+  const results = parsed.value.rows.map((row) =>
+    row.ok ? toBill(row.value, sharersColumn, spellings) : row,
+  );
+  const bills = results.flatMap((row) => (row.ok ? [row.value] : []));
   if (bills.some(({ currency }) => currency === "")) return failure({ code: "no_currency" });
   if (bills.filter(({ total }) => total < 0n).length * 2 > bills.length)
     return failure({ code: "negative_sheet" });
-  if (payers.size > payersMax) return failure({ code: "many_payers", max: payersMax });
-  const names = [...payers.values()].filter((name) => name !== "");
-  const sharers = names.map((name) => ({ name, weight: 1n }));
+  if (spellings.size > payersMax) return failure({ code: "many_payers", max: payersMax });
+  const ignored = checkIgnoredColumns(table, columns.value, spellings);
+  if (!ignored.ok) return ignored;
+  const omitted = checkOmittedPayers(bills, sharersColumn);
+  if (!omitted.ok) return omitted;
+  const names = [...spellings.values()].filter((name) => name !== "");
+  const everyone = names.map(toPart);
   const file = billsToExport(
-    parsed.value.map((row) => (row.ok ? success({ ...row.value, sharers }) : row)),
+    results.map((row) =>
+      row.ok && row.value.sharers.length === 0 ? success({ ...row.value, sharers: everyone }) : row,
+    ),
     names,
   );
-  return file.ok ? success({ ...file.value, isComplete: false, sheet: bills, notes }) : file;
+  if (!file.ok) return file;
+  const notes = [
+    ...ignored.value,
+    ...omitted.value,
+    ...findPossibleRepayments(rows, spellings),
+    ...parsed.value.notes,
+  ];
+  const sheet = { bills, hasSharersColumn: sharersColumn !== undefined };
+  return success({ ...file.value, isComplete: false, sheet, notes });
 }
 
-/** Every payer shares every row, so a sheet with more payers is rejected. Its column probably holds something else. */
-const payersMax = 100;
-
-/** Returns a known column's name, or else the header itself. `unit` is the currency in a header such as `Amount (€)`. */
-function parseHeader(header: string): { readonly name: string; readonly unit: string } {
-  const words = normalizeLabel(header.normalize("NFKC").replaceAll(/[-_?:()[\]]/g, " ")).split(" ");
-  const [name] =
-    Object.entries(sheetLabels).find(([, labels]) => labels.includes(words.join(" "))) ?? [];
-  if (name !== undefined) return { name, unit: "" };
-  const [label = "", unit = "", ...rest] = words.filter((word) => word !== "in");
-  const isAmount =
-    sheetLabels.amount.includes(label) && rest.length === 0 && getCodes(unit).length > 0;
-  return isAmount ? { name: "amount", unit } : { name: header, unit: "" };
-}
-
-/** Returns whether a row has a label such as "Total" as its only text besides the amount. */
-function isTotalRow({ cells }: TableRow, heading: readonly string[]): boolean {
-  const texts = cells.filter((_, index) => !["amount", "currency"].includes(heading[index] ?? ""));
-  return /^(?:(?:grand )?total[es]?|sum|summe|gesamt|合計):?$/.test(normalizeLabel(texts.join("")));
-}
-
-/** Separates a number from the currency codes and symbols around it. */
-function splitAmountCell(cell: string): {
-  readonly number: string;
-  readonly units: readonly string[];
-} {
-  const units: string[] = [];
-  // In 12€50, the symbol is also the decimal mark.
-  const text = cell.replace(
-    /(?<=\d) ?([\p{L}\p{Sc}]+) ?(\d+)/u,
-    (all, unit: string, cents: string) => (getCodes(unit).length > 0 ? `.${cents} ${unit}` : all),
+/** Converts a row. Its bill has no sharers if everyone shares it. */
+function toBill(
+  sheetRow: SheetRow,
+  sharersColumn: SheetColumn | undefined,
+  spellings: Spellings,
+): Result<Bill, RowProblem> {
+  const { row, day, title, currency, total } = sheetRow;
+  const payer = getSpelling(sheetRow.payer, spellings);
+  const listed = splitNames(sheetRow.sharers, spellings).map((name) =>
+    getSpelling(name, spellings),
   );
-  const number = text.replaceAll(/[\p{L}\p{Sc}]+/gu, (word) => {
-    if (getCodes(word).length === 0 && !/\p{Sc}/u.test(word)) return word;
-    units.push(word);
-    return "";
-  });
-  return { number, units };
+  const common = { row, day, title: title || "Expense", currency, total, payers: [toPart(payer)] };
+  if (sheetRow.receiver === "") {
+    const addsPayer =
+      sharersColumn?.role === "other-sharers" && listed.length > 0 && !listed.includes(payer);
+    return success({
+      ...common,
+      isPayment: false,
+      sharers: (addsPayer ? [payer, ...listed] : listed).map(toPart),
+    });
+  }
+  const receiver = getSpelling(sheetRow.receiver, spellings);
+  if (receiver === payer) return failure({ row, code: "repaid_to_payer" });
+  if (listed.some((name) => name !== receiver)) return failure({ row, code: "shared_repayment" });
+  return success({ ...common, isPayment: true, sharers: [toPart(receiver)] });
 }
 
-/** Returns the currencies that a code or a symbol can stand for. */
-function getCodes(unit: string): readonly string[] {
-  const key = unit.normalize("NFKC").toUpperCase();
-  return currencySymbols.get(key)?.codes ?? (getCurrencyExponent(key) === undefined ? [] : [key]);
+/** Splits a list such as "Ann, Bea & Cy". A word for everyone gives no names. */
+function splitNames(text: string, spellings: Spellings): readonly string[] {
+  if (text !== "" && spellings.has(toNameKey(text))) return [text];
+  if (/^(?:all|everyone|everybody|全員)$/.test(toNameKey(text))) return [];
+  return text
+    .split(/[,;&+/|、，；＆\r\n]|\sand\s/i)
+    .map((name) => name.trim())
+    .filter((name) => name !== "");
 }
 
-/** Returns the one currency that fits a row's codes and symbols, or else `fallback` if it fits, or else "". */
-function findCurrency(
-  { row, getText, reject }: RowCells,
-  amountUnits: readonly string[],
-  fallback = "",
-): string {
-  const units = [...amountUnits, getText("currency")].filter((unit) => unit !== "");
-  const [first = [fallback], ...others] = units.map(getCodes);
-  const codes = first.filter((code) => others.every((each) => each.includes(code)));
-  if (codes.length === 1) return codes[0] ?? "";
-  if (codes.length === 0 || (fallback !== "" && !codes.includes(fallback)))
-    reject({ row, code: "sheet_currency", text: units.join(" ") });
-  return fallback;
+function getSpelling(name: string, spellings: Spellings): string {
+  const spelling = spellings.get(toNameKey(name)) ?? name;
+  spellings.set(toNameKey(name), spelling);
+  return spelling;
 }
 
-/** Parses a row. `payers` collects the first spelling of each name, because people vary the case or add a period. */
-function parseBill(
-  { row, day, getText, parseNumber, reject }: RowCells,
-  currency: string,
-  payers: Map<string, string>,
-): Bill {
-  const key = normalizeLabel(getText("payer")).replace(/[.。]$/, "");
-  const name = payers.get(key) ?? getText("payer");
-  payers.set(key, name);
-  const text = getText("amount");
-  const exponent = getCurrencyExponent(currency);
-  const isGrouped = exponent === 0n && /^-?[1-9]\d{0,2}[.,]\d{3}$/.test(text.normalize("NFKC"));
-  const total = parseNumber(isGrouped ? text.replace(/[.,，]/, "") : text);
-  // Beside 12.50, 1.200 would be read as 1.20, and no other cell of a sheet can show that this is wrong.
-  const isReadAsDecimal =
-    /^\D*[1-9]\d{0,2}[.,]\d{3}\D*$/.test(text) && absAmount(total) < 1000n * 10n ** billDigits;
-  if (isReadAsDecimal && exponent !== 3n) reject({ row, code: "amount_unclear", text });
-  const title = getText("description") || "Expense";
-  return {
-    row,
-    day,
-    title,
-    isPayment: false,
-    currency,
-    total,
-    payers: [{ name, weight: 1n }],
-    sharers: [],
-  };
+function toPart(name: string) {
+  return { name, weight: 1n };
 }
 
-function mayBeRepayment({ getText }: RowCells): boolean {
-  const [title = "", category = "", payer] = ["description", "category", "payer"].map((column) =>
-    normalizeLabel(getText(column)),
+/** Names the unknown columns. One that has a person's name probably holds their shares, so it rejects the sheet. */
+function checkIgnoredColumns(
+  { row }: ParsedTable,
+  columns: readonly SheetColumn[],
+  spellings: Spellings,
+): Result<readonly ImportNote[], ImportProblem> {
+  const headers = columns.flatMap(({ header, role }, index) =>
+    role === undefined ? [header || `column ${index + 1}`] : [],
   );
-  return (
-    paymentLabels.has(category) ||
-    title.startsWith(`${payer} paid `) ||
-    /\b(?:repay|repaid|reimburs|settle|(?:pay|paid) ?(?:\S+ )?back)|精算|返済/.test(
-      `${title} ${category}`,
-    )
+  const column = headers.find((header) => spellings.has(toNameKey(header)));
+  if (column !== undefined) return failure({ code: "person_column", row, column });
+  return success(headers.length === 0 ? [] : [{ code: "ignored_columns", headers }]);
+}
+
+/** "Split with: Bea" may or may not include the payer. A row that lists its payer shows that the lists are complete. */
+function checkOmittedPayers(
+  bills: readonly Bill[],
+  sharersColumn: SheetColumn | undefined,
+): Result<readonly ImportNote[], ImportProblem> {
+  if (sharersColumn === undefined || !mayOmitPayer(sharersColumn)) return success([]);
+  const listing = bills.filter(({ isPayment, sharers }) => !isPayment && sharers.length > 0);
+  const omitting = listing.filter(({ payers, sharers }) =>
+    sharers.every(({ name }) => name !== payers[0]?.name),
   );
+  const column = sharersColumn.header;
+  if (omitting[0] !== undefined && omitting.length === listing.length)
+    return failure({ code: "payer_unlisted", row: omitting[0].row, column });
+  return success(omitting.map(({ row }) => ({ code: "payer_unlisted", row, column })));
+}
+
+function findPossibleRepayments(
+  rows: readonly SheetRow[],
+  spellings: Spellings,
+): readonly ImportNote[] {
+  const mentionsOther = createMentionTest([...spellings.values()]);
+  return rows
+    .filter(({ receiver }) => receiver === "")
+    .filter((row) => {
+      const payer = getSpelling(row.payer, spellings);
+      const names = splitNames(row.sharers, spellings);
+      return names.length === 0
+        ? hasRepaymentWord(row) || mentionsOther(row, payer)
+        : names.length > 1 && hasRepaymentWord(row);
+    })
+    .map(({ row }) => ({ code: "possible_repayment", row }));
 }

@@ -9,10 +9,12 @@ import {
 import type { DecimalMark } from "@receipts/formats/tables/normalize-number.ts";
 import { inferDecimalMark, normalizeNumber } from "@receipts/formats/tables/normalize-number.ts";
 import { getCurrencyExponent } from "../money/currency.ts";
+import { getCurrencyCodes } from "../money/symbols.ts";
 import type { Bill } from "./bill.ts";
 import { type CurrencySums, computeSums } from "./column-sums.ts";
 import { isExchangeRow, parseEvenlyRow, parseExchanges } from "./evenly-table.ts";
 import type { ImportNote, ImportProblem, RowProblem } from "./import-problem.ts";
+import type { DeclaredRoles } from "./sheet-columns.ts";
 import { convertSharesToNet, markLargestPayer } from "./spliit-entry.ts";
 import type { ImportEntry, ParsedRow, PersonAmount } from "./splitwise-entry.ts";
 import { parseScaledAmount, rowToEntry } from "./splitwise-entry.ts";
@@ -29,6 +31,8 @@ export type ImportHints = {
   readonly payments?: string | undefined;
   /** The code of the group's currency, for a file that does not name it. */
   readonly currency?: string | undefined;
+  /** The roles of a sheet's columns. If there are any, the file is read as a sheet. */
+  readonly columns?: DeclaredRoles | undefined;
 };
 
 /** A parsed export: its people and entries. */
@@ -46,8 +50,8 @@ export type ParsedExport = {
   readonly sums: readonly CurrencySums[];
   /** Rows of totals that cannot be read. They move no money, so they do not prevent the import. */
   readonly unreadableTotals: readonly RowProblem[];
-  /** The rows of a plain sheet, which does not say who shares them. */
-  readonly sheet?: readonly Bill[];
+  /** The rows of a plain sheet. A bill has no sharers if the sheet does not name them. */
+  readonly sheet?: { readonly bills: readonly Bill[]; readonly hasSharersColumn: boolean };
   readonly notes?: readonly ImportNote[];
 };
 
@@ -151,7 +155,7 @@ function parseTableRows(decimalMark: DecimalMark, { layout, hints }: ReadContext
     const failures = hasTotalLabel ? unreadableTotals : problems;
     const parsedRow = parseTableRow(row, {
       layout,
-      dates: hints.dates,
+      hints,
       decimalMark,
       parsesDate: !hasTotalLabel,
     });
@@ -265,7 +269,7 @@ function addToSums(sums: Map<string, bigint>, { currency, net }: ParsedRow): voi
 
 type RowContext = {
   readonly layout: ColumnLayout;
-  readonly dates: DayOrder | undefined;
+  readonly hints: ImportHints;
   readonly decimalMark: DecimalMark;
   /** Whether to parse the date. It is false for a total row, whose date is not used. */
   readonly parsesDate: boolean;
@@ -273,22 +277,21 @@ type RowContext = {
 
 function parseTableRow(
   { row, cells }: TableRow,
-  { layout, dates, decimalMark, parsesDate }: RowContext,
+  { layout, hints, decimalMark, parsesDate }: RowContext,
 ): Result<ParsedRow, RowProblem> {
   const { table, positions, people, payersIndex, idIndex } = layout;
   const expected = table.heading.length;
   if (cells.length !== expected)
     return failure({ row, code: "cells", found: cells.length, expected });
   const text = (column: number) => (cells[column] ?? "").trim();
-  const day = parsesDate ? normalizeDate(text(positions.date), dates) : "";
+  const day = parsesDate ? normalizeDate(text(positions.date), hints.dates) : "";
   if (day === undefined) {
     const code = isAmbiguousDate(text(positions.date)) ? "date_unclear" : "date";
     return failure({ row, code, text: text(positions.date) });
   }
-  const currency = text(positions.currency).normalize("NFKC").toUpperCase();
-  const exponent = getCurrencyExponent(currency);
-  if (exponent === undefined)
-    return failure({ row, code: "currency", text: text(positions.currency) });
+  const code = parseCurrency(row, text(positions.currency), { layout, hints });
+  if (!code.ok) return code;
+  const { currency, exponent } = code.value;
   const digits = exponent > 2n ? exponent : 2n;
   const parseAmountAt = (column: number) =>
     parseScaledAmount(text(column) || "0", digits, decimalMark);
@@ -314,4 +317,25 @@ function parseTableRow(
     cost,
     net,
   });
+}
+
+/** Parses a currency's code. For a group without one, Spliit exports the symbol that its users chose. */
+function parseCurrency(
+  row: number,
+  text: string,
+  { layout, hints }: ReadContext,
+): Result<Pick<ParsedRow, "currency" | "exponent">, RowProblem> {
+  const code = text.normalize("NFKC").toUpperCase();
+  const isSymbol = layout.spliit !== undefined && !/^[A-Z]{3}$/.test(code);
+  const codes = getCurrencyCodes(isSymbol ? code.replace(/\.$/, "") : code);
+  const declared = hints.currency ?? (codes.length === 1 ? codes[0] : undefined) ?? "";
+  const currency = isSymbol ? declared : code;
+  const exponent = getCurrencyExponent(currency);
+  if (exponent !== undefined && (codes.length === 0 || codes.includes(currency)))
+    return success({ currency, exponent });
+  return failure(
+    isSymbol
+      ? { row, code: "currency_symbol", text, example: codes[0] ?? "EUR" }
+      : { row, code: "currency", text },
+  );
 }

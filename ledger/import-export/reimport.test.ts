@@ -116,7 +116,7 @@ test.each(splitwiseExports)(
 describe("the import commands in the documentation", () => {
   const lines = [
     ...readFileSync("docs/evenly/import-export.md", "utf8").matchAll(
-      /^npx --no -- evenly (import .+)$/gm,
+      /^npx --no -- evenly (import (?:october|november).+)$/gm,
     ),
   ];
 

@@ -47,7 +47,6 @@ describe("reading a plain sheet", () => {
       "row 4: warning: this row is split as an expense",
     ],
     [`${header}2026-10-15,Bus,-5,Ann`, "EUR", "most amounts are negative"],
-    ["Date,Item,Price,Payer,For\n2026-10-15,Bus,5,Ann,Bea", "EUR", 'the column "For" is unknown'],
   ])("reports %j in %s with: %s", (text, currency, message) => {
     const file = readExport(text, { currency });
     expect(

@@ -35,14 +35,13 @@ const daysBetween = (one: EntryContent, other: EntryContent) =>
 /** The documented rules, applied to one pair: whether it is a close resemblance, and whether it is a loose one. */
 function compare(row: EntryContent, entry: EntryContent, stored: StoredEntry): readonly boolean[] {
   const day = row.day === entry.day;
-  if (row.kind !== entry.kind) return [day && row.amountKeys[0] === entry.amountKeys[0], false];
   const cost = row.cost ** 2n === entry.cost ** 2n;
+  const isLoose = coverage.isExpected(stored) && row.payers === entry.payers;
+  if (row.kind !== entry.kind)
+    return [day && row.amountKeys[0] === entry.amountKeys[0], isLoose && day && cost];
   const title = row.subject.includes(entry.subject) || entry.subject.includes(row.subject);
   const isNear = coverage.isCovered(stored) || daysBetween(row, entry) < 7;
-  return [
-    day ? cost || title : cost && title && isNear,
-    coverage.isExpected(stored) && row.payers === entry.payers && (day || cost || title),
-  ];
+  return [day ? cost || title : cost && title && isNear, isLoose && (day || cost || title)];
 }
 
 test("the indexes find the same similar entry as comparing a row with every entry", () => {

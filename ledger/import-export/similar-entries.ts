@@ -58,6 +58,11 @@ const looseResemblances: readonly Resemblance[] = [
       ),
     only: "isExpected",
   },
+  // An expense has been marked as a repayment, or the reverse.
+  {
+    getKeys: (content) => [`${content.payers} ${content.day} ${formatCost(content)}`],
+    only: "isExpected",
+  },
 ];
 
 /** Returns a finder for close resemblances, and then one for loose resemblances. */

@@ -1,68 +1,89 @@
 import { failure, type Result, success } from "@receipts/formats/result.ts";
-import { getEventMembers } from "../delivery/event.ts";
 import { getActiveMembers } from "../operations/groups.ts";
+import type { GroupHistory } from "../operations/history.ts";
 import { readMembershipGaps } from "../operations/membership.ts";
 import type { WriteContext } from "../operations/record-entry.ts";
 import { isExpense } from "../operations/revise.ts";
 import { describeLateArrivals } from "../operations/validation.ts";
+import type { Bill } from "./bill.ts";
 import { billsToExport } from "./bills.ts";
 import { getEntryContent, isSameContent } from "./entry-content.ts";
-import type { ImportProblem } from "./import-problem.ts";
+import type { ImportNote, ImportProblem } from "./import-problem.ts";
+import { getSharers } from "./keep-edits.ts";
 import type { Person } from "./match-people.ts";
 import type { ParsedExport } from "./read-splitwise.ts";
+import { containsName, createMentionTest } from "./sheet-repayments.ts";
 import { normalizeLabel } from "./splitwise-labels.ts";
-import type { StoredEntry } from "./stored-entries.ts";
+import { createLateMemberTest, type StoredEntry } from "./stored-entries.ts";
 
 /** A file with the member for each of its people. */
 type MatchedFile = {
   readonly file: ParsedExport;
   readonly people: Person[];
   readonly warnings: readonly string[];
+  /** The notes that the file's reader could not give without knowing the group. */
+  readonly notes: readonly ImportNote[];
 };
 
 type SplitOptions = {
-  /** The member for each of the file's people. In a sheet, these are the payers. */
+  /** The member for each of the file's people. */
   readonly people: Person[];
+  readonly history: GroupHistory;
   readonly stored: readonly StoredEntry[];
   readonly aliases: ReadonlyMap<string, string>;
 };
 
 /**
- * Splits each row of a plain sheet as `add` does: among the members who had not left by its date. A row that was
- * imported before keeps its sharers, whoever has joined since. Other files are returned unchanged.
+ * Splits each row of a plain sheet that names no sharers as `add` does: among the members who had not left by its date.
+ * A row that was imported before keeps its sharers, whoever has joined since. Other files are returned unchanged.
  */
 export async function splitSheet(
   { session, group }: WriteContext,
   file: ParsedExport,
-  { people: payers, stored, aliases }: SplitOptions,
+  { people, history, stored, aliases }: SplitOptions,
 ): Promise<Result<MatchedFile, ImportProblem>> {
-  if (file.sheet === undefined) return success({ file, people: payers, warnings: [] });
+  const { sheet } = file;
+  if (sheet === undefined) return success({ file, people, warnings: [], notes: [] });
   const existing = group.members.filter(({ isRemoved }) => !isRemoved);
-  const joining = payers.filter(({ id }) => existing.every((each) => each.id !== id));
-  const payerIds = new Map(file.people.map((name, index) => [name, payers[index]?.id]));
-  // A misspelled payer, or "both", would become a member who shares every row.
+  const joining = people.filter(({ id }) => existing.every((each) => each.id !== id));
+  const personByName = new Map(file.people.map((name, index) => [name, people[index]]));
+  // A misspelled name, or "both", would become a member who shares every row.
   const names = file.people
-    .filter((name) => !aliases.has(name) && joining.some(({ id }) => id === payerIds.get(name)))
-    .filter((name) => existing.length > 0 || /[,;&+/、]| and |^(?:both|all|everyone)$/i.test(name));
+    .filter((name) => !aliases.has(name) && joining.some((each) => each === personByName.get(name)))
+    .filter((name) => existing.length > 0 || isUnlikelyMember(name, sheet.bills, file.people));
   if (names.length > 0) return failure({ code: "unknown_payers", names });
   const members = [...existing, ...joining.map((each) => ({ ...each, isRemoved: false }))];
   if (members.length < 2) return failure({ code: "single_payer" });
   const ids = members.map(({ id }) => id);
   const gaps = await readMembershipGaps(session, group.id, ids);
-  const earlierSharers = getEarlierSharers(stored);
+  const earlierImports = indexEarlierImports(stored);
+  const isLate = createLateMemberTest(history);
   const lateArrivals = new Set<string>();
-  const getDefaultSharers = (day: string) => {
-    const active = getActiveMembers({ ...group, members }, day);
-    for (const arrival of describeLateArrivals({ ...group, members: active }, gaps, day))
+  const getDefaultSharers = (bill: Bill) => {
+    const active = getActiveMembers({ ...group, members }, bill.day);
+    const activeIds = active.map(({ id }) => id);
+    const earlier = earlierImports.get(getRowKey(bill));
+    if (earlier !== undefined) {
+      // The row's cell may have been cleared since, which brings back the members whom it had left out.
+      const restored = sheet.hasSharersColumn
+        ? activeIds.filter(
+            (id) => !isLate(id, earlier.entry) && joining.every((each) => each.id !== id),
+          )
+        : [];
+      return [...new Set([...earlier.sharers, ...restored])];
+    }
+    for (const arrival of describeLateArrivals({ ...group, members: active }, gaps, bill.day))
       lateArrivals.add(arrival);
-    return active.map(({ id }) => id);
+    return activeIds;
   };
   // Two members can have the same name, so the bills refer to them by id.
   const toPart = (id = "") => ({ name: id, weight: 1n });
-  const bills = file.sheet.map((bill) => ({
+  const toParts = (parts: Bill["payers"]) =>
+    parts.map(({ name }) => toPart(personByName.get(name)?.id));
+  const bills = sheet.bills.map((bill) => ({
     ...bill,
-    payers: bill.payers.map(({ name }) => toPart(payerIds.get(name))),
-    sharers: (earlierSharers.get(getRowKey(bill)) ?? getDefaultSharers(bill.day)).map(toPart),
+    payers: toParts(bill.payers),
+    sharers: bill.sharers.length > 0 ? toParts(bill.sharers) : getDefaultSharers(bill).map(toPart),
   }));
   const split = billsToExport(bills.map(success), ids);
   if (!split.ok) return split;
@@ -75,23 +96,56 @@ export async function splitSheet(
       (arrival) =>
         `${arrival}, but shares earlier rows: to leave them out, use \`evenly edit ENTRY --for NAMES\``,
     ),
+    notes: findFurtherRepayments(file, members, personByName),
   });
 }
 
-/** Returns the members among whom each expense was split when it was last imported, by `getRowKey`. */
-function getEarlierSharers(stored: readonly StoredEntry[]): ReadonlyMap<string, readonly string[]> {
-  const sharers = new Map<string, readonly string[]>();
-  for (const { isImported, thread, versions } of stored) {
-    const [imported] = versions;
-    if (!isImported || imported === undefined) continue;
-    const expense = thread
+/** Returns whether a name in a new group's sheet is probably several people, or the shop that a row was "paid to". */
+function isUnlikelyMember(
+  name: string,
+  bills: readonly Bill[],
+  people: readonly string[],
+): boolean {
+  if (/[,;&+/、]| and |^(?:both|all|everyone)$/i.test(name)) return true;
+  const isIn = (parts: Bill["payers"]) => parts.some((part) => part.name === name);
+  if (bills.some(({ payers }) => isIn(payers))) return false;
+  const isSharer = bills.some(({ isPayment, sharers }) => !isPayment && isIn(sharers));
+  return !isSharer || people.some((other) => other !== name && containsName(name, other));
+}
+
+/** Warns of the rows whose description names a member whom the sheet's columns do not. */
+function findFurtherRepayments(
+  { sheet, notes = [] }: ParsedExport,
+  members: readonly Person[],
+  personByName: ReadonlyMap<string, Person | undefined>,
+): readonly ImportNote[] {
+  const noted = new Set(
+    notes.flatMap((note) => (note.code === "possible_repayment" ? [note.row] : [])),
+  );
+  const mentionsOther = createMentionTest(members.map(({ name }) => name));
+  return (sheet?.bills ?? [])
+    .filter(({ row, sharers }) => sharers.length === 0 && !noted.has(row))
+    .filter((bill) => mentionsOther(bill, personByName.get(bill.payers[0]?.name ?? "")?.name ?? ""))
+    .map(({ row }) => ({ code: "possible_repayment", row }));
+}
+
+/** Returns each imported expense with the members among whom it was split when it was last imported, by `getRowKey`. */
+function indexEarlierImports(stored: readonly StoredEntry[]) {
+  const index = new Map<
+    string,
+    { readonly entry: StoredEntry; readonly sharers: readonly string[] }
+  >();
+  for (const entry of stored) {
+    const [imported] = entry.versions;
+    if (!entry.isImported || imported === undefined) continue;
+    const expense = entry.thread
       .map(({ event }) => event)
       .filter(isExpense)
       .find((event) => isSameContent(getEntryContent(event), imported));
     if (expense !== undefined)
-      sharers.set(getRowKey(imported), getEventMembers({ ...expense, paidBy: [] }));
+      index.set(getRowKey(imported), { entry, sharers: getSharers(expense) });
   }
-  return sharers;
+  return index;
 }
 
 function getRowKey({ day, title }: { readonly day: string; readonly title: string }): string {

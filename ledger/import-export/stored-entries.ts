@@ -1,5 +1,5 @@
 import { getSubjectId } from "../delivery/event.ts";
-import { createsPostings } from "../journal/build-postings.ts";
+import { createsPostings, type PostingEvent } from "../journal/build-postings.ts";
 import {
   type EntryStep,
   type EntryThread,
@@ -24,6 +24,8 @@ export type StoredEntry = {
    * file, and the content after each later edit. An edit or deletion in evenly therefore survives the next import.
    */
   readonly versions: readonly EntryContent[];
+  /** The event with the content that was last imported from this kind of file. */
+  readonly importedEvent?: PostingEvent | undefined;
   readonly isImported: boolean;
   /** The earliest date of the file that added it, if that is known. */
   readonly fileFirstDay?: string | undefined;
@@ -44,9 +46,9 @@ export async function readStoredEntries(
     if (first === undefined) continue;
     const isImported = imports.has(first.command) || (await isFromOlderImport(first));
     const inEffect = thread.filter(history.isInEffect);
-    const lastImportIndex = inEffect.findLastIndex(
-      ({ command }) => imports.get(command)?.source === source,
-    );
+    const lastImport = inEffect.findLast(({ command }) => imports.get(command)?.source === source);
+    // An import that keeps an edit writes the row's content first, and then the edit again.
+    const lastImportIndex = inEffect.findIndex(({ command }) => command === lastImport?.command);
     const events = inEffect.slice(Math.max(lastImportIndex, 0)).map(({ event }) => event);
     const versions = events.filter(createsPostings).map(getEntryContent);
     const event = getCurrentEvent(thread);
@@ -55,9 +57,27 @@ export async function readStoredEntries(
     const current = event && (event === events.at(-1) ? versions.at(-1) : getEntryContent(event));
     const number = thread.at(-1)?.number ?? first.number;
     const fileFirstDay = imports.get(first.command)?.firstDay;
-    stored.push({ thread, number, current, versions, isImported, fileFirstDay });
+    const importedEvent = lastImport && events.find(createsPostings);
+    stored.push({ thread, number, current, versions, importedEvent, isImported, fileFirstDay });
   }
   return stored;
+}
+
+/** Returns a function that tests whether a member joined or rejoined the group after an entry was first recorded. */
+export function createLateMemberTest({
+  steps,
+}: GroupHistory): (member: string, entry: StoredEntry) => boolean {
+  const positions = new Map(steps.map(({ command }, index) => [command, index]));
+  const arrivals = new Map(
+    steps.flatMap((step, index) =>
+      step.kind === "note" &&
+      (step.note.type === "member.added" || step.note.type === "member.returned")
+        ? [[step.note.member, index] as const]
+        : [],
+    ),
+  );
+  return (member, { thread }) =>
+    (arrivals.get(member) ?? -1) > (positions.get(thread[0]?.command ?? "") ?? 0);
 }
 
 /** Returns the note of each import, by its command. */

@@ -1,3 +1,5 @@
+import { getCurrencyExponent } from "./currency.ts";
+
 /** The currencies that a symbol can stand for. `defaultCode` is the one that is assumed when there is no other context. */
 export type CurrencySymbol = { readonly codes: readonly string[]; readonly defaultCode?: string };
 
@@ -27,3 +29,9 @@ export const currencySymbols: ReadonlyMap<string, CurrencySymbol> = new Map([
     return [symbol, { codes: [code], defaultCode: code }];
   }),
 ]);
+
+/** Returns the currencies that a code or a symbol can stand for. */
+export function getCurrencyCodes(unit: string): readonly string[] {
+  const key = unit.normalize("NFKC").toUpperCase();
+  return currencySymbols.get(key)?.codes ?? (getCurrencyExponent(key) === undefined ? [] : [key]);
+}

@@ -69,8 +69,12 @@ export function findName<Item extends NamedEntity>(
   return success(match);
 }
 
-/** Returns whether a name is an email address or contains `-` or `_`, or the prefix ends inside one of its numbers. */
+/**
+ * Returns whether a prefix is only part of an identifier: it is not whole words of the name, and the name contains `@`,
+ * `-` or `_`, or the prefix ends inside one of its numbers.
+ */
 function splitsIdentifier(prefix: string, name: string): boolean {
+  if (` ${name.replaceAll(/\s/g, " ")} `.includes(` ${prefix} `)) return false;
   if (/[-_@]/.test(name)) return true;
   return [...name.matchAll(/\p{Nd}+(?:[.,:/]\p{Nd}+)*/gu)].some(({ 0: number, index }) => {
     const start = name.indexOf(prefix, index + 1 - prefix.length);

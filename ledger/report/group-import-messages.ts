@@ -72,11 +72,15 @@ export function formatImportSummary(
     ...(corrected.length > 0 ? [`${corrected.length} corrected`] : []),
     `${alreadyImported} already imported`,
   ];
+  const { sheet } = imported.file;
+  const isPlain = sheet?.bills.every(({ sharers }) => sharers.length === 0);
   const status = dropMissing ? "reversed" : "still counted; pass --drop-missing to reverse it";
   return [
     `${group.name}: ${counts.join(", ")}`,
-    ...(imported.file.sheet !== undefined && added > 0
-      ? [`new entries are split equally among the members of ${group.name}`]
+    ...(sheet !== undefined && added > 0
+      ? [
+          `new ${isPlain ? "entries" : "expenses without sharers"} are split equally among the members of ${group.name}`,
+        ]
       : []),
     ...(isNewGroup ? [`${group.name} is a new group`] : []),
     ...(isNewGroup ? [] : joiningNames.map((name) => `${name} is new in ${group.name}`)),

@@ -6,6 +6,7 @@ import { type CurrencySums, matchesStatedTotal } from "../import-export/column-s
 import type { EntryContent } from "../import-export/entry-content.ts";
 import type {
   BillProblem,
+  ColumnProblem,
   ImportNote,
   ImportProblem,
   RowProblem,
@@ -16,6 +17,7 @@ import { formatMoney } from "./problem-messages.ts";
 
 const knownFormats = `evenly reads the CSV exports of Splitwise, Spliit, Spliit Cloud, Tricount (in English), Settle Up (in English),
 Cospend and IHateMoney (bills), its own tables, and sheets with the columns Date, Description, Amount and Payer.
+For a sheet with other headers, name each column's role, as in --column "Betaald door=payer".
 For unequal splits, write a table with a column for each of at least two people,
 which holds what they paid minus their share:
   Date,Description,Category,Cost,Currency,Ann,Bea
@@ -54,9 +56,9 @@ export function formatImportProblem(file: string, problem: ImportProblem): strin
     case "single_payer":
       return `${file}: the sheet names only one person: add the people who share its expenses with \`evenly group add\`, and import it again`;
     case "many_payers":
-      return `${file}: the sheet has more than ${problem.max} payers: check its payer column, or split the file`;
+      return `${file}: the sheet has more than ${problem.max} people: check its columns of names, or split the file`;
     case "unknown_payers":
-      return `${file}: the group has no member ${formatNames(problem.names)}: name one payer per row, add members with \`evenly group add\`, or pass --as "NAME IN THE FILE=MEMBER"`;
+      return `${file}: the group has no member ${formatNames(problem.names)}: name one payer per row, separate sharers with commas (or leave the cell empty for everyone), add members with \`evenly group add\`, or pass --as "NAME IN THE FILE=MEMBER"`;
     case "other_currency":
       return `${file}: the file names its currencies, and ${problem.currency} is not one of them: remove --currency`;
     case "comma_in_name":
@@ -67,7 +69,28 @@ export function formatImportProblem(file: string, problem: ImportProblem): strin
       return `${file}: the project uses weights, but the file has none for ${formatNames(problem.names)}, who never paid: ${weightFix}`;
     case "rows":
       return formatRowProblems(file, problem.rows);
+    default:
+      return `${file}:${problem.row}: ${formatColumnProblem(problem)}`;
   }
+}
+
+function formatColumnProblem(problem: ColumnProblem): string {
+  switch (problem.code) {
+    case "missing_role":
+      return `the sheet has no column for the ${problem.role}: pass ${formatColumnFlag("HEADER", problem.role)}`;
+    case "no_such_column":
+      return `--column names ${quoteInput(problem.column)}, which is not a header: use one of ${formatNames(problem.heading)}`;
+    case "repeated_role":
+      return `the column ${quoteInput(problem.column)} has the same role as an earlier one: remove one, or pass ${formatColumnFlag(problem.column, "ignore")}`;
+    case "person_column":
+      return `the column ${quoteInput(problem.column)} is a person's, but a sheet cannot state shares: list the names in one column "Split between", or pass ${formatColumnFlag(problem.column, "ignore")}`;
+    case "payer_unlisted":
+      return `${quoteInput(problem.column)} never lists the payer: pass ${formatColumnFlag(problem.column, "other-sharers")} if payers share their rows too, or ${formatColumnFlag(problem.column, "sharers")} if they do not`;
+  }
+}
+
+function formatColumnFlag(header: string, role: string): string {
+  return `--column ${quoteInput(`${header}=${role}`)}`;
 }
 
 const weightFix =
@@ -78,7 +101,10 @@ function formatNames(names: readonly string[]): string {
 }
 
 /** Reports the reasons that the imported balances may differ from those in the app. */
-export function formatReaderNotes(file: string, { notes = [] }: ParsedExport): readonly string[] {
+export function formatReaderNotes(
+  file: string,
+  { notes = [] }: Pick<ParsedExport, "notes">,
+): readonly string[] {
   return notes.map((note) => `${file}: ${formatNote(note)}`);
 }
 
@@ -91,7 +117,17 @@ function formatNote(note: ImportNote): string {
     case "skipped_total":
       return `row ${note.row}: skipped the total`;
     case "possible_repayment":
-      return `row ${note.row}: warning: this row is split as an expense. If it is a repayment, delete its entry and use \`evenly pay\``;
+      return `row ${note.row}: warning: this row is split as an expense. If it is a repayment, name its receiver in a column "Repaid to", and import the sheet again. Otherwise name its sharers in a column "Split between"`;
+    case "possible_total":
+      return `row ${note.row}: warning: this row is imported as an expense, but equals the sum of rows above it. If it is a total, clear its date, and import the sheet again with --drop-missing`;
+    case "ignored_columns":
+      return `ignored ${formatNames(note.headers)}. If a column names sharers or the receiver of a repayment, pass --column "HEADER=sharers" or --column "HEADER=receiver"`;
+    case "payer_unlisted":
+      return `row ${note.row}: warning: the payer is not listed under ${quoteInput(note.column)}, and so has no share. Add the name, or confirm with ${formatColumnFlag(note.column, "sharers")}`;
+    case "replaced_edit":
+      return `row ${note.row}: warning: the change in this row replaced an edit that was made in evenly: check the entry with \`evenly log\``;
+    case "scaled_edit":
+      return `row ${note.row}: warning: the new amount is divided in the proportions that were set in evenly: check the entry with \`evenly log\``;
   }
 }
 
@@ -101,8 +137,11 @@ export function formatPayersWarning(
   { sheet, people }: ParsedExport,
 ): readonly string[] {
   if (sheet === undefined) return [];
+  const scope = sheet.hasSharersColumn
+    ? "rows without sharers are split equally among"
+    : "split equally among the payers";
   return [
-    `${file}: warning: split equally among the payers: ${formatNames(people)}. If others share the costs, undo the import, add them with \`evenly group add\`, and import again`,
+    `${file}: warning: ${scope}: ${formatNames(people)}. If others share the costs, undo the import, add them with \`evenly group add\`, and import again`,
   ];
 }
 
@@ -183,12 +222,20 @@ function formatRowProblem(problem: RowProblem): string {
       if ([" ", "/", ""].some((mark) => normalizeDate(`${problem.text}${mark}2000`, "day")))
         return `${quoteInput(problem.text)} has no year: format the dates as 2026-10-03, and save the file again`;
       return `${quoteInput(problem.text)} is not a date: use the format 2026-10-03`;
+    case "no_date":
+      return `${quoteInput(problem.text)} is not a date, and the row is not the sum of the rows above it: enter a date such as 2026-10-03, or remove the row if it is a total`;
     case "date_unclear":
       return `${quoteInput(problem.text)} is an ambiguous date: pass --dates day-first or --dates month-first`;
     case "currency":
       return `${quoteInput(problem.text)} is not an ISO 4217 currency: use a code such as EUR`;
     case "sheet_currency":
       return `${quoteInput(problem.text)} does not identify one currency: use one code, such as EUR`;
+    case "currency_symbol":
+      return `${quoteInput(problem.text)} is a currency symbol: pass the code that it stands for, such as --currency ${problem.example}`;
+    case "repaid_to_payer":
+      return "the payer is also the receiver: correct one of them, or clear the receiver if the row is an expense";
+    case "shared_repayment":
+      return "the row has both sharers and a receiver: clear the receiver for an expense, or the sharers for a repayment";
     case "former_currency":
       return `${problem.currency} was withdrawn in ${problem.withdrawnOn}, before that date: correct the date or the currency`;
     case "amount":

@@ -48,6 +48,11 @@ const csvHintFlags = {
     valueName: "code",
     description: "the group's currency if the file does not name it, such as EUR",
   },
+  column: {
+    valueName: "header=role",
+    description: 'the role of a sheet\'s column: "Pour qui=sharers"',
+    many: "repeated",
+  },
   encoding: {
     valueName: "name",
     description: "the file's encoding if it is not UTF-8, such as windows-1250",
@@ -63,7 +68,9 @@ export const importFile = command({
   ],
   details: `
 With --own, --data or --database, rows are added to the group and unchanged rows from earlier imports are skipped.
-A row that looks like a correction of an entry is shown, and needs a decision at the terminal or with --changed.`,
+A row that looks like a correction of an entry is shown, and needs a decision at the terminal or with --changed.
+The roles for --column are date, description, amount, payer, currency, category, sharers, other-sharers (those
+besides the payer), receiver (of a repayment) and ignore.`,
   notes: `
 Reads the exports of Splitwise, Spliit, Spliit Cloud, Tricount, Settle Up,
 Cospend and IHateMoney, and sheets with Date, Description, Amount and Payer.
