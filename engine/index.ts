@@ -108,6 +108,8 @@ export async function publishInto(
     readonly startedOn: Date;
     /** The directory of the site that gets these files, such as `receipts`. Default: the previous one, or the top. */
     readonly path?: string;
+    /** The origin and base path that the site was built for, which `execution.json` records for a rebuild. */
+    readonly location?: { readonly address: string | null; readonly basePath: string };
     /** Receives each warning. Default: standard error. */
     readonly warn?: (line: string) => void;
   },
@@ -115,6 +117,7 @@ export async function publishInto(
   const problem = checkOptions("receipts publishInto", options, {
     startedOn: true,
     path: true,
+    location: true,
     warn: true,
   });
   if (problem !== undefined) throw new TypeError(problem.message);
@@ -123,7 +126,7 @@ export async function publishInto(
       `receipts publishInto: "${options.path}" is not a valid path. Use letters, digits, - and _, with / between segments.`,
     );
   }
-  const { startedOn, warn = (line) => process.stderr.write(`${line}\n`) } = options;
+  const { startedOn, location, warn = (line) => process.stderr.write(`${line}\n`) } = options;
   const { top, copyPath } =
     options.path === undefined
       ? locateSite(path.resolve(root, folder))
@@ -131,5 +134,5 @@ export async function publishInto(
   const result = toRerunResult(rerun);
   const since = await compareWithPreviousDeploy(undefined, result);
   const builders = describeThisBuilder(result);
-  return publishSite(top, result, { startedOn, since, builders, copyPath }, warn);
+  return publishSite(top, result, { startedOn, since, builders, copyPath, location }, warn);
 }

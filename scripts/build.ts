@@ -193,6 +193,7 @@ async function build(options: BuildOptions): Promise<number> {
       since: deployChanges,
       builders,
       retained: retainedAssets,
+      location: { address: process.env["RECEIPTS_SITE"] ?? null, basePath: base },
       own: await collectSiteExtras(downloads),
     },
     printError,

@@ -4,7 +4,7 @@ import fs from "node:fs";
 import { createServer } from "node:http";
 import { brotliCompressSync, gzipSync } from "node:zlib";
 import { zipSync } from "fflate";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { audit, auditText, placeOf } from "../audit/standalone/index.ts";
 import { sha256 } from "../bytes.ts";
 import { runReceipts } from "../command-line.testing.ts";
@@ -43,7 +43,7 @@ const marker = "<!-- receipts a/b stdout.txt /0 -->42<!-- /receipts -->";
 /** Publishes into `dist`, and returns the warnings. */
 async function publishDist(
   files: Readonly<Record<string, string>>,
-  options: { path?: string } = {},
+  options: Omit<Parameters<typeof publishInto>[2], "startedOn"> = {},
 ) {
   for (const [name, text] of Object.entries(files)) write(`dist/${name}`, text);
   const warnings: string[] = [];
@@ -380,4 +380,21 @@ test("a page of components is refused once the manifest that it was built for ha
   });
   write("dist/receipts/runs/a/b/index.html", html);
   expect(await runReceipts(".", ["publish", "dist"])).toMatchObject({ status: 0 });
+});
+
+test("execution.json records the settings of a rebuild, and publishing again keeps the location", async () => {
+  await prepare();
+  onTestFinished(() => void vi.unstubAllEnvs());
+  vi.stubEnv("RECEIPTS_REPOSITORY", "https://git.example/r");
+  vi.stubEnv("GITHUB_REF", "refs/heads/trunk");
+  const location = { address: "https://example.org", basePath: "/blog/" };
+  for (const options of [{ location }, {}]) {
+    await publishDist({ "index.html": page }, options);
+    expect(JSON.parse(read("dist/execution.json")).settings).toEqual({
+      repository: "https://git.example/r",
+      branch: "trunk",
+      ...location,
+      node: process.versions.node,
+    });
+  }
 });

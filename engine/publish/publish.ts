@@ -21,6 +21,7 @@ import { type Execution, getOutputFiles, type RunOutputs } from "../runs/executi
 import { getContentBytes } from "../runs/inputs/content.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
 import { UnusableFileError } from "../unusable-file.ts";
+import { describeSettings, type SiteLocation } from "./build-settings.ts";
 import {
   type BuildExecution,
   createExecutionReport,
@@ -46,6 +47,7 @@ export type BuildInfo = {
   readonly own?: ProjectFiles;
   /** The directory of the site that gets the copy. By default it is the top. */
   readonly copyPath?: string;
+  readonly location?: SiteLocation | undefined;
 };
 
 /** The files that a project publishes beside its runs. */
@@ -79,6 +81,7 @@ export async function publish(
     retained = new Map(),
     own = noProjectFiles,
     copyPath = "",
+    location,
   }: BuildInfo,
   warn: (line: string) => void = () => undefined,
 ): Promise<Published> {
@@ -91,6 +94,7 @@ export async function publish(
   const { packages } = own;
   const manifest = getFile(reproducible, "deploy-manifest.json");
   const execution = createExecutionReport(executed, sha256(manifest), { startedOn, packages });
+  const settings = describeSettings(directory, location);
   const files = new Map([
     ...(own.formerFiles ?? []),
     ...reproducible,
@@ -125,6 +129,7 @@ export async function publish(
   const text = Buffer.from(
     encodeExecution({
       ...execution,
+      settings,
       checksummedBytes,
       checkedMarkers: true,
       ...splitFiles(listed, copyPath),

@@ -21,6 +21,7 @@ export type { Options };
 export default function receipts(options: Options = {}): AstroIntegration {
   const startedOn = new Date();
   let settings: Settings | undefined;
+  let address: string | null = null;
   let rerunResult: Rerun | undefined;
   let mayBeCopiedEarly = false;
   let onDemandWarning: string | undefined;
@@ -30,6 +31,7 @@ export default function receipts(options: Options = {}): AstroIntegration {
     const { files, bytes } = await publishInto(directory, rerunResult, {
       startedOn,
       path: settings.path,
+      location: { address, basePath: settings.base },
       warn,
     });
     return `${files} files, ${Math.ceil(bytes / 1024)} kB in ${directory}. If a later build step changes them, publish again: npx --no -- receipts publish ${path.relative(".", directory)}`;
@@ -71,6 +73,9 @@ export default function receipts(options: Options = {}): AstroIntegration {
             ssr: { noExternal: ["@receipts/astro"] },
           },
         });
+      },
+      "astro:config:done": ({ config }) => {
+        address = config.site === undefined ? null : new URL(config.site).origin;
       },
       "astro:routes:resolved": ({ routes }) => {
         onDemandWarning = formatOnDemandWarning(routes);

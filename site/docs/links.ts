@@ -3,6 +3,7 @@ import {
   type MarkdownLink,
   resolveLinkTarget,
 } from "@receipts/formats/site/markdown-outline.ts";
+import { parseBranch } from "@receipts/formats/site/repository-url.ts";
 import { findReferencePage, getPagePath } from "./paths.ts";
 
 export type LinkResolvers = {
@@ -75,7 +76,7 @@ export function linkArchiveNames(text: string, programs: readonly string[]): str
  * for viewing the file.
  */
 export function getEditUrl(repository: string, file: string, gitRef: string | undefined): string {
-  const branch = /^refs\/heads\/(.+)$/.exec(gitRef ?? "")?.[1];
+  const branch = parseBranch(gitRef);
   return getFileUrl(repository, file, branch === undefined ? undefined : `edit/${branch}`);
 }
 

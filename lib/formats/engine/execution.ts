@@ -7,6 +7,22 @@ import { softwareSchema } from "./sandboxes.ts";
 const instant = z.string().regex(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/);
 const count = z.int().nonnegative();
 
+/** Everything besides the commit that a rebuild needs to produce the same bytes. `null` means unknown or not set. */
+const settingsSchema = z.strictObject({
+  /** The URL of the source repository. */
+  repository: z.string().nullable(),
+  /** The branch that a workflow built, which links to a page's source may name. */
+  branch: z.string().nullable(),
+  /** The origin in absolute links, such as `https://example.org`. */
+  address: z.string().nullable(),
+  /** The path that the site is served under, such as `/` or `/blog/`. */
+  basePath: z.string().nullable(),
+  /** The version of Node, such as `24.1.0`. */
+  node: z.string(),
+});
+
+export type BuildSettings = z.infer<typeof settingsSchema>;
+
 /**
  * The record of one build, and the only published file with timestamps. It is not in `SHA256SUMS`, because it differs
  * between two builds of the same sources.
@@ -19,6 +35,8 @@ export const executionSchema = z.strictObject({
   manifest: digestSchema,
   /** `clean` is false if the checkout had uncommitted changes. */
   commit: z.strictObject({ sha: z.string(), clean: z.boolean() }).nullable(),
+  /** Reports from before 0.7.0 lack it. */
+  settings: settingsSchema.optional(),
   startedOn: instant,
   finishedOn: instant,
   runner: z.strictObject({

@@ -16,3 +16,8 @@ export function parseRepositoryUrl({
   if (/^https?:\/\/[^\s"'`$\\]+$/.test(explicitUrl)) return explicitUrl;
   throw new Error(`RECEIPTS_REPOSITORY is not a web address: ${explicitUrl}`);
 }
+
+/** Returns the branch in a git ref such as `refs/heads/main`, or undefined for a tag or a pull request. */
+export function parseBranch(gitRef: string | undefined): string | undefined {
+  return /^refs\/heads\/(.+)$/.exec(gitRef ?? "")?.[1];
+}
