@@ -11,6 +11,7 @@ import type { ApplicationSettings } from "./applications/settings.ts";
 import type { IsolationLevel, RaceCommandContext, RaceCommandOptions } from "./command-options.ts";
 import { raceFile } from "./files/race-transactions.ts";
 import type { RaceInput } from "./race-input.ts";
+import { withForcedLogin } from "./scan/adapters/forced-login.ts";
 import { raceSavedFinding } from "./scan/race-saved.ts";
 
 const failureWarning =
@@ -44,10 +45,21 @@ export function raceInput(
   const onViolation = warn && (() => warn(failureWarning));
   const { recording } = input.settings;
   const allOptions = recording === undefined ? options : withSavedOptions(options, recording);
-  return withApplicationInput(input, allOptions, context, (socketDirectory, settings, rest) =>
-    recording === undefined
-      ? raceApplication(socketDirectory, settings, { ...rest, onViolation })
-      : raceSavedFinding(socketDirectory, settings, recording, { ...rest, onViolation }),
+  return withApplicationInput(
+    input,
+    allOptions,
+    context,
+    async (socketDirectory, settings, rest) => {
+      const raceOptions = { ...rest, onViolation };
+      if (recording === undefined) return raceApplication(socketDirectory, settings, raceOptions);
+      const saved = await withForcedLogin(socketDirectory, settings.calls, recording);
+      return raceSavedFinding(
+        socketDirectory,
+        { ...settings, ...saved },
+        saved.recording,
+        raceOptions,
+      );
+    },
   );
 }
 

@@ -70,6 +70,14 @@ export const pytestDjango: TestProgram = {
   neededOnlyBy: [mirrorTestFile],
 };
 
+export const djangoRestFramework: TestProgram = {
+  name: "Debian's Django REST framework",
+  packages: ["python3-djangorestframework"],
+  isInstalled: () => hasPythonPackages("rest_framework"),
+  testedFeature: "the Django adapter with force_authenticate",
+  neededOnlyBy: [mirrorTestFile],
+};
+
 export const rspecRails: TestProgram = {
   name: "Debian's rspec-rails",
   packages: ["ruby-rspec-rails"],
@@ -117,6 +125,7 @@ const programs: readonly TestProgram[] = [
   sqlAlchemy,
   rails,
   pytestDjango,
+  djangoRestFramework,
   rspecRails,
   jdbc,
   mkdocsAndJupyter,

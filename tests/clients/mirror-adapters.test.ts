@@ -1,8 +1,17 @@
 import { spawnSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { scanSchema } from "@receipts/formats/solver/scan.ts";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { inRoot } from "../../scripts/common/paths.ts";
-import { django, pytestDjango, rails, rspecRails } from "../../scripts/install/test-programs.ts";
+import {
+  django,
+  djangoRestFramework,
+  pytestDjango,
+  rails,
+  rspecRails,
+} from "../../scripts/install/test-programs.ts";
 import { canSandbox } from "../support/can-sandbox.ts";
 
 const python = "/usr/bin/python3";
@@ -25,8 +34,12 @@ const applications = {
 function scan(name: keyof typeof applications, command: string, ...flags: readonly string[]) {
   const { setup, serve, env } = applications[name];
   const args = ["--setup", setup, "--serve", serve, "--scan", command, "--adapter", name];
-  if (!canSandbox()) args.push("--no-sandbox");
-  return spawnSync(process.execPath, [inRoot("solver/yichus.mjs"), "race", ...args, ...flags], {
+  return race(name, [...args, ...flags], env);
+}
+
+function race(name: keyof typeof applications, flags: readonly string[], env: NodeJS.ProcessEnv) {
+  const args = canSandbox() ? flags : [...flags, "--no-sandbox"];
+  return spawnSync(process.execPath, [inRoot("solver/yichus.mjs"), "race", ...args], {
     cwd: inRoot(`tests/clients/applications/${name}-suite`),
     env: { ...process.env, ...env },
     encoding: "utf8",
@@ -65,4 +78,40 @@ test.for([
   const { status, stderr } = scan("django", `${env} ${manage} test --keepdb`);
   expect([status, stderr]).toEqual([2, expect.stringContaining(`the test runs on ${source}`)]);
   expect(stderr).not.toContain("The scan command failed");
+});
+
+test("the user of force_authenticate is raced, only with the scan's secret, and again in a saved finding", ({
+  skip,
+}) => {
+  skip(!django.isInstalled() || !djangoRestFramework.isInstalled());
+  const directory = mkdtempSync(join(tmpdir(), "findings-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const env = { ...applications.django.env, DJANGO_SETTINGS_MODULE: "stars.settings" };
+  const commands = ["--setup", `${manage} migrate`, "--serve", applications.django.serve];
+  const flags = [
+    "--scan",
+    `${manage} test stars.checks`,
+    "--adapter",
+    "django",
+    "--save",
+    directory,
+  ];
+  const { status, stdout, stderr } = race(
+    "django",
+    [...commands, ...flags, "--format", "json"],
+    env,
+  );
+  expect(status, stderr).toBe(1);
+  expect(scanSchema.parse(JSON.parse(stdout)), stderr).toMatchObject({
+    commandFailed: false,
+    races: [{ requests: [{ route: "POST /token" }, { number: 1 }], verdict: "broken" }],
+    leftOut: [{ route: "POST /unsaved", reason: expect.stringContaining("not a saved model") }],
+  });
+  const finding = join(directory, "post-token-twice.json");
+  expect(stdout + readFileSync(finding, "utf8")).not.toMatch(/secret/i);
+  const again = race("django", [finding], env);
+  expect([again.status, again.stdout], again.stderr).toEqual([
+    1,
+    expect.stringContaining("BROKEN"),
+  ]);
 });

@@ -8,11 +8,18 @@ import { canSandbox } from "../support/can-sandbox.ts";
 const directory = "tests/clients/applications/node-suite";
 const node = `'${process.execPath}'`;
 
-beforeAll(() => void installOnDemand(directory, "Jest, supertest and Express"));
+beforeAll(() => void installOnDemand(directory, "Jest, supertest, Express and Fastify"));
 
-function scan(command: string, ...flags: readonly string[]) {
+function scan(application: string, command: string, ...flags: readonly string[]) {
   const setup = "psql -Xc 'create table likes as select 0 as total'";
-  const args = ["--setup", setup, "--serve", `${node} app.cjs`, "--scan", `${node} ${command}`];
+  const args = [
+    "--setup",
+    setup,
+    "--serve",
+    `${node} ${application}`,
+    "--scan",
+    `${node} ${command}`,
+  ];
   if (!canSandbox()) args.push("--no-sandbox");
   return spawnSync(process.execPath, [inRoot("solver/yichus.mjs"), "race", ...args, ...flags], {
     cwd: inRoot(directory),
@@ -20,14 +27,22 @@ function scan(command: string, ...flags: readonly string[]) {
   });
 }
 
-test.for([
+const runners = [
   ["Jest", "node_modules/jest/bin/jest.js --testTimeout 120000"],
   ["Vitest", `'${inRoot("node_modules/vitest/vitest.mjs")}' run`],
-  ["node --test", "--test likes.spec.cjs"],
-] as const)(
+  ["node --test", "--test"],
+] as const;
+
+const adapterFlags = ["--adapter", "node", "--format", "json"];
+
+test.for(runners)(
   "under %s, the Node adapter scans the application, leaves mock servers alone, and names a request that it missed",
   ([, command]) => {
-    const { status, stdout, stderr } = scan(command, "--adapter", "node", "--format", "json");
+    const { status, stdout, stderr } = scan(
+      "app.cjs",
+      `${command} likes.spec.cjs`,
+      ...adapterFlags,
+    );
     expect(status, stderr).toBe(1);
     const { races, notes, ...rest } = scanSchema.parse(JSON.parse(stdout));
     expect(rest, stderr).toMatchObject({
@@ -44,7 +59,24 @@ test.for([
   },
 );
 
+test.for(runners)(
+  "under %s, the Node adapter scans the requests of Fastify's inject",
+  ([, command]) => {
+    const { status, stdout, stderr } = scan(
+      "fastify-app.cjs",
+      `${command} inject.spec.cjs`,
+      ...adapterFlags,
+    );
+    expect(status, stderr).toBe(1);
+    expect(scanSchema.parse(JSON.parse(stdout)), stderr).toMatchObject({
+      commandFailed: false,
+      wroteBetweenRequests: false,
+      races: [{ requests: [{ route: "POST /inject" }, { number: 1 }], verdict: "broken" }],
+    });
+  },
+);
+
 test("without the option, a scan of in-process tests names the adapter that fits", () => {
-  const { status, stderr } = scan("likes.spec.cjs");
+  const { status, stderr } = scan("app.cjs", "likes.spec.cjs");
   expect([status, stderr]).toEqual([2, expect.stringContaining("pass --adapter node.")]);
 });

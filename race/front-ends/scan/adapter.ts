@@ -16,6 +16,8 @@ export type Adapter = {
 export type OpenAdapter = {
   /** The variables that load the adapter into the scan command. */
   readonly env: NodeJS.ProcessEnv;
+  /** Returns the variables that the scanned servers need, given the values of the setup. */
+  readonly getServerEnv?: (values: ReadonlyMap<string, string>) => Record<string, string>;
   /** Called after the scan command has ended. */
   readonly finish: () => Promise<AdapterReport>;
   /** Compares the finished recording with what the tests saw. */

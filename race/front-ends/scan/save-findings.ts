@@ -15,6 +15,7 @@ import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import { hasError } from "../../result/verdict.ts";
 import { isTimeZone, type RecordedCall, type SavedRecording } from "../applications/recording.ts";
+import { removeLoginSecret } from "./login-header.ts";
 import type { SavedState } from "./saved-states.ts";
 import {
   formatShownRoutes,
@@ -141,7 +142,7 @@ function toSettingsFile(
 function toRecordedCall({ method, path, headers, body, status }: RacedRequest): RecordedCall {
   return {
     recorded: `${method} ${path}`,
-    headers: Object.fromEntries(headers),
+    headers: Object.fromEntries(removeLoginSecret(headers)),
     ...(isUtf8(Buffer.from(body))
       ? { body: body.toString() }
       : { base64: body.toString("base64") }),

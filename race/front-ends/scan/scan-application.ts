@@ -67,11 +67,13 @@ export async function scanApplication(
     try {
       onStage?.("starting the application");
       const adapter = await options.adapter?.open(prepared.proxy.address, port);
+      const serverEnv = Object.entries(adapter?.getServerEnv?.(prepared.values) ?? {});
+      const adapted = { ...prepared, values: new Map([...prepared.values, ...serverEnv]) };
       const observed = await recordRequests(
         prepared.proxy,
         { ...options.command, ...filled.calls[0] },
         {
-          ...prepared,
+          ...adapted,
           serve,
           reader,
           port,
@@ -81,7 +83,7 @@ export async function scanApplication(
         },
       );
       const adapterReport = await adapter?.finish();
-      const copies = await openCopies(prepared, { serve, reader, watchMs });
+      const copies = await openCopies(adapted, { serve, reader, watchMs });
       const finished = await finishRecording(observed, copies);
       const revision = adapter?.revise?.(finished);
       const recording = { ...finished, ...revision, adapterReport };

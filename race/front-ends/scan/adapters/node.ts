@@ -6,9 +6,10 @@ import { getAdapterFile } from "./adapter-file.ts";
 
 export const nodeAdapter: Adapter = {
   projectFile: "package.json",
-  supportedTests: "tests that use supertest or start the application on a free port",
+  supportedTests:
+    "tests that use supertest or Fastify's inject, or start the application on a free port",
   advice:
-    "--adapter node needs tests that send HTTP requests, which inject() does not. If the command sets NODE_OPTIONS, include $NODE_OPTIONS in the value.",
+    "--adapter node needs tests that send HTTP requests or use Fastify's inject. If the command sets NODE_OPTIONS, include $NODE_OPTIONS in the value.",
   open: async ({ host, database }) => {
     const log = join(host, `${database}.adapter`);
     await writeFile(log, "", { mode: 0o600 });

@@ -1,15 +1,18 @@
 # Reports the requests of Django's test client to a scan. Python loads this file as sitecustomize.
-# The protocol is described in mirror/test-connection.ts.
+# The protocol is described in mirror/test-connection.ts. In the scanned server, it accepts the login of forced-login.ts.
 import os
 import sys
 from base64 import b64encode
+from hmac import compare_digest
 from importlib.machinery import PathFinder
 from importlib.util import module_from_spec
 from json import dumps, loads
 from socket import AF_UNIX, socket
-from urllib.parse import quote
+from urllib.parse import parse_qsl, quote, urlencode
 
 SOCKET_PATH = os.environ.get("YICHUS_MIRROR_SOCKET")
+LOGIN_SECRET = os.environ.get("YICHUS_LOGIN_SECRET")
+LOGIN_VARIABLE = "HTTP_X_YICHUS_AUTH"
 
 
 def open_stream():
@@ -51,7 +54,24 @@ def describe(environ, checks_csrf):
     return {"path": path, "variables": variables, "body": b64encode(body).decode()}
 
 
-def patch(client):
+def add_forced_login(request, handler):
+    """Names the user and the token of Django REST framework's force_authenticate in a header."""
+    from django.db.models import Model
+
+    login = {}
+    for role in ("user", "token"):
+        value = getattr(handler, f"_force_{role}", None)
+        if isinstance(value, Model) and value.pk is not None:
+            login[role] = f"{value._meta.label}:{value.pk}"
+        elif role == "token" and isinstance(value, str):
+            login["text"] = value
+        elif value is not None and getattr(value, "is_anonymous", None) is not True:
+            request["obstacle"] = f"the {role} of force_authenticate is not a saved model instance"
+    if login:
+        request["variables"][LOGIN_VARIABLE] = urlencode(login)
+
+
+def patch_client(client):
     from django.db import connection
 
     handle, handle_async = client.ClientHandler.__call__, client.AsyncClientHandler.__call__
@@ -64,6 +84,7 @@ def patch(client):
             return handle(self, environ)
         with open_stream() as stream:
             request = describe(environ, self.enforce_csrf_checks)
+            add_forced_login(request, self)
             report(stream, {**request, "vendor": connection.vendor}, connection)
             response = handle(self, environ)
             report(stream, {"status": response.status_code}, connection)
@@ -78,25 +99,65 @@ def patch(client):
     client.ClientHandler.__call__, client.AsyncClientHandler.__call__ = mirror, report_async
 
 
-class ClientFinder:
-    """Patches the test client when it is imported."""
+class ForcedLogin:
+    """Reads the user from the database for each request, as a real authentication class does."""
+
+    def __init__(self, login):
+        self.login = login
+
+    def authenticate(self, request):
+        return self.load("user"), self.load("token") or self.login.get("text")
+
+    def load(self, role):
+        from django.apps import apps
+        from rest_framework.exceptions import AuthenticationFailed
+
+        if role not in self.login:
+            return None
+        label, _, key = self.login[role].partition(":")
+        model = apps.get_model(label)
+        try:
+            return model._base_manager.get(pk=key)
+        except model.DoesNotExist:
+            raise AuthenticationFailed() from None
+
+
+def patch_request(module):
+    initialize = module.Request.__init__
+
+    def initialize_with_login(self, *args, **kwargs):
+        initialize(self, *args, **kwargs)
+        login = dict(parse_qsl(self._request.META.get(LOGIN_VARIABLE, "")))
+        if compare_digest(login.get("secret", "").encode(), LOGIN_SECRET.encode()):
+            self.authenticators = (ForcedLogin(login),)
+
+    module.Request.__init__ = initialize_with_login
+
+
+class PatchingFinder:
+    """Patches a module when it is imported."""
+
+    def __init__(self, name, patch):
+        self.name, self.patch = name, patch
 
     def find_spec(self, name, path, target=None):
-        if name != "django.test.client":
+        if name != self.name:
             return None
         spec = PathFinder.find_spec(name, path)
         execute = spec.loader.exec_module
 
         def execute_and_patch(module):
             execute(module)
-            patch(module)
+            self.patch(module)
 
         spec.loader.exec_module = execute_and_patch
         return spec
 
 
 if SOCKET_PATH:
-    sys.meta_path.insert(0, ClientFinder())
+    sys.meta_path.insert(0, PatchingFinder("django.test.client", patch_client))
+elif LOGIN_SECRET:
+    sys.meta_path.insert(0, PatchingFinder("rest_framework.request", patch_request))
 
 other_paths = [path for path in sys.path if path != os.path.dirname(__file__)]
 shadowed = PathFinder.find_spec("sitecustomize", other_paths)

@@ -1,12 +1,13 @@
 // Preloaded into every Node process of the scan command. The application's servers in that process pass their requests
-// on to $YICHUS_URL. Mock servers answer as usual.
+// on to $YICHUS_URL, and so does Fastify's `inject`. Mock servers answer as usual.
 const { AsyncLocalStorage } = require("node:async_hooks");
+const { subscribe } = require("node:diagnostics_channel");
 const { EventEmitter } = require("node:events");
 const { appendFileSync } = require("node:fs");
 // Libraries such as nock replace `request` later.
 const { Server, request: sendRequest } = require("node:http");
 const { Socket } = require("node:net");
-const { pipeline } = require("node:stream");
+const { Duplex, pipeline } = require("node:stream");
 const { findMockFile, getCallerFiles, isTestClient } = require("./node-mocks.cjs");
 
 const { YICHUS_URL, YICHUS_ADAPTER_LOG, PGPORT } = process.env;
@@ -24,6 +25,10 @@ if (YICHUS_URL && YICHUS_ADAPTER_LOG) {
   EventEmitter.prototype.on = recordCreator;
   Object.assign(Server.prototype, { address: detectClient, emit: dispatch });
   Socket.prototype.write = detectDatabaseUse;
+  // Jest has a module loader of its own, in which `light-my-request` could not be wrapped.
+  subscribe("fastify.initialization", ({ fastify }) =>
+    fastify.addHook("onRequest", forwardInjected),
+  );
 }
 
 /** Replaces `on`, which a server's constructor and `express()` call. */
@@ -53,16 +58,28 @@ function dispatch(...args) {
   return mockRequest.run({ server: this, label, response }, () => emit.apply(this, args));
 }
 
-function forward(request, response) {
-  const { method, url: path, socket } = request;
-  const headers = { ...request.headers };
+/** The first hook of every Fastify instance. A request without a real socket comes from `inject`. */
+function forwardInjected({ raw: request }, reply, done) {
+  if (request.socket instanceof Duplex) return done();
+  reply.hijack();
+  // `originalUrl` is from before `rewriteUrl`, which the scanned server applies itself.
+  return forward(request, reply.raw, request.originalUrl);
+}
+
+function forward(request, response, path = request.url) {
+  const { method, socket } = request;
+  const headers = Object.fromEntries(
+    Object.entries(request.headers).filter(([, value]) => value !== undefined),
+  );
   // The test's port changes with every server, and the scanned application knows only its own URL.
-  const ownHost = new RegExp(`(localhost|127\\.0\\.0\\.1|\\[::1?\\]):${socket.localPort}\\b`);
+  const ownHost = new RegExp(`(localhost|127\\.0\\.0\\.1|\\[::1?\\]):${socket.localPort ?? 80}\\b`);
   for (const name of ["host", "origin", "referer"])
     headers[name] &&= headers[name].replace(ownHost, new URL(YICHUS_URL).host);
   const options = { hostname: "127.0.0.1", method, path, headers, agent: false };
   const upstream = sendRequest(YICHUS_URL, options, (reply) => {
-    response.writeHead(reply.statusCode, reply.rawHeaders).flushHeaders();
+    // The response of `inject` keeps only the last of several raw headers with one name, such as Set-Cookie.
+    const replyHeaders = socket instanceof Duplex ? reply.rawHeaders : reply.headers;
+    response.writeHead(reply.statusCode, replyHeaders).flushHeaders();
     pipeline(reply, response, () => undefined);
   });
   upstream.on("error", () => response.destroy());

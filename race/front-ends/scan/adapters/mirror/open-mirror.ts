@@ -11,6 +11,7 @@ import { computingMsMax, idleMsMax } from "../../../../common/limits.ts";
 import { RaceProblem } from "../../../../common/problem.ts";
 import type { DatabaseAddress } from "../../../../database/session.ts";
 import { type HttpRequest, hasSafeMethod, sendRequest } from "../../../applications/http.ts";
+import type { HeaderList } from "../../../applications/parse-call.ts";
 import type { OpenAdapter } from "../../adapter.ts";
 import { loadRows } from "../../load-state.ts";
 import { createStateReader, type SavedState, type StateReader } from "../../saved-states.ts";
@@ -26,12 +27,15 @@ type Preload = {
   /** The variable that lists the directories of libraries. */
   readonly pathVariable: string;
   readonly env?: NodeJS.ProcessEnv;
+  /** Completes the headers that the file reports. */
+  readonly adaptHeaders?: (headers: HeaderList) => HeaderList;
 };
 
 type Mirror = MirrorTarget & {
   /** The port of `$YICHUS_URL`. */
   readonly port: number;
   readonly reader: StateReader;
+  readonly adaptHeaders: NonNullable<Preload["adaptHeaders"]>;
   readonly outcomes: TestOutcome[];
   /** Parallel tests take turns, because they share the target. */
   queue: Promise<unknown>;
@@ -40,7 +44,7 @@ type Mirror = MirrorTarget & {
 export async function openMirror(
   address: DatabaseAddress,
   port: number,
-  { file, loadedAs, pathVariable, env }: Preload,
+  { file, loadedAs, pathVariable, env, adaptHeaders = (headers) => headers }: Preload,
 ): Promise<OpenAdapter> {
   const testDatabase = await createTestDatabase(address);
   const reader = createStateReader(address);
@@ -49,6 +53,7 @@ export async function openMirror(
     initial: await reader.read(),
     port,
     reader,
+    adaptHeaders,
     outcomes: [],
     queue: Promise.resolve(),
   };
@@ -94,7 +99,10 @@ async function mirrorRequest(mirror: Mirror, test: TestConnection): Promise<void
     outcome.changedTables = listChangedTables(before, await readState());
     if (hasSafeMethod(request) && outcome.changedTables.length === 0) return;
     if (outcome.status === undefined) throw new RaceProblem("it raised an exception in the test");
-    const headers = [...request.headers, [indexHeader, String(index)] as const];
+    const headers = [
+      ...mirror.adaptHeaders(request.headers),
+      [indexHeader, String(index)] as const,
+    ];
     const sent = mirror.queue.then(() => sendFromState(mirror, { ...request, headers }, before));
     mirror.queue = sent.catch(() => undefined);
     await sent;

@@ -2,6 +2,7 @@ import { formatCount } from "@receipts/formats/text/plural.ts";
 import { formatStatus } from "../../../applications/http.ts";
 import type { Revision } from "../../adapter.ts";
 import { getWrittenTables } from "../../effects.ts";
+import { hasLoginHeader } from "../../login-header.ts";
 import { type RecordedRequest, type Recording, toLeftOut } from "../../record.ts";
 
 /** What a request did in its test. */
@@ -15,6 +16,9 @@ export type TestOutcome = {
 
 /** Carries the index of a request's `TestOutcome` into the recording. */
 export const indexHeader = "x-yichus-mirror";
+
+const forcedLoginAdvice =
+  " to the user of force_authenticate. Save that user, and if --serve sets PYTHONPATH, include $PYTHONPATH in the value";
 
 /** Leaves out the requests that behaved differently on the scanned server, and names those that did not reach it. */
 export function keepReproduced(recording: Recording, outcomes: readonly TestOutcome[]): Revision {
@@ -60,8 +64,9 @@ function findDifference(
   { status, changedTables }: TestOutcome,
   request: RecordedRequest,
 ): string | undefined {
+  const isLoginRefused = [401, 403].includes(request.status) && hasLoginHeader(request.headers);
   if (request.status !== status)
-    return `the test got ${formatStatus(status)}, and the scanned server gave ${formatStatus(request.status)}`;
+    return `the test got ${formatStatus(status)}, and the scanned server gave ${formatStatus(request.status)}${isLoginRefused ? forcedLoginAdvice : ""}`;
   // A redirect to the login page has the same status as one after a success.
   const written = getWrittenTables(request);
   const missing = changedTables.filter((name) => !written.includes(name));

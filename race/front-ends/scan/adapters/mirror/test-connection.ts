@@ -32,6 +32,8 @@ const requestSchema = z.object({
   vendor: z.optional(z.string()),
   /** The name of a client whose requests cannot be mirrored. */
   unsupported: z.optional(z.string()),
+  /** Any other reason why the request cannot be mirrored. */
+  obstacle: z.optional(z.string()),
 });
 
 const statusSchema = z.object({ status: z.optional(z.int()) });
@@ -77,6 +79,7 @@ function toTestRequest(report: z.infer<typeof requestSchema>): TestRequest {
     unsupported !== undefined && `${unsupported} is not supported; use the synchronous client`,
     !/^postg/i.test(vendor) &&
       `the test runs on ${vendor}; make it read DATABASE_URL or the PG* variables`,
+    report.obstacle,
   ].find((each) => each !== false);
   return {
     method,
