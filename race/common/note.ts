@@ -9,10 +9,17 @@ export type NoteCode =
   | "constant_queries"
   /** A call overwrote a time that cannot be compared, so an update may be lost. */
   | "overwritten_time"
+  /** The values of some columns vary between runs, so a difference in them would not be seen. */
+  | "masked_columns"
   /** A rule may have passed without checking anything. */
   | "untested";
 
-export type CodedNote = { readonly code: NoteCode; readonly message: string };
+export type CodedNote = {
+  readonly code: NoteCode;
+  readonly message: string;
+  /** The columns that the verdict names. */
+  readonly columns?: readonly string[];
+};
 
 /** A remark that qualifies a verdict. One that is only printed needs no code. */
 export type Note = string | CodedNote;

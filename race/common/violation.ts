@@ -5,7 +5,8 @@ import type { UndecidedReason } from "./undecided.ts";
 /**
  * What is wrong with an interleaving, the most harmful first: a failed rule or a call that is blocked forever, a
  * duplicate or missing row, a wrong value, an error that no serial order has, two accepted requests of which every
- * serial order refuses one, another response, or only query results that a call's constant return value does not show.
+ * serial order refuses one, another response, only query results that a call's constant return value does not show, or a
+ * difference that passes with a note unless the race is strict.
  */
 const kindsByHarm = {
   rule: "data",
@@ -15,6 +16,7 @@ const kindsByHarm = {
   accepted: "accepted",
   response: "response",
   reads: "response",
+  tolerated: "response",
 } as const;
 
 type Harm = keyof typeof kindsByHarm;
@@ -37,6 +39,8 @@ export type Violation = {
   readonly closest?: SerialDifference | undefined;
   /** Whether two accepted requests got a token that a serial order gave too. */
   readonly hasConstantToken?: boolean;
+  /** What to tell the user about it, if the rule tolerates it or knows a likely fix. */
+  readonly notes?: readonly string[];
   /** Set if the interleaving ended differently when it was run again. */
   readonly doubt?: UndecidedReason;
 };

@@ -18,6 +18,11 @@ export function toFailureKey(outcome: CallOutcome | undefined): string | undefin
     : undefined;
 }
 
+/** Lists the calls that did not end in a serialization failure, after which a call should be retried. */
+export function listIncludedCalls({ ended }: ExecutedInterleaving): readonly number[] {
+  return [...ended.keys()].filter((index) => toFailureKey(ended[index]) !== "40001");
+}
+
 /** Returns whether both calls failed, and in the same way. */
 export function isSameFailure(
   one: CallOutcome | undefined,

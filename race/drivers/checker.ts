@@ -56,15 +56,25 @@ export function createChecker(
 function createDefaultCheck(options: CheckOptions): RuleCheck {
   const { dbState, notes } = options;
   const { schema } = dbState;
-  const unlisted = new Set(notes?.listsTimeColumns ? [] : schema.timeAndUuidColumns);
+  const unlisted = new Set(schema.timeAndUuidColumns);
   const isHidden = (key: string) => unlisted.has(key) && options.varying.columns.has(key);
   const erratic = new Set<string>();
-  const check = createSerialCheck(options, erratic);
+  const observations = { erratic, hasHiddenDifference: false };
+  const check = createSerialCheck(options, observations);
   const overwritten = new Set<string>();
   const ignoredKeys = new Set(
     schema.tables.filter(({ oid }) => options.ignoredOids.has(oid)).flatMap(getColumnKeys),
   );
   let hasStaleReads = false;
+  const [toleratedNotes, hints] = [new Set<string>(), new Set<string>()];
+  /** Records the notes of a violation, and returns whether the race can still pass. */
+  const tolerates = ({ harm, doubt, notes: texts = [] }: Violation) => {
+    for (const text of texts) (harm === "tolerated" ? toleratedNotes : hints).add(text);
+    if (doubt || (harm !== "reads" && harm !== "tolerated")) return false;
+    hasStaleReads ||= harm === "reads";
+    observations.hasHiddenDifference = true;
+    return !options.isStrict;
+  };
   return {
     check: async (executed) => {
       const broken = await check(executed);
@@ -75,18 +85,24 @@ function createDefaultCheck(options: CheckOptions): RuleCheck {
       for (const name of listOverwrittenTimes(executed.steps, schema.tables, isUncompared))
         overwritten.add(name);
       const violation = broken[0]?.violation;
-      if (violation?.harm !== "reads" || violation.doubt) return broken;
-      hasStaleReads = true;
-      return options.isStrict ? broken : [];
+      return violation !== undefined && tolerates(violation) ? [] : broken;
     },
-    getFailureNotes: () => (hasStaleReads && options.isStrict ? [staleReadsNote] : []),
+    getFailureNotes: () => [
+      ...(hasStaleReads && options.isStrict ? [staleReadsNote] : []),
+      ...hints,
+    ],
     getPassNotes: (level) => ({
       untested: getAllIgnoredNote(level, schema.tables, options.ignoredOids),
       inconclusive: [
         ...[...overwritten].sort().map(toOverwrittenNote),
         ...(hasStaleReads ? [staleReadsNote] : []),
+        ...[...toleratedNotes].sort(),
       ],
-      unchecked: getMaskedColumnsNote(schema, options.varying, unlisted),
+      unchecked: getMaskedColumnsNote(schema, options.varying, {
+        unlisted: notes?.listsTimeColumns ? new Set() : unlisted,
+        unnamed: new Set([...unlisted, ...ignoredKeys]),
+        hasHiddenDifference: observations.hasHiddenDifference,
+      }),
     }),
   };
 }

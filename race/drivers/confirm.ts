@@ -5,8 +5,10 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { createNondeterminismReason } from "../common/undecided.ts";
 import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
 import type { RuleCheck } from "./backend.ts";
+import { mayHideDifference } from "./hidden-differences.ts";
 import { roundingMs } from "./masked-times.ts";
 import { judgeRun, type SerialFinding } from "./serial.ts";
+import type { Comparison } from "./serial-comparison.ts";
 import type { SerialOptions } from "./serial-options.ts";
 import {
   type Baseline,
@@ -18,22 +20,33 @@ import {
 /** The state of one isolation level's checks. `baseline` has the latest serial orders. */
 type SerialCheck = SerialRunner & { readonly options: SerialOptions; baseline: Baseline };
 
-/** Creates the check of the default rules. It confirms the first finding of each sort, and fills `erratic`. */
+/** What the check of one isolation level has seen besides its findings. */
+type SerialObservations = {
+  readonly erratic: Set<string>;
+  /** Whether a masked value may hide a difference in an interleaving that passed. */
+  hasHiddenDifference: boolean;
+};
+
+/** Creates the check of the default rules. It confirms the first finding of each sort, and fills `observations`. */
 export function createSerialCheck(
   options: SerialOptions,
-  erratic: Set<string>,
+  observations: SerialObservations,
 ): RuleCheck["check"] {
   let check: SerialCheck | undefined;
   const knownKeys = new Set<string>();
   return async (executed) => {
     // A warm-up, which is serial too, has shown its varying values by the first check.
     if (check === undefined) {
-      const runner = createSerialRunner(options, erratic);
+      const runner = createSerialRunner(options, observations.erratic);
       check = { ...runner, options, baseline: runner.createBaseline() };
     }
     const finished = await check.finish(executed);
     const found = await judge(check, finished, check.baseline);
-    if (found === undefined) return [];
+    if (found === undefined) {
+      const comparison = toComparison(check, check.baseline);
+      observations.hasHiddenDifference ||= await mayHideDifference(finished, comparison);
+      return [];
+    }
     if (executed.repeat === undefined || knownKeys.has(toKey(found))) return [found];
     const finding = await confirm(check, finished, found, executed.repeat);
     if (finding === undefined) return [];
@@ -42,12 +55,15 @@ export function createSerialCheck(
   };
 }
 
-function judge(
+function judge(check: SerialCheck, run: FinishedRun, baseline: Baseline) {
+  return judgeRun(run, toComparison(check, baseline));
+}
+
+function toComparison(
   { options, masked, maskedReturns, erratic }: SerialCheck,
-  run: FinishedRun,
   baseline: Baseline,
-) {
-  return judgeRun(run, { ...options, masked, maskedReturns, erratic, baseline });
+): Comparison {
+  return { ...options, masked, maskedReturns, erratic, baseline };
 }
 
 /**

@@ -26,12 +26,15 @@ import {
   toResponseKey,
   toWordKey,
 } from "./serial-runs.ts";
+import { getWriteFacts, isShownByWrites } from "./silent-calls.ts";
 
 export type Comparison = SerialOptions &
   Pick<SerialRunner, "masked" | "maskedReturns" | "erratic"> & {
     readonly baseline: Baseline;
     /** The calls whose query results are compared whatever they return. */
     readonly readingCalls?: readonly number[];
+    /** Whether a call that returns nothing is judged by its writes if its query results differ. */
+    readonly comparesWrites?: boolean;
   };
 
 const returnCharactersMax = 60;
@@ -44,6 +47,12 @@ export function isEqual(
   comparison: Comparison,
 ): boolean {
   const { schema, initial } = comparison.dbState;
+  const hasOtherReads = (index: number) =>
+    !isEqualUpToRenaming(
+      getReads(finished, index, serial, comparison),
+      getReads(serial, index, serial, comparison),
+    );
+  const writingCalls = comparison.comparesWrites ? callIndexes.filter(hasOtherReads) : [];
   const getFacts = (run: FinishedRun) => {
     const tableFacts = getTableFacts(run, finished, serial, comparison);
     const tables = schema.tables.map((table, index) => ({
@@ -62,7 +71,12 @@ export function isEqual(
     }));
     return [
       ...tableFacts.flat(),
-      ...callIndexes.flatMap((index) => getCallFacts(run, index, serial, comparison)),
+      ...callIndexes.flatMap((index) =>
+        getCallFacts(run, index, serial, {
+          ...comparison,
+          comparesWrites: writingCalls.includes(index),
+        }),
+      ),
       ...getReferenceFacts(tables, returned, run.executed.steps, comparison),
     ];
   };
@@ -126,7 +140,7 @@ export function describeDifference(
     const text = describeCallDifference(finished, index, serial, comparison);
     return text === undefined
       ? []
-      : [{ subject: `the response to ${name}`, text: `${name} ${text}` }];
+      : [{ subject: toResponseSubject(name), text: `${name} ${text}` }];
   });
   const order = serial.order.map((index) => calls[index]?.name ?? "");
   const masked = listMaskedDifferences(finished, serial, comparison);
@@ -135,6 +149,10 @@ export function describeDifference(
     differences: [...rows, ...values, ...masked, ...responses],
     rowCount: rows.length,
   };
+}
+
+export function toResponseSubject(callName: string): string {
+  return `the response to ${callName}`;
 }
 
 /** Lists the differences in masked columns that neither the clock nor randomness explains. */
@@ -229,7 +247,7 @@ function getTableFacts(
   return read(run).map((facts) => facts.map(nameIds));
 }
 
-/** Returns what is compared of a call: its status, its return value, or the responses in its last transaction. */
+/** Returns what is compared of a call: its status, its return value, the responses in its last transaction, or its writes. */
 function getCallFacts(
   run: FinishedRun,
   index: number,
@@ -244,9 +262,20 @@ function getCallFacts(
   }
   if (!comparesReturns) return getReads(run, index, serial, comparison);
   const returned = getReturned(run, index, serial, comparison);
-  return isInformative(returned, run.executed, index) && !readingCalls?.includes(index)
-    ? [returned]
-    : [returned, ...getReads(run, index, serial, comparison)];
+  if (isInformative(returned, run.executed, index) && !readingCalls?.includes(index))
+    return [returned];
+  const writes = comparison.comparesWrites ? getWrites(run, index, serial, comparison) : undefined;
+  return [returned, ...(writes ?? getReads(run, index, serial, comparison))];
+}
+
+/** Returns a call's committed writes, if they can stand for its query results. */
+function getWrites(run: FinishedRun, index: number, serial: SerialRun, comparison: Comparison) {
+  const { dbState } = comparison;
+  const returned = getReturned(serial, index, serial, comparison);
+  if (!isShownByWrites(returned, serial.executed, index, dbState)) return undefined;
+  const read = (source: FinishedRun) =>
+    getWriteFacts(source.executed, index, dbState, getFactContext(source, comparison));
+  return read(run)?.map(createFactNamer(run, serial, (source) => read(source) ?? []));
 }
 
 function getReturned(
@@ -261,7 +290,12 @@ function getReturned(
 }
 
 /** Returns a call's responses, without the failed attempts of a polling loop. */
-function getReads(run: FinishedRun, index: number, serial: SerialRun, comparison: Comparison) {
+export function getReads(
+  run: FinishedRun,
+  index: number,
+  serial: SerialRun,
+  comparison: Comparison,
+) {
   const keepsEarlier = comparison.readingCalls?.includes(index) === true;
   const read = (source: FinishedRun) => {
     const { steps } = source.executed;

@@ -4,10 +4,10 @@ import type { SerialRunOptions } from "./serial-runs.ts";
 
 /** What the default rule needs from a front end. */
 export type SerialOptions = SerialRunOptions & {
-  /** Whether it is a failure if a function always returns the same, and its reads match no serial order. */
+  /** Whether it is a failure if a function backs out, or if only its query results match no serial order. */
   readonly isStrict?: boolean | undefined;
   /** Recognizes the exceptions that a call may throw although it throws them in no serial order. */
-  readonly isExpectedError?: (error: unknown) => boolean;
+  readonly isExpectedError?: ((error: unknown) => boolean) | undefined;
   readonly coverage: CoverageOptions;
   /** Returns the HTTP status or the exit code of a call. */
   readonly formatStatus?: (outcome: CallOutcome) => string;

@@ -3,18 +3,22 @@ import { getSqlState } from "../database/sql-state.ts";
 import { errorRule, type ResultRule, serialRule } from "../result/race-result.ts";
 import type { CallOutcome } from "../scheduler/participant.ts";
 import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
+import { hasBackedOut } from "./backed-out.ts";
 import {
   getGraphqlCause,
   hasGraphqlServerError,
   isSameFailure,
+  listIncludedCalls,
   toFailureKey,
 } from "./call-failures.ts";
+import { readCallWrites } from "./call-writes.ts";
 import { findDoubleAcceptance } from "./double-acceptance.ts";
 import {
   type Comparison,
   describeDifference,
   hasConstantReturn,
   isEqual,
+  toResponseSubject,
 } from "./serial-comparison.ts";
 import type { SerialOptions } from "./serial-options.ts";
 import { createSerialRunner, type FinishedRun, type SerialRun } from "./serial-runs.ts";
@@ -22,21 +26,80 @@ import { createSerialRunner, type FinishedRun, type SerialRun } from "./serial-r
 /** A built-in rule, and how an interleaving breaks it. */
 export type SerialFinding = ResultRule & { readonly violation: Violation };
 
+const backedOutNote =
+  "In some interleavings, a call backs out: its guarded write matches no row, it keeps no write, and it returns or throws what it does in no serial order. Its caller must retry or report the conflict. With strict: true, this fails the test.";
+
+const judgedByWritesNote =
+  "In some interleavings, a call's writes and return value match a serial order, but its query results match none. If it acts on them outside the database, return its decision. With strict: true, this fails the test.";
+
+const returningHint =
+  "A call updates a row and then reads it in another statement, so it can get a value that the other call wrote, such as the same ticket number. Read the value with update ... returning.";
+
 /**
- * Applies the default rules. `serialRule` is serializability: an interleaving's tables and results must
- * match those of some serial order, either of all calls or of the calls that succeeded. For `errorRule`, the calls that
- * fail must fail in the same way in some serial order. A call that ends in a serialization failure is ignored, because
- * it should be retried. Generated ids are compared up to a consistent renaming, because sequences are not transactional.
+ * Applies the default rules. Unless the race is strict, a function that backs out counts like a serialization failure,
+ * and one that returns nothing is judged by its writes. Both are tried only after the plain comparison has failed.
  */
 export async function judgeRun(
   finished: FinishedRun,
   comparison: Comparison,
 ): Promise<SerialFinding | undefined> {
-  const { calls, baseline } = comparison;
+  const { baseline, comparesReturns, isStrict } = comparison;
+  const { executed } = finished;
+  const included = listIncludedCalls(executed);
+  const finding = await compareCalls(finished, included, comparison);
+  if (finding === undefined || !comparesReturns || finding.violation.harm === "reads")
+    return finding;
+  if (isStrict) return withHints(finding, executed, comparison);
+  const serialRuns = await baseline.run(included);
+  const losers = included.filter((index) => hasBackedOut(executed, index, serialRuns, comparison));
+  const others = included.filter((index) => !losers.includes(index));
+  const tolerate = (...notes: readonly string[]): SerialFinding => ({
+    ...serialRule,
+    violation: { harm: "tolerated", closest: finding.violation.closest, notes },
+  });
+  // A conflict has a winner.
+  if (others.length === 0) return finding;
+  const loserNotes = losers.length > 0 ? [backedOutNote] : [];
+  if (losers.length > 0 && !(await compareCalls(finished, others, comparison)))
+    return tolerate(...loserNotes);
+  const byWrites = await compareCalls(finished, others, { ...comparison, comparesWrites: true });
+  if (byWrites === undefined || byWrites.violation.harm === "reads")
+    return tolerate(...loserNotes, judgedByWritesNote);
+  return withHints(finding, executed, comparison);
+}
+
+/** Suggests RETURNING if only the result of a call is wrong, and the call reads back what it has updated. */
+function withHints(
+  finding: SerialFinding,
+  { steps }: ExecutedInterleaving,
+  { calls, dbState }: Comparison,
+): SerialFinding {
+  const { violation } = finding;
+  const readsBack = calls.some(
+    ({ name }, index) =>
+      violation.closest?.differences.some(({ subject }) => subject === toResponseSubject(name)) &&
+      readCallWrites(steps, index, dbState)?.readBacks.length,
+  );
+  if (violation.harm !== "response" || !readsBack) return finding;
+  return { ...finding, violation: { ...violation, notes: [returningHint] } };
+}
+
+/**
+ * Compares the `included` calls with their serial orders. `serialRule` is serializability: an interleaving's tables and results must
+ * match those of some serial order, either of all calls or of the calls that succeeded. For `errorRule`, the calls that
+ * fail must fail in the same way in some serial order. The other calls, such as one that ends in a serialization failure,
+ * should be retried, and must leave no trace. Generated ids are compared up to a consistent renaming, because sequences are
+ * not transactional.
+ */
+async function compareCalls(
+  finished: FinishedRun,
+  included: readonly number[],
+  comparison: Comparison,
+): Promise<SerialFinding | undefined> {
+  const { baseline } = comparison;
   const { ended } = finished.executed;
   const failures = ended.map(toFailureKey);
-  const succeeded = [...calls.keys()].filter((index) => failures[index] === undefined);
-  const included = [...calls.keys()].filter((index) => failures[index] !== "40001");
+  const succeeded = included.filter((index) => failures[index] === undefined);
   const serialRuns = await baseline.run(included);
   const matchingRuns = serialRuns.filter(({ executed }) =>
     included.every(

@@ -85,7 +85,7 @@ function isLeftOut(text: string, { tables, ignoredOids }: FactContext): boolean 
   );
 }
 
-function toResponseFact(
+export function toResponseFact(
   position: readonly number[],
   text: string,
   response: QueryResponse,

@@ -82,6 +82,11 @@ export function isInformative(
   return hasId && values.filter((value) => value === values[call]).length > 1;
 }
 
+/** Returns whether a value in a return fact is neither masked nor an instance of a class. */
+export function isComparable(text: string): boolean {
+  return text !== variesMarker && text !== opaqueMarker;
+}
+
 function toCallKey({ steps }: ExecutedInterleaving, call: number): string {
   return `${[...new Set(steps.map(({ participantIndex }) => participantIndex))]} ${call}`;
 }

@@ -28,7 +28,8 @@ function scan(application: string, command: string, ...flags: readonly string[])
 }
 
 const runners = [
-  ["Jest", "node_modules/jest/bin/jest.js --testTimeout 120000"],
+  // Fastify requires an ES module, which Jest loads only with this flag.
+  ["Jest", "--experimental-vm-modules node_modules/jest/bin/jest.js --testTimeout 120000"],
   ["Vitest", `'${inRoot("node_modules/vitest/vitest.mjs")}' run`],
   ["node --test", "--test"],
 ] as const;

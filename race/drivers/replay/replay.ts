@@ -7,7 +7,7 @@ import { renderLanes } from "../../result/text/lanes.ts";
 import { renderNotes } from "../../result/text/notes.ts";
 import { renderFinalState } from "../../result/text/state.ts";
 import { formatOutcomeSummary } from "../../result/text/text.ts";
-import { formatIgnoredTables } from "../../result/text/verdict-text.ts";
+import { formatUncompared } from "../../result/text/verdict-text.ts";
 import { findFirstFailure } from "../../result/verdict.ts";
 import type { ReplayRequest } from "../../scheduler/race-mode.ts";
 import {
@@ -89,7 +89,7 @@ export async function replayRace(
   const isPassing = findFirstFailure(race, isStrict) === undefined;
   const steps = walkInterleaving(race, level.start, outcome.clearest);
   const verdict = isPassing ? "passes; no other interleaving was checked" : "fails";
-  const text = `The replayed interleaving of ${race.transactions.join(" and ")} at ${level.level} ${verdict}${formatIgnoredTables(race)}
+  const text = `The replayed interleaving of ${race.transactions.join(" and ")} at ${level.level} ${verdict}${formatUncompared(race)}
   ${formatOutcomeSummary(race, outcome)}
 
 ${renderLanes(listSteps(steps), race.transactions, width)}

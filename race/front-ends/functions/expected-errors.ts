@@ -8,11 +8,12 @@ import type { RaceOptions } from "./types.ts";
 
 type ErrorMatcher = (error: unknown) => boolean;
 
-/** Returns a function that recognizes the exceptions in the option `expectedErrors`. A database error is never one. */
+/** Returns a function that recognizes the exceptions in the option `expectedErrors`, if any. A database error is never one. */
 export function createExpectedErrorMatcher(
   patterns: RaceOptions["expectedErrors"] = [],
-): ErrorMatcher {
+): ErrorMatcher | undefined {
   if (!Array.isArray(patterns)) throw createOptionError(patterns);
+  if (patterns.length === 0) return undefined;
   const matchers = patterns.map(toMatcher);
   return (error) => getSqlState(error) === undefined && matchers.some((matches) => matches(error));
 }

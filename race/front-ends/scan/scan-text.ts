@@ -9,7 +9,7 @@ import {
   type ReportOptions,
   renderRaceText,
 } from "../../result/text/text.ts";
-import { formatIgnoredTables } from "../../result/text/verdict-text.ts";
+import { formatUncompared } from "../../result/text/verdict-text.ts";
 import { urlVariable } from "../applications/environment.ts";
 import { type Bug, listBugs } from "./bugs.ts";
 import { formatRequests } from "./race-requests.ts";
@@ -43,7 +43,7 @@ const labelWidth = verdictLabels.undecided.length + 2;
 
 /** Renders the line of a race that has ended, followed by the reason if it is not decided. */
 export function renderRaceLine({ verdict, requests, runs, reason, result }: ScannedRace): string {
-  const line = `${verdictLabels[verdict].padEnd(labelWidth)}${formatRequests(requests)}, ${formatCount(runs, "run")}${result ? formatIgnoredTables(result) : ""}\n`;
+  const line = `${verdictLabels[verdict].padEnd(labelWidth)}${formatRequests(requests)}, ${formatCount(runs, "run")}${result ? formatUncompared(result) : ""}\n`;
   return reason === undefined ? line : `${line}${reason.replace(/^/gm, " ".repeat(labelWidth))}\n`;
 }
 

@@ -1,25 +1,35 @@
+import type { Note } from "../../common/note.ts";
 import { toColumnKey } from "../../database/object-ids.ts";
 import type { RaceSchema } from "../../database/schema.ts";
-import type { VaryingValues } from "../../scheduler/varying.ts";
+import { isMasked, type VaryingValues } from "../../scheduler/varying.ts";
 
-/**
- * Returns a note that lists the columns which the default rule ignores because their values vary between runs. Serial
- * id columns, and those in `unlisted`, are left out.
- */
+type MaskedColumnOptions = {
+  /** The columns to leave out of the note. */
+  readonly unlisted: ReadonlySet<string>;
+  /** The columns to leave out of the verdict. */
+  readonly unnamed: ReadonlySet<string>;
+  /** Whether a masked value may hide a difference. Only then are columns named in the verdict, or listed in part. */
+  readonly hasHiddenDifference: boolean;
+};
+
+/** Returns a note that lists the columns which the default rule ignores because their values vary, apart from serial ids. */
 export function getMaskedColumnsNote(
   { tables, serialColumns }: RaceSchema,
   { columns }: VaryingValues,
-  unlisted: ReadonlySet<string> = new Set(),
-): readonly string[] {
-  const isListed = (key: string) =>
-    columns.has(key) && !serialColumns.has(key) && !unlisted.has(key);
-  const names = tables.flatMap(({ name, oid, numbers, columns: columnNames }) =>
-    columnNames
-      .filter((_, index) => isListed(toColumnKey(oid, numbers[index] ?? 0)))
-      .map((column) => `${name}.${column}`),
-  );
+  { unlisted, unnamed, hasHiddenDifference }: MaskedColumnOptions,
+): readonly Note[] {
+  const listNames = (omitted: ReadonlySet<string>) =>
+    tables.flatMap(({ name, oid, numbers, columns: columnNames }) =>
+      columnNames.flatMap((column, index) => {
+        const key = toColumnKey(oid, numbers[index] ?? 0);
+        if (serialColumns.has(key) || omitted.has(key)) return [];
+        if (columns.has(key)) return `${name}.${column}`;
+        return hasHiddenDifference && isMasked(columns, key) ? `parts of ${name}.${column}` : [];
+      }),
+    );
+  const names = listNames(unlisted);
   if (names.length === 0) return [];
-  return [
-    `These columns differ between runs, and were not compared with serial orders: ${names.join(", ")}.`,
-  ];
+  const message = `These columns differ between runs, and were not compared with serial orders: ${names.join(", ")}.`;
+  if (!hasHiddenDifference) return [message];
+  return [{ code: "masked_columns", message, columns: listNames(unnamed) }];
 }

@@ -20,11 +20,20 @@ export const partialOverlapLabel = "overlapping writes were not fully checked";
 
 /** Formats the verdict of a pass, with its counts or the reason why it has none. */
 export function formatVerdict(race: RaceResult, pass: ResultPass, isStrict = false): string {
-  return `${formatPlainVerdict(race, pass, isStrict)}${formatIgnoredTables(race)}`;
+  return `${formatPlainVerdict(race, pass, isStrict)}${formatUncompared(race, [pass])}`;
+}
+
+/** Returns the clauses of a verdict that name the ignored tables, and the masked columns that may hide a difference. */
+export function formatUncompared(race: RaceResult, passes = race.levels): string {
+  const columns = new Set(
+    passes.flatMap(({ codedNotes = [] }) => codedNotes).flatMap((note) => note.columns ?? []),
+  );
+  const masked = columns.size === 0 ? "" : `; not comparing ${[...columns].join(", ")}`;
+  return `${formatIgnoredTables(race)}${masked}`;
 }
 
 /** Returns the clause of a verdict that names the ignored tables, or "" if there are none. */
-export function formatIgnoredTables({ ignoredTables, levels }: RaceResult): string {
+function formatIgnoredTables({ ignoredTables, levels }: RaceResult): string {
   if (ignoredTables === undefined) return "";
   const isAll = levels.some((level) => findNote(level, "all_ignored") !== undefined);
   return `; ignoring ${ignoredTables.join(" and ")}${isAll ? ", so no data was compared" : ""}`;

@@ -1,0 +1,40 @@
+// A masked value can be wrong only if it was computed from a stale read. Such a race passes, and its verdict names the column.
+
+import type { TableSnapshot } from "../scheduler/database-state.ts";
+import { isEqualUpToRenaming } from "../search/renaming.ts";
+import { listIncludedCalls } from "./call-failures.ts";
+import { type Comparison, getReads } from "./serial-comparison.ts";
+import type { FinishedRun, SerialRun } from "./serial-runs.ts";
+
+const valuesByState = new WeakMap<TableSnapshot, ReadonlySet<string | null>>();
+
+/** Returns whether an interleaving that matches a serial order has masked values, and the query results of no such order. */
+export async function mayHideDifference(
+  finished: FinishedRun,
+  comparison: Comparison,
+): Promise<boolean> {
+  if (comparison.masked.columns.size === 0) return false;
+  const { initial } = comparison.dbState;
+  const initialValues = valuesByState.get(initial) ?? new Set(initial.flat(2));
+  valuesByState.set(initial, initialValues);
+  const included = listIncludedCalls(finished.executed);
+  const withReads = { ...comparison, readingCalls: included };
+  // Masking makes the initial value of a column equal to the one that another call has stored.
+  const listInitialReads = ({ executed }: FinishedRun, call: number) => {
+    const values = executed.steps
+      .flatMap(({ responses }) => responses)
+      .flatMap(([index, response]) => (index === call && "rows" in response ? response.rows : []))
+      .flat();
+    // A generated id can equal an initial value by coincidence.
+    const mayBeId = (value: string | null) => /^\d+$/.test(value ?? "");
+    return JSON.stringify(values.filter((value) => initialValues.has(value) && !mayBeId(value)));
+  };
+  const hasSameReads = (serial: SerialRun, call: number) =>
+    listInitialReads(finished, call) === listInitialReads(serial, call) &&
+    isEqualUpToRenaming(
+      getReads(finished, call, serial, withReads),
+      getReads(serial, call, serial, withReads),
+    );
+  const serialRuns = await comparison.baseline.run(included);
+  return !serialRuns.some((serial) => included.every((call) => hasSameReads(serial, call)));
+}
