@@ -1,7 +1,7 @@
 import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
 import { isWithin, matchesGlob } from "../paths/globs.ts";
 import { acceptedDirectory, artifactsDirectory } from "../project.ts";
-import type { RunComparison } from "../runs/comparison/compare.ts";
+import { isPassing, type RunComparison } from "../runs/comparison/compare.ts";
 import { compareRun } from "../runs/comparison/compare-run.ts";
 import type { RunOutputs } from "../runs/execution/execution.ts";
 import { resolveRun } from "../runs/inputs/resolve-run.ts";
@@ -52,25 +52,27 @@ export async function rerunEdited(
 }
 
 /**
- * Copies the accepted results of some runs into `artifacts/`, with the verdict `unavailable`, so that pages can be
+ * Copies the accepted results of some runs into `artifacts/`, with the verdict `unavailable` or `recorded`, so that pages can be
  * served before the runs are executed. Returns the runs that have an accepted result for their current inputs.
  */
 export async function showAcceptedResults(ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {
   const { text, manifest } = await readManifest();
   const graph = createRunGraph(manifest.runs);
   const shown = new Map<Run, RunOutputs>();
+  const checked = new Map<string, ReturnType<typeof toRunReport>>();
   const skipped = { verdict: "unavailable", reason: "not executed yet" } as const;
   await runInDependencyOrder(withProducers(ids, graph), graph, async (run) => {
-    if (run.recorded) {
-      const checked = checkRecordedRun(run, { graph, manifestText: text });
-      return graph.setOutputs(run, checked.accepted?.products);
-    }
-    const { comparison, accepted } = compareRun(resolveRun(run, graph), skipped, text);
-    const outputs = comparison.verdict === "unavailable" ? accepted : undefined;
+    const { comparison, accepted } = run.recorded
+      ? checkRecordedRun(run, { graph, manifestText: text })
+      : compareRun(resolveRun(run, graph), skipped, text);
+    const outputs = isPassing(comparison.verdict) ? accepted : undefined;
+    if (run.recorded) checked.set(run.id, toRunReport(comparison));
     graph.setOutputs(run, outputs?.products);
     if (outputs !== undefined && ids.has(run.id)) shown.set(run, outputs);
   });
-  const runs = [...shown.keys()].map(({ id }) => ({ id, verdict: skipped.verdict, findings: [] }));
+  const runs = [...shown.keys()].map(
+    ({ id }) => checked.get(id) ?? { id, verdict: skipped.verdict, findings: [] },
+  );
   // The verdicts come first: an interruption must not leave accepted outputs under an earlier verdict.
   writeVerdicts(runs, manifest);
   for (const [run, outputs] of shown) writeArtifacts(run, outputs);

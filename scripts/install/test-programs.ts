@@ -157,6 +157,12 @@ const programs: readonly TestProgram[] = [
     testedFeature: "a Makefile and a compiled program",
   },
   {
+    name: "hyperfine",
+    packages: ["hyperfine"],
+    isInstalled: () => spawnSync("hyperfine", ["--version"]).status === 0,
+    testedFeature: "a recorded benchmark",
+  },
+  {
     name: "jq",
     packages: ["jq"],
     isInstalled: () => spawnSync("jq", ["--version"]).status === 0,

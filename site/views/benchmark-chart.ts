@@ -9,8 +9,8 @@ import { renderInlineCode } from "./inline-code.ts";
 type RenderContext = {
   readonly language: Language;
   readonly messages: BenchmarkMessages;
-  /** The URL of the page with each result's details, if that is not the current page. */
-  readonly detailsUrl?: string;
+  /** The URL of the page with each result's details, if that is not the current page; null if there is none. */
+  readonly detailsUrl?: string | null;
 };
 
 /** `speedup` is how many times as fast as its baseline the program is. It is below one for a loss. */
@@ -59,7 +59,9 @@ function renderRow(
     element(
       "span",
       {},
-      element("a", { href: `${detailsUrl}#${getFigureAnchor(figure.id)}` }, title),
+      detailsUrl === null
+        ? element("span", { class: "name" }, title)
+        : element("a", { href: `${detailsUrl}#${getFigureAnchor(figure.id)}` }, title),
       element("span", { class: "beside" }, messages.baselinePrefix, baseline),
     ),
     element(

@@ -43,7 +43,8 @@ test('the first npm run dev serves the accepted results marked as "not run", and
 
   await expect.poll(() => output).toContain("Serving the site");
   expect(output.slice(0, output.indexOf("Serving"))).not.toContain("Executing");
-  const [, reproduced] = /(\d+) reproduced, \d+ not run/.exec(await fetchPage("")) ?? [];
+  const [, reproduced] =
+    /(\d+) reproduced, \d+ recorded, \d+ not run/.exec(await fetchPage("")) ?? [];
   expect(Number(reproduced)).toBeLessThanOrEqual(listExecuted().length);
 
   // Each result is saved when its run ends, and the runs that are still waiting stay "not run".

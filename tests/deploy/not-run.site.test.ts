@@ -14,18 +14,23 @@ const copy = copyRepository("checkout");
 let server: ChildProcess | undefined;
 let origin = "";
 let reproducedCount = 0;
+let recordedCount = 0;
 
 beforeAll(async () => {
   const artifacts = path.join(copy.directory, "artifacts");
   cpSync(path.join(root, "artifacts"), artifacts, { recursive: true });
   const file = path.join(artifacts, "rerun.json");
   const report = rerunReportSchema.parse(JSON.parse(readFileSync(file, "utf8")));
-  const runs = report.runs.map((run) => ({
-    ...run,
-    verdict: notRunIds.includes(run.id) ? ("unavailable" as const) : ("good" as const),
-  }));
+  const runs = report.runs.map((run) => {
+    if (run.verdict === "recorded") return run;
+    return {
+      ...run,
+      verdict: notRunIds.includes(run.id) ? ("unavailable" as const) : ("good" as const),
+    };
+  });
   writeFileSync(file, encodeRerunReport({ ...report, runs }));
-  reproducedCount = runs.length - notRunIds.length;
+  recordedCount = runs.filter(({ verdict }) => verdict === "recorded").length;
+  reproducedCount = runs.length - notRunIds.length - recordedCount;
 
   const port = await findFreePort();
   origin = `http://127.0.0.1:${port}`;
@@ -56,8 +61,8 @@ test.for(["en", "ja"].flatMap((language) => pages.map((page) => `${language}/${p
     expect([mark, summary]).toEqual([
       "unavailable",
       page.startsWith("en")
-        ? `${reproducedCount} reproduced, ${notRunIds.length} not run`
-        : `再現${reproducedCount}件、未実行${notRunIds.length}件`,
+        ? `${reproducedCount} reproduced, ${recordedCount} recorded, ${notRunIds.length} not run`
+        : `再現${reproducedCount}件、記録値${recordedCount}件、未実行${notRunIds.length}件`,
     ]);
     expect(executionClaimPattern.exec(html)?.[0]).toBeUndefined();
   },

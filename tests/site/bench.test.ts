@@ -106,9 +106,27 @@ test("bench.json is published as checked in, and is excluded from the checksums 
   expect(readSiteFile("bench.json").toString()).toBe(text);
   expect(readSiteFile("SHA256SUMS").toString()).not.toMatch(/ bench/);
   const manifest = decodeManifest(readSiteFile("deploy-manifest.json").toString());
-  const inputNames = manifest.runs.flatMap((run) => run.materials.map(({ name }) => name));
+  const inputNames = manifest.runs.flatMap((run) =>
+    run.recorded ? [] : run.materials.map(({ name }) => name),
+  );
   expect(inputNames.filter((name) => name.startsWith("bench/"))).toEqual([]);
 });
+
+test.for([
+  ["en", "recorded", "historical result, recorded at commit"],
+  ["ja", "記録値", "過去の結果です"],
+] as const)(
+  "in %s, the benchmarks are labelled as recorded, and the article's has a receipt but no archive",
+  ([language, label, origin]) => {
+    const readPage = (page: string) => readSiteFile(`${language}/${page}/index.html`).toString();
+    const badge = `<span class="mark recorded">${label}</span>`;
+    expect(readPage("bench").split('<h2 id="yichus"')[0]).toContain(badge);
+    for (const part of [badge, origin])
+      expect(readPage("blog/admission-without-locks")).toContain(part);
+    expect(readPage("runs/admission/throughput")).toContain(`receipts-verdict recorded">${label}<`);
+    expect(readSiteFile("SHA256SUMS").toString()).not.toContain("archives/admission/throughput");
+  },
+);
 
 function escapeHtml(content: string): string {
   return content.replaceAll("&", "&amp;").replaceAll("<", "&lt;");

@@ -156,7 +156,7 @@ describe("the files published beside the pages", () => {
   });
 
   test("every published source is identical to the run's input", () => {
-    for (const { materials: inputs } of manifest.runs) {
+    for (const { materials: inputs } of manifest.runs.filter((run) => !run.recorded?.historical)) {
       // An input that comes from another run is not in the working tree.
       for (const { name } of inputs.filter(({ from }) => from === undefined)) {
         expect(readSiteFile(`sources/${name}`).equals(readFileSync(name)), name).toBe(true);

@@ -123,9 +123,12 @@ const auditedRunId = "interleaving/executed/check-then-act";
 
 test("the audit page's command reruns the published runs", async () => {
   const { runs } = decodeManifest(readSiteFile("deploy-manifest.json").toString());
+  const recorded = runs.filter((run) => run.recorded).length;
   for (const page of ["en/audit", "ja/audit"]) {
     const html = readSiteFile(`${page}/index.html`).toString();
-    expect(html).toContain(`reran ${runs.length} of ${runs.length}`);
+    expect(html).toContain(
+      `reran ${runs.length - recorded} of ${runs.length} (${recorded} recorded)`,
+    );
     expect(readNpxCommand(page)).toBe(readNpxCommand("en/audit"));
   }
   // Audit a copy with a few runs, because the whole site would take as long as a build.

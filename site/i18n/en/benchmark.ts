@@ -12,6 +12,9 @@ const messages = {
   description:
     "How the solver, the race checker, the ledger and this site compare with other tools.",
   lede: "The speed of each program compared with an alternative, including where it loses.",
+  recorded: "recorded",
+  recordedNote:
+    "These results were measured at an earlier commit. No deploy reruns them, so they are our word.",
   notAudited:
     "These results were measured before the site was built. Timings are not reproducible, so the audit does not cover them.",
   auditLink: "See what the audit covers",

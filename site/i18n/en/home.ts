@@ -9,11 +9,11 @@ export type LinkCard = {
 };
 
 const messages = {
-  title: "an engineering blog whose every result is rerun at deploy",
+  title: "an engineering blog that reruns its results at deploy",
   description:
-    "Articles and demos on batch admission, append-only ledgers and race conditions. Every result is rerun at deploy, and you can audit it.",
-  headline: "An engineering blog whose every result is rerun at deploy",
-  lede: "The results in these articles and demos come from programs, and `deploy-manifest.json` records how. If a result changes, the build fails. Anyone can audit what was published.",
+    "Articles and demos on batch admission, append-only ledgers and race conditions. Results are rerun at deploy or labelled as recorded, and you can audit them.",
+  headline: "An engineering blog that reruns its results at deploy",
+  lede: "The results in these articles and demos come from programs, and `deploy-manifest.json` records how. If a result changes, the build fails. Timings are recorded instead. Anyone can audit what was published.",
   // The page inserts a number between these parts.
   example: [
     "For example, the first article below says that ",
@@ -89,7 +89,7 @@ const messages = {
   ] as readonly LinkCard[],
   allRuns: "List all runs",
   allReproduced:
-    "Each run started in an empty directory with only its declared inputs, and reproduced the accepted output byte for byte. Any difference would have failed the build.",
+    "Except for the recorded ones, each run started in an empty directory with only its declared inputs, and reproduced the accepted output byte for byte. Any difference would have failed the build.",
   someNotRun:
     "Some runs were not executed for this build, so their pages show the accepted results. No executed run differs from its accepted result.",
   someNotReproduced:

@@ -2,8 +2,13 @@ import type { Verdict } from "@receipts/formats/engine/manifest.ts";
 import { importTranslations } from "../catalogues.ts";
 import { withFallback } from "../fallback.ts";
 
-/** The total number of runs, and how many of them need PostgreSQL or bubblewrap. */
-type RerunCounts = { readonly all: number; readonly postgres: number; readonly bubblewrap: number };
+/** The total number of runs, and how many of them are recorded, or need PostgreSQL or bubblewrap. */
+type RerunCounts = {
+  readonly all: number;
+  readonly recorded: number;
+  readonly postgres: number;
+  readonly bubblewrap: number;
+};
 
 const messages = {
   blog: {
@@ -50,9 +55,9 @@ const messages = {
     checkSecondOpinion:
       "The download includes second_opinion.py, which shares no code with the programs. It checks every admission decision and recomputes the ledgers’ balances, using only Python’s standard library:",
     checkRerun: (all: number) =>
-      `So far, no program has been rerun. To confirm that the programs really produce the files, run this command. It downloads this site’s programs, reruns all ${all} runs on the published inputs, compares every output and verifies the certificates inside the results. It needs Node 20.12 or newer, and no clone.`,
-    checkRerunNeeds: ({ all, postgres, bubblewrap }: RerunCounts) =>
-      `The last line should be “reran ${all} of ${all}”. PostgreSQL 15 or newer must be installed for ${postgres} of the runs, and Linux with bubblewrap for ${bubblewrap}. Without them, the audit lists the runs that it skipped and exits with code 2, unless you add --allow-partial.`,
+      `So far, no program has been rerun. To confirm that the programs really produce the files, run this command. It downloads this site’s programs, reruns the ${all} runs that are not recorded on the published inputs, compares every output and verifies the certificates inside the results. It needs Node 20.12 or newer, and no clone.`,
+    checkRerunNeeds: ({ all, recorded, postgres, bubblewrap }: RerunCounts) =>
+      `The last line should be “reran ${all - recorded} of ${all}${recorded > 0 ? ` (${recorded} recorded)` : ""}”. PostgreSQL 15 or newer must be installed for ${postgres} of the runs, and Linux with bubblewrap for ${bubblewrap}. Without them, the audit lists the runs that it skipped and exits with code 2, unless you add --allow-partial.`,
     checkRerunUnpublished: (ids: readonly string[]) =>
       `The count is lower if the audit skips ${ids.join(", ")}, whose libraries or secrets are not published.`,
     checkOne: "To rerun a single command, see the run’s own page.",

@@ -45,9 +45,9 @@ export const messages: PageMessages = {
     checkSecondOpinion:
       "ダウンロードに含まれるsecond_opinion.pyは、プログラムとコードを共有していません。Pythonの標準ライブラリだけで、すべての受理の判定を検査し、台帳の残高を再計算します。",
     checkRerun: (all) =>
-      `ここまでの検証は、プログラムを実行しません。プログラムが本当にこの結果を出すかどうかは、次のコマンドで確かめられます。このサイトのプログラムをダウンロードし、公開されている入力で${all}件すべてを再実行して、出力を比較し、結果に含まれる証明書も検証します。Node 20.12以降が必要です。クローンは要りません。`,
-    checkRerunNeeds: ({ all, postgres, bubblewrap }) =>
-      `すべて再実行できると、最後の行は「reran ${all} of ${all}」になります。${postgres}件にはPostgreSQL 15以降が、${bubblewrap}件にはLinuxとbubblewrapが必要です。これらがない場合、監査は再実行しなかったものを一覧にして、終了コード2で終わります。一部だけの再実行でよければ、--allow-partialを付けてください。`,
+      `ここまでの検証は、プログラムを実行しません。プログラムが本当にこの結果を出すかどうかは、次のコマンドで確かめられます。このサイトのプログラムをダウンロードし、公開されている入力で記録値以外の${all}件を再実行して、出力を比較し、結果に含まれる証明書も検証します。Node 20.12以降が必要です。クローンは要りません。`,
+    checkRerunNeeds: ({ all, recorded, postgres, bubblewrap }) =>
+      `すべて再実行できると、最後の行は「reran ${all - recorded} of ${all}${recorded > 0 ? ` (${recorded} recorded)` : ""}」になります。${postgres}件にはPostgreSQL 15以降が、${bubblewrap}件にはLinuxとbubblewrapが必要です。これらがない場合、監査は再実行しなかったものを一覧にして、終了コード2で終わります。一部だけの再実行でよければ、--allow-partialを付けてください。`,
     checkRerunUnpublished: (ids) =>
       `${ids.join("、")}は、ライブラリや秘密の値を公開していません。監査がこれらを再実行しなかった場合、件数はその分だけ少なくなります。`,
     checkOne: "コマンドを1つだけ実行することもできます。コマンドは、各実行のページにあります。",

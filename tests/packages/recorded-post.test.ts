@@ -1,0 +1,104 @@
+import { execFileSync, spawnSync } from "node:child_process";
+import fs from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { inRoot } from "../../scripts/common/paths.ts";
+import { getPackage } from "./packed.ts";
+
+const files = {
+  ".gitignore": ".receipts/\ndist/\nnode_modules\n.astro/\n*.tgz\n",
+  "package.json": '{ "type": "module" }\n',
+  "astro.config.mjs": `import mdx from "@astrojs/mdx";
+import receipts from "@receipts/astro";
+export default { integrations: [mdx(), receipts()] };
+`,
+  "fast.sh": "sleep 0.01\n",
+  "slow.sh": "sleep 0.05\n",
+  "ratio.mjs": `import fs from "node:fs";
+const [fast, slow] = JSON.parse(fs.readFileSync("times.json", "utf8")).results;
+fs.writeFileSync("ratio.json", JSON.stringify({ ratio: slow.mean / fast.mean }));
+fs.writeFileSync("means.csv", "program,mean\\nfast," + fast.mean + "\\n");
+`,
+  "src/pages/index.mdx": `import { Figure, Receipt, Table } from "@receipts/astro/components";
+
+It took <Figure run="times" at="/results/0/mean" /> s, and the other <Figure run="ratio" at="/ratio" /> times as long.
+
+<Table run="ratio" />
+<Receipt run="times" />
+<Receipt run="ratio" />
+`,
+};
+
+/** Creates a project with the packed packages, and with the repository's Astro. */
+async function createProject(directory: string): Promise<void> {
+  for (const [name, text] of Object.entries(files)) {
+    fs.mkdirSync(path.dirname(path.join(directory, name)), { recursive: true });
+    fs.writeFileSync(path.join(directory, name), text);
+  }
+  fs.writeFileSync(path.join(directory, "a.tgz"), (await getPackage("receipts")).bytes);
+  fs.writeFileSync(path.join(directory, "b.tgz"), (await getPackage("@receipts/astro")).bytes);
+  const options = ["--offline", "--legacy-peer-deps", "--no-audit", "--no-fund"];
+  execFileSync("npm", ["install", ...options, "./a.tgz", "./b.tgz"], { cwd: directory });
+  fs.mkdirSync(path.join(directory, "node_modules/@astrojs"), { recursive: true });
+  for (const name of ["astro", "@astrojs/mdx"])
+    fs.symlinkSync(inRoot("node_modules", name), path.join(directory, "node_modules", name));
+}
+
+test("a post with a hyperfine result builds in a clone without hyperfine, and fails after an edit of the program", async () => {
+  const top = fs.mkdtempSync(path.join(tmpdir(), "recorded-post-"));
+  onTestFinished(() => fs.rmSync(top, { recursive: true, force: true }));
+  const [project, clone] = [path.join(top, "project"), path.join(top, "clone")];
+  const run = (cwd: string, script: string, variables = {}) => {
+    const { PATH, HOME, NODE_COMPILE_CACHE } = process.env;
+    const env = { PATH, HOME, NODE_COMPILE_CACHE, ASTRO_TELEMETRY_DISABLED: "1", ...variables };
+    const receipts = 'receipts() { node node_modules/receipts/bin/receipts.mjs "$@"; }';
+    const { status, stdout } = spawnSync("/bin/sh", ["-ec", `exec 2>&1; ${receipts}\n${script}`], {
+      cwd,
+      env,
+      encoding: "utf8",
+    });
+    return { status, stdout };
+  };
+  const expectSuccess = ({ status, stdout }: ReturnType<typeof run>) => {
+    expect(status, stdout).toBe(0);
+    return stdout;
+  };
+  await createProject(project);
+  expectSuccess(
+    run(
+      project,
+      `git init -q; receipts init
+      receipts add times --recorded -- hyperfine --runs 3 --export-json times.json 'sh fast.sh' 'sh slow.sh'
+      receipts add ratio -- node ratio.mjs
+      receipts accept
+      git add -A; git -c user.name=t -c user.email=t@example.org commit -qm post
+      git clone -q . ../clone; mv node_modules ../clone/
+      mkdir ../bin; ln -s "$(command -v node)" "$(command -v git)" ../bin/`,
+    ),
+  );
+
+  const deploy = (script: string) =>
+    run(clone, script, { PATH: path.join(top, "bin"), RECEIPTS_DEPLOY: "1" });
+  const build = "node node_modules/astro/bin/astro.mjs build";
+  const readText = (page: string) =>
+    fs.readFileSync(path.join(clone, "dist", page), "utf8").replaceAll(/<[^>]*>/g, "");
+  expect(expectSuccess(deploy(build))).toContain("2 runs, 1 good, 1 recorded");
+  const post = readText("index.html");
+  expect(post).toMatch(/\d \(recorded\) s, and the other [\d.]+ \(from a recorded result\) times/);
+  expect(post).toMatch(/means\.csv \S+ \(from a recorded result\)/);
+  expect(post).toMatch(/Recorded on \d{4}-\d\d-\d\d\.\s*Machine: .+ cores/);
+  expect(readText("receipts/runs/times/index.html")).not.toMatch(/reproduced/i);
+  expect(expectSuccess(deploy("receipts audit dist --rerun"))).toContain(
+    "reran 1 of 2 (1 recorded)",
+  );
+
+  fs.appendFileSync(path.join(clone, "fast.sh"), "sleep 60\n");
+  expect(deploy(build)).toMatchObject({
+    status: 1,
+    stdout: expect.stringContaining("accept times --record"),
+  });
+
+  expectSuccess(deploy(`receipts accept times --as historical; ${build}; receipts audit dist`));
+  expect(readText("receipts/runs/times/index.html")).toContain("changed since: fast.sh");
+});
