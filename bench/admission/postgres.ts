@@ -18,9 +18,10 @@ const inFlightCounts = [1, 16, 100, 1000];
 type Workload = {
   readonly name: string;
   readonly source: Source;
-  readonly percentiles: readonly Percentile[];
-  /** Whether both sides insert one history row per leg. */
-  readonly hasHistory?: boolean;
+  /** What both sides do besides moving the amount. */
+  readonly extra?: Extra;
+  /** The default is `inFlightCounts`. */
+  readonly inFlight?: readonly number[];
   /** The fraction of transfers that go to a single hot account. */
   readonly hotShare: number;
   readonly title: BilingualText;
@@ -28,13 +29,17 @@ type Workload = {
   readonly targets: Readonly<Record<number, number>>;
 };
 
-type Percentile = "p50" | "p99";
+type Extra = {
+  /** Returns the baseline's statement, given its `with` queries and its update of the balances. */
+  readonly formatBaseline: (start: string, update: string) => string;
+  /** Selects `isComplete`: whether both sides have done all their work. */
+  readonly checkSql: string;
+};
 
 const bosatsuPath = "transfer.bosatsu";
 
 const bosatsuSettings = {
   source: { path: bosatsuPath, text: getTemplateFiles("transfer").get(bosatsuPath) ?? "" },
-  percentiles: ["p50", "p99"],
 } as const;
 
 const rules = {
@@ -44,17 +49,45 @@ const rules = {
 
 const rulesSettings = {
   source: { path: "rules.json", text: JSON.stringify(rules) },
-  percentiles: [],
 };
 
-const writes = [
-  "insert into history (operation_id, account, amount, balance) select operation_id, account, delta, balance_after from admitted order by ordinal, leg",
-];
+const toSource = (overrides: object): Source => ({
+  path: "rules.json",
+  text: JSON.stringify({ ...rules, writesPer: "operation", ...overrides }),
+});
 
-const historySettings = {
-  source: { path: "rules.json", text: JSON.stringify({ ...rules, writes }) },
-  percentiles: [],
-  hasHistory: true,
+const deltaSql = "case when a.account = $1 then -$3::bigint else $3::bigint end";
+
+/** Selects whether an aggregate of a table is twice the number of transfers, on both sides. */
+const formatLegCheck = (aggregate: string, table: string): string => `select
+  (select ${aggregate} from ${table}) = 2 * (select count(*) from yichus_applied_accounts_balance) and
+  (select ${aggregate} from plain_${table}) = 2 * (select count(*) from plain_applied) as "isComplete"`;
+
+const historySettings: Pick<Workload, "source" | "extra"> = {
+  source: toSource({
+    writes: [
+      "insert into history (operation_id, account, amount, balance) select operation_id, account, delta, balance_after from admitted order by ordinal, leg",
+    ],
+  }),
+  extra: {
+    formatBaseline: (
+      start,
+      update,
+    ) => `${start}, changed as (${update} returning a.account, a.balance)
+insert into plain_history (operation_id, account, amount, balance) select $4, account, ${deltaSql}, balance from changed a`,
+    checkSql: formatLegCheck("count(*)", "history"),
+  },
+};
+
+const counterSettings: Pick<Workload, "source" | "extra"> = {
+  source: toSource({
+    writes: ["update counters set n = n + 1 where account in (select account from admitted)"],
+  }),
+  extra: {
+    formatBaseline: (start, update) => `${start}, changed as (${update} returning a.account)
+update plain_counters c set n = n + 1 from changed where c.account = changed.account`,
+    checkSql: formatLegCheck("sum(n)", "counters"),
+  },
 };
 
 const workloads: readonly Workload[] = [
@@ -109,6 +142,28 @@ const workloads: readonly Workload[] = [
     },
     targets: { 1: 0.6, 100: 2.5 },
   },
+  {
+    ...counterSettings,
+    name: "counter-hot",
+    hotShare: 0.9,
+    title: {
+      en: "JSON rules with a counter in a second table, 90% to one account",
+      ja: "別テーブルのカウンター付きの JSON ルール、90% が1つの口座宛て",
+    },
+    inFlight: [1000],
+    targets: { 1000: 10 },
+  },
+  {
+    ...counterSettings,
+    name: "counter-uniform",
+    hotShare: 0,
+    title: {
+      en: "JSON rules with a counter in a second table, uniform accounts",
+      ja: "別テーブルのカウンター付きの JSON ルール、口座は一様",
+    },
+    inFlight: [100],
+    targets: { 100: 1.5 },
+  },
 ];
 
 /**
@@ -119,49 +174,34 @@ export const postgresBenchmarks: readonly BenchmarkDefinition[] = workloads.map(
   name: `postgres-${workload.name}`,
   slow: true,
   roundsMax: 5,
-  figures: inFlightCounts.flatMap((inFlight) => createFigurePlans(workload, inFlight)),
+  figures: (workload.inFlight ?? inFlightCounts).map((inFlight) =>
+    createFigurePlan(workload, inFlight),
+  ),
   measure: (rounds) => measureWorkload(workload, rounds),
 }));
 
-function toFigureId({ name }: Workload, inFlight: number, metric: keyof TrialResult): string {
-  return `admission/postgres-${name}-${inFlight}${metric === "rate" ? "" : `-${metric}`}`;
+function toFigureId({ name }: Workload, inFlight: number): string {
+  return `admission/postgres-${name}-${inFlight}`;
 }
 
-function createFigurePlans(workload: Workload, inFlight: number): readonly FigurePlan[] {
+function createFigurePlan(workload: Workload, inFlight: number): FigurePlan {
   const count = inFlight.toLocaleString("en-US");
-  const en = `${workload.title.en}, ${count} in flight`;
-  const ja = `（${workload.title.ja}、同時 ${count} 件）`;
   const poolSize = Math.min(inFlight, poolSizeMax);
-  const reference = {
-    en: `one hand-tuned SQL statement per transfer, ${formatCount(poolSize, "connection")}`,
-    ja: `振替ごとに手で調整した SQL 1 文（接続 ${poolSize}）`,
-  };
   const limit = workload.targets[inFlight];
-  const createLatencyPlan = (percentile: Percentile): FigurePlan => ({
-    id: toFigureId(workload, inFlight, percentile),
+  return {
+    id: toFigureId(workload, inFlight),
     title: {
-      en: `\`yichus/postgres\`: ${percentile} latency, ${en}`,
-      ja: `\`yichus/postgres\`：${percentile} レイテンシー${ja}`,
+      en: `\`yichus/postgres\`: transfers, ${workload.title.en}, ${count} in flight`,
+      ja: `\`yichus/postgres\`：振替（${workload.title.ja}、同時 ${count} 件）`,
     },
-    unit: "ms",
-    better: "less",
-    reference,
-    target: null,
-  });
-  return [
-    {
-      id: toFigureId(workload, inFlight, "rate"),
-      title: {
-        en: `\`yichus/postgres\`: transfers, ${en}`,
-        ja: `\`yichus/postgres\`：振替${ja}`,
-      },
-      unit: "per second",
-      better: "more",
-      reference,
-      target: limit === undefined ? null : { of: "ratio", limit },
+    unit: "per second",
+    better: "more",
+    reference: {
+      en: `one hand-tuned SQL statement per transfer, ${formatCount(poolSize, "connection")}`,
+      ja: `振替ごとに手で調整した SQL 1 文（接続 ${poolSize}）`,
     },
-    ...workload.percentiles.map(createLatencyPlan),
-  ];
+    target: limit === undefined ? null : { of: "ratio", limit },
+  };
 }
 
 const schemaSql = `
@@ -174,23 +214,20 @@ create table history (
 create table plain_history (like history including all);
 insert into accounts select 'a' || g, 1000000 from generate_series(0, ${accountCount - 1}) as g;
 insert into plain_accounts table accounts;
-analyze accounts, plain_accounts`;
+create table counters (account text primary key, n bigint not null default 0);
+create table plain_counters (like counters including all);
+insert into counters select account from accounts;
+insert into plain_counters table counters;
+analyze accounts, plain_accounts, counters, plain_counters`;
 
-/** Returns one statement that locks both rows in key order, records the id, moves the amount and writes any history. */
-function formatBaselineSql({ hasHistory }: Workload): string {
-  const delta = "case when a.account = $1 then -$3::bigint else $3::bigint end";
+/** Returns one statement that locks both rows in key order, records the id, moves the amount and does any extra work. */
+function formatBaselineSql({ extra }: Workload): string {
   const start = `
 with locked as (select account from plain_accounts where account in ($1, $2) order by account for update),
 recorded as (insert into plain_applied values ($4))`;
-  const update = `update plain_accounts a set balance = balance + ${delta} from locked where a.account = locked.account`;
-  if (!hasHistory) return `${start} ${update}`;
-  return `${start}, changed as (${update} returning a.account, a.balance)
-insert into plain_history (operation_id, account, amount, balance) select $4, account, ${delta}, balance from changed a`;
+  const update = `update plain_accounts a set balance = balance + ${deltaSql} from locked where a.account = locked.account`;
+  return extra?.formatBaseline(start, update) ?? `${start} ${update}`;
 }
-
-const hasAllLegsSql = `select
-  (select count(*) from history) = 2 * (select count(*) from yichus_applied_accounts_balance) and
-  (select count(*) from plain_history) = 2 * (select count(*) from plain_applied) as "hasAllLegs"`;
 
 function measureWorkload(workload: Workload, rounds: number): Promise<Measurements> {
   return withDurableServer(async (pool, database) => {
@@ -205,8 +242,8 @@ function measureWorkload(workload: Workload, rounds: number): Promise<Measuremen
     });
     try {
       const figures = await compareWithBaseline(workload, { pool, admitter }, rounds);
-      if (workload.hasHistory && !(await pool.query(hasAllLegsSql)).rows[0].hasAllLegs)
-        throw new Error("a history lacks some legs");
+      if (workload.extra && !(await pool.query(workload.extra.checkSql)).rows[0].isComplete)
+        throw new Error(`${workload.name} has lost some writes`);
       return { figures };
     } finally {
       await admitter.close();
@@ -231,21 +268,17 @@ async function compareWithBaseline(
     if (verdict !== "admitted") throw new Error(`a transfer is ${verdict}: ${reasons.join(" ")}`);
   };
   const figures: Record<string, Sample[]> = {};
-  for (const inFlight of inFlightCounts.toReversed()) {
+  for (const inFlight of (workload.inFlight ?? inFlightCounts).toReversed()) {
+    const samples: Sample[] = [];
     // The first round opens connections and warms up the code.
     for (let round = 0; round <= rounds; round += 1) {
       const [reference, value] = [
         await runTrial(runBaseline, inFlight),
         await runTrial(submit, inFlight),
       ];
-      for (const metric of round === 0 ? [] : (["rate", ...workload.percentiles] as const)) {
-        const id = toFigureId(workload, inFlight, metric);
-        figures[id] = [
-          ...(figures[id] ?? []),
-          { value: value[metric], reference: reference[metric] },
-        ];
-      }
+      if (round > 0) samples.push({ value, reference });
     }
+    figures[toFigureId(workload, inFlight)] = samples;
   }
   return figures;
 }
@@ -269,28 +302,19 @@ function createTransferGenerator(hotShare: number) {
   };
 }
 
-/** Transfers per second, and latencies in milliseconds that include waiting for a connection or a batch. */
-type TrialResult = { readonly rate: number; readonly p50: number; readonly p99: number };
-
 /**
- * Runs one timed trial with `inFlight` concurrent clients. Each client starts its next transfer when its previous one
- * commits.
+ * Returns the transfers per second of one timed trial with `inFlight` concurrent clients. Each client starts its next
+ * transfer when its previous one commits.
  */
-async function runTrial(transfer: () => Promise<unknown>, inFlight: number): Promise<TrialResult> {
-  const latencies: number[] = [];
+async function runTrial(transfer: () => Promise<unknown>, inFlight: number): Promise<number> {
+  let count = 0;
   const start = performance.now();
   const runClient = async (): Promise<void> => {
-    for (let sentAt = performance.now(); sentAt < start + trialSeconds * 1000; ) {
+    while (performance.now() < start + trialSeconds * 1000) {
       await transfer();
-      const committedAt = performance.now();
-      latencies.push(committedAt - sentAt);
-      sentAt = committedAt;
+      count += 1;
     }
   };
   await Promise.all(Array.from({ length: inFlight }, runClient));
-  const rate = (latencies.length / (performance.now() - start)) * 1000;
-  const sorted = Float64Array.from(latencies).sort();
-  const getPercentile = (fraction: number): number =>
-    sorted[Math.ceil(sorted.length * fraction) - 1] ?? 0;
-  return { rate, p50: getPercentile(0.5), p99: getPercentile(0.99) };
+  return (count / (performance.now() - start)) * 1000;
 }

@@ -54,14 +54,16 @@ describe.each(["en", "ja"] as const)("the benchmarks page in %s", (language) => 
     }
   });
 
-  test("draws every admission throughput, with exactly the losses below the baseline", () => {
+  test("draws every admission throughput that has a curve, with exactly the losses below the baseline", () => {
     const chart = /<div class="wide in-flight">.*?<\/svg>/s.exec(html)?.[0] ?? "";
     const baselineY = Number(/class="baseline" d="M\S+ ([\d.]+)/.exec(chart)?.[1]);
     const drawnYs = [...chart.matchAll(/<polyline class="line" points="(.*?)"/g)].flatMap(
       ([, points = ""]) => points.split(" ").filter((_, index) => index % 2 === 1),
     );
-    const ratios = figures.flatMap(({ subject, unit, outcome }) =>
-      subject === "admission" && unit === "per second" && outcome.status === "measured"
+    const ratios = figures.flatMap(({ id, unit, outcome }) =>
+      /^admission\/(?!postgres-(?:counter|shared)-)/.test(id) &&
+      unit === "per second" &&
+      outcome.status === "measured"
         ? [outcome.ratio.median]
         : [],
     );

@@ -74,6 +74,7 @@ export async function openAdmitter(options: AdmitterOptions): Promise<Admitter> 
     isDryRun: false,
     failsOnIdConflict: false,
     lockWaitMs: lockWaitMsMax,
+    writesPerDefault: "operation",
   });
   const { enqueue, close } = createBatcher(target, { batchMax, queueMax });
   return {

@@ -115,6 +115,11 @@ export async function selectJson<Row>(
   return rows.map(([json]) => JSON.parse(json ?? ""));
 }
 
+/** Returns the text of an array, for a value that cannot be a parameter of its own. */
+export function toArrayLiteral(items: readonly string[]): string {
+  return `{${items.map((item) => `"${item.replaceAll(/["\\]/g, "\\$&")}"`).join()}}`;
+}
+
 /**
  * Encodes an array as a PostgreSQL array literal, several times faster than the driver does. JSON escapes quotes and
  * backslashes in the same way as an array literal. An array that needs any other escape is left to the driver.

@@ -122,6 +122,8 @@ const declarationSchema = z.strictObject({
   newKeys: numberSchema.optional(),
   /** SQL statements to run in the transaction of each batch. */
   writes: z.array(z.string().min(1), "a list of SQL statements").optional(),
+  /** Whether `writes` run for each operation, or once for the batch. A service defaults to `operation`. */
+  writesPer: z.enum(["operation", "batch"], '"operation" or "batch"').optional(),
   /** What rules that read other rows lock against other admitters with such rules. The default is `database`. */
   lock: z.enum(["database", "tables"], '"database" or "tables"').optional(),
 });
@@ -163,7 +165,7 @@ export function readDeclaration(text: string, scale = 0): Result<RulesDeclaratio
 }
 
 function scaleDeclaration(
-  { operations, limits, conditions, newKeys, writes, lock }: RawDeclaration,
+  { operations, limits, conditions, newKeys, writes, writesPer, lock }: RawDeclaration,
   scale: number,
 ): Result<RulesDeclaration, string> {
   const problems: string[] = [];
@@ -197,6 +199,7 @@ function scaleDeclaration(
     })),
     conditions,
     writes,
+    writesPer,
     lock,
     newKeys: newKeys === undefined ? undefined : toUnits(newKeys, "/newKeys"),
   };

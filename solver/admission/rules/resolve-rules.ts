@@ -39,6 +39,7 @@ export function resolveRules(declaration: RulesDeclaration): Result<Rules, strin
     })),
     keyLength: keyLength ?? 1,
     writes: declaration.writes ?? [],
+    writesPer: declaration.writesPer,
     lock: declaration.lock ?? "database",
     newKeys: declaration.newKeys === undefined ? undefined : BigInt(declaration.newKeys),
   };

@@ -10,8 +10,11 @@ export type Rules = {
   readonly newKeys: bigint | undefined;
   /** SQL statements to run in the transaction of each batch. */
   readonly writes: readonly string[];
+  readonly writesPer: WritesPer | undefined;
   readonly lock: "database" | "tables";
 };
+
+export type WritesPer = "operation" | "batch";
 
 export type RuleOperation = {
   /** The fields of the input, in the order of its struct. */

@@ -23,11 +23,21 @@ export function listAdmittedColumns({ keyColumns, balance }: BalanceTable) {
   ] as const;
 }
 
-/** Returns the query. If the legs' balances start from zero, `initialBalances` is a `jsonb` object with those to add, by key. */
+type AdmittedOptions = {
+  /** If the legs' balances start from zero, a `jsonb` object with those to add, by key. */
+  readonly initialBalances?: string;
+  /** The most legs that the parameter has. */
+  readonly legCount?: number | undefined;
+};
+
+/** The number of rows that the planner expects from `jsonb_array_elements`. */
+const assumedLegCount = 100;
+
+/** Returns the query. `parameter` is SQL for the result of `encodeLegs`. */
 export function selectAdmitted(
   table: BalanceTable,
   parameter: string,
-  initialBalances?: string,
+  { initialBalances, legCount = assumedLegCount }: AdmittedOptions = {},
 ): string {
   const initial = `(${initialBalances} ->> (leg ->> -1))::numeric`;
   const columns = listAdmittedColumns(table).map(([name, type], index) => {
@@ -35,7 +45,12 @@ export function selectAdmitted(
     const value = `(leg ->> ${index})`;
     return `${isRelative ? `round(${value}::numeric + ${initial}, ${table.scale})` : value}::${type} as ${name}`;
   });
-  return `select ${columns.join(", ")} from jsonb_array_elements(${parameter}::jsonb) as legs (leg)`;
+  const legs = `jsonb_array_elements(${parameter}::jsonb) as legs (leg)`;
+  // A limit that drops no row tells the planner the size. Powers of two keep the prepared statements few.
+  const limit = 2 ** Math.ceil(Math.log2(Math.max(legCount, 1)));
+  const source =
+    limit < assumedLegCount ? `(select leg from ${legs} limit ${limit}) as legs` : legs;
+  return `select ${columns.join(", ")} from ${source}`;
 }
 
 /** Returns whether a statement may read `input`, given its verbose plan. A plan omits the items of a `values` list. */

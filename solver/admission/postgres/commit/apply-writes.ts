@@ -4,26 +4,20 @@ import { AdmissionError } from "../error.ts";
 import { findBalanceWriteWarning } from "../inspect/balance-writes.ts";
 import { QueryFailure, type QueryRequest, type QueryRows, sendRequests } from "../session.ts";
 import { formatUnits, parseUnits } from "../table/column-types.ts";
-import type { IdsTable } from "../table/ids-table.ts";
 import { addPaddedKeys } from "../table/padded-keys.ts";
 import * as sql from "../table/statements.ts";
 import type { BalanceTable } from "../table/table.ts";
-import type { EncodedOperation } from "./admitted-operations.ts";
-import { restartAfterRepeatedMatch } from "./lost-legs.ts";
+import { watchCallback } from "./callback-watch.ts";
+import { RepeatedMatchError } from "./lost-legs.ts";
 import { createRows } from "./new-rows.ts";
 import { TransactionConflict } from "./retry.ts";
 import type { Transaction } from "./transaction.ts";
-import { bindWrites, explainEmptyNotes, runCallback } from "./user-writes.ts";
-import type { WriteSet } from "./write-set.ts";
+import { explainEmptyNotes, runCallback } from "./user-writes.ts";
+import { listWriteRequests, movesEachBalance, type OrderedWrites } from "./write-requests.ts";
 
-export type StepWrites = WriteSet & {
-  readonly ids: IdsTable;
+export type StepWrites = OrderedWrites & {
   /** The balances that the decision relied on. */
   readonly before: ReadonlyMap<string, Int>;
-  /** The admitted operations, if the user has writes. */
-  readonly operations: readonly EncodedOperation[];
-  /** The number of operations that earlier steps have admitted. */
-  readonly earlierCount: number;
   /** Sent after everything else. */
   readonly checks: readonly QueryRequest[];
 };
@@ -33,12 +27,14 @@ export type StepWrites = WriteSet & {
  * function that calls the callback, finishes, and returns the rows as they are then, if they were read again.
  */
 export async function startWrites(
-  { session, target, dependencies, needs, mustVerify }: Transaction,
+  transaction: Transaction,
   writes: StepWrites,
 ): Promise<() => Promise<QueryRows | undefined>> {
+  const { session, target, dependencies, mustVerify } = transaction;
   const { connection, table, userWrites, paddedKeys } = target;
-  const { ids, created, operations, earlierCount, checks } = writes;
-  if (created.keys.length > 0) await sendRequests(session, [createRows(table, created)]);
+  const { ids, created, operations, checks } = writes;
+  if (created.keys.length > 0 && !movesEachBalance(transaction, writes))
+    await sendRequests(session, [createRows(table, created)]);
   if (paddedKeys !== undefined) addPaddedKeys(paddedKeys, created.keys);
   let rowsAfter: QueryRows | undefined;
   const keepRows = (rows: QueryRows): void => {
@@ -46,14 +42,18 @@ export async function startWrites(
   };
   const isVerified =
     mustVerify || dependencies.runsUserCode || userWrites !== undefined || created.keys.length > 0;
-  const closing = [...(isVerified ? verifyBalances(table, writes, keepRows) : []), ...checks];
+  const watch = watchCallback(transaction);
+  const closing = [
+    ...(isVerified ? verifyBalances(table, writes, keepRows) : []),
+    ...watch.after,
+    ...checks,
+  ];
   const callback = userWrites?.callback;
   await sendRequests(session, [
-    changeRows(table, writes),
-    ...bindWrites(userWrites, operations, earlierCount),
-    ...(callback === undefined ? closing : []),
+    ...listWriteRequests(transaction, writes),
+    ...(callback === undefined ? closing : watch.before),
   ]).catch((error: unknown) => {
-    if (userWrites?.statements.length) restartAfterRepeatedMatch(error, operations, needs);
+    if (userWrites?.statements.length) restartAfterRepeatedMatch(transaction, error, writes);
     const isDuplicateId =
       error instanceof QueryFailure && error.sqlState === "23505" && error.table === ids.name;
     throw isDuplicateId
@@ -71,17 +71,28 @@ export async function startWrites(
   };
 }
 
-function changeRows(table: BalanceTable, { ids, changes, applied }: StepWrites): QueryRequest {
-  return {
-    ...sql.write(table, ids, changes, applied),
-    onRows: ([row]) => {
-      if (Number(row?.[0]) === changes.keys.length) return;
-      throw new AdmissionError(
-        "operation",
-        `A trigger or policy on ${table.sql} skipped or altered an update, so nothing was written.`,
-      );
-    },
-  };
+/** Restarts the transaction if the writes of these operations have failed on a repeated match that may not recur. */
+function restartAfterRepeatedMatch(
+  { target, dependencies: { writePlan }, needs }: Transaction,
+  error: unknown,
+  { operations }: StepWrites,
+): void {
+  const isCardinalityViolation = error instanceof QueryFailure && error.sqlState === "21000";
+  const isUndeclared = writePlan.writesPer === undefined && operations.length > 1;
+  if (isUndeclared && (error instanceof RepeatedMatchError || isCardinalityViolation)) {
+    const cause =
+      'a write matched one row with several operations; group "admitted" by that row first';
+    if (writePlan.prefersOperation) {
+      target.writesPer = "operation";
+      target.inspection.dependencies = undefined;
+    } else needs.serialCause = cause;
+    throw new TransactionConflict(cause);
+  }
+  // A row that another writer deletes or changes during the update is counted like a repeated match.
+  if (error instanceof RepeatedMatchError && needs.recheckedId !== operations[0]?.id) {
+    needs.recheckedId = operations[0]?.id;
+    throw new TransactionConflict("other writers keep changing the rows of a write");
+  }
 }
 
 /**

@@ -37,6 +37,11 @@ export function waiveLaterLimits(target: CommitTarget, rows: QueryRows): QueryRo
   return rows.map((row) => row.map((value, column) => (columns.includes(column) ? "true" : value)));
 }
 
+/** Returns whether a limit is checked only after the writes. */
+export function hasLaterLimit(target: CommitTarget): boolean {
+  return listRowBounds(target).some(({ isAfter }) => isAfter);
+}
+
 /** Returns a limit that a row would break as soon as it is created, unless the limit is only checked before. */
 export function findLimitBrokenByNewRow(
   target: CommitTarget,

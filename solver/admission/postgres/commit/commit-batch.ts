@@ -63,7 +63,14 @@ export function commitBatch(
       lockAndRead(session, { ...target, lockWaitMs, locks, readsOtherRows }, entries, needs.keys),
     );
     const { newEntries, ...known } = partitionByAppliedIds(target, selectEntries(), locked.records);
-    const transaction = { session, target, dependencies, needs, mustVerify: isTrial || isSerial };
+    const transaction = {
+      session,
+      target,
+      dependencies,
+      needs,
+      isSerial,
+      mustVerify: isTrial || isSerial,
+    };
     const newScope =
       newEntries.length === entries.length ? scope : computeScope(model.program, newEntries);
     const steps =

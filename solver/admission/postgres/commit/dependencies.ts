@@ -1,7 +1,8 @@
+import type { AdmissionMode } from "../../decide/decide.ts";
+import type { WritesPer } from "../../rules/rules.ts";
 import { findBalanceWriteWarning } from "../inspect/balance-writes.ts";
-import { findBatchHazard } from "../inspect/batch-hazards.ts";
-import { findChanges, findSources, listWritten } from "../inspect/changes.ts";
-import { findSerialCause } from "../inspect/serial-cause.ts";
+import { type Changes, findChanges, findSources, listWritten } from "../inspect/changes.ts";
+import { findSerialCause, listReadColumns } from "../inspect/serial-cause.ts";
 import type { QuerySession } from "../session.ts";
 import { type AdmitterLocks, chooseReadLocks } from "../table/admitter-locks.ts";
 import {
@@ -10,10 +11,16 @@ import {
   readCatalogVersion,
 } from "../table/catalog-version.ts";
 import type { IdsTable } from "../table/ids-table.ts";
-import { findFilteredTables, findReach, findReads, inspectInTransaction } from "../table/reach.ts";
+import { findFilteredTables, findReads, inspectInTransaction } from "../table/reach.ts";
 import type { BalanceTable } from "../table/table.ts";
 import type { TableModel } from "./model.ts";
-import { bindWrites, toEmbeddedInsert, type UserWrites } from "./user-writes.ts";
+import { toEmbeddedInsert, type UserWrites } from "./user-writes.ts";
+import {
+  chooseWritePlan,
+  type PlannedWrite,
+  planStatements,
+  type WritePlan,
+} from "./write-plan.ts";
 
 /** What the rules read and what a transaction changes. It holds while the `catalog` keeps its version. */
 export type Dependencies = {
@@ -26,10 +33,13 @@ export type Dependencies = {
   readonly readsOtherRows: boolean;
   /** Whether a write runs a trigger, a callback or a function that may change rows. */
   readonly runsUserCode: boolean;
+  readonly writePlan: WritePlan;
+  /** The oids of the tables that the rules read, if a callback could change them. */
+  readonly watchedTables: readonly string[];
   readonly locks: AdmitterLocks;
   /** Whether a transaction may change tables that `locks` does not cover. */
   readonly changesOtherTables: boolean;
-  /** The user's only statement, if it is a prepared insert that reads no table, and so cannot tell when the balances change. */
+  /** The user's only statement, if it is a prepared insert that runs once per batch and reads no table, and so cannot tell when the balances change. */
   readonly blindInsert: string | undefined;
   /** Warnings about rows that the rules may not see, and balances that change without their check. */
   readonly warnings: readonly string[];
@@ -41,6 +51,8 @@ type InspectedTarget = {
   readonly table: BalanceTable;
   readonly ids: IdsTable | undefined;
   readonly userWrites: UserWrites | undefined;
+  readonly writesPer: WritesPer | undefined;
+  readonly mode: AdmissionMode;
   readonly lockWaitMs?: number | undefined;
 };
 
@@ -54,7 +66,7 @@ export function inspectDependencies(
 
 async function inspect(
   session: QuerySession,
-  { model, table, ids, userWrites }: InspectedTarget,
+  { model, table, ids, userWrites, writesPer, mode }: InspectedTarget,
 ): Promise<Dependencies> {
   const names = ids === undefined ? [table.sql] : [table.sql, ids.sql];
   const [oids = []] = await session({
@@ -64,24 +76,25 @@ async function inspect(
   const ownTables = oids.map(([oid]) => oid ?? "");
   const [oid = ""] = ownTables;
   const reads = await findReads(session, table.rowExpressions.probe);
-  const writes = await planWrites(session, userWrites, model.program.rules?.writes ?? []);
-  const found = await findChanges(
+  const writes = await planStatements(session, userWrites?.statements ?? []);
+  const changes = await findChanges(
     session,
     ownTables,
     writes,
     writes.map(({ text }) => text).join("\n"),
   );
-  const changes =
-    userWrites?.callback === undefined ? found : { ...found, opaque: "the write callback" };
-  const serialCause =
-    findSerialCause({ ...table, oid }, reads, changes) ??
-    writes.find((each) => each.serialCause)?.serialCause;
+  const writePlan = await chooseWritePlan(session, writes, { writesPer, mode, ownTables, changes });
+  const serialCause = findSerialCause({ ...table, oid }, reads, changes) ?? writePlan.serialCause;
+  const hasCallback = userWrites?.callback !== undefined;
+  const ruleTables = [...reads.relations, ...(listReadColumns(table).length > 0 ? [oid] : [])];
+  const watchedTables = hasCallback ? await findSources(session, ruleTables) : [];
   const readTables =
     reads.opaque === undefined ? await findSources(session, reads.relations) : "all";
   const { exclusive, shared } = chooseReadLocks(readTables, model.program.rules?.lock === "tables");
   const relations = [
     ...[reads, ...writes].flatMap((each) => each.relations),
     ...changes.tables.map((each) => each.oid),
+    ...(writes.length === 0 ? [] : changes.functions.flatMap((each) => each.relations)),
   ];
   const reached = [...reads.functions, ...changes.functions];
   const code = [
@@ -93,26 +106,27 @@ async function inspect(
   const functions = [...new Set([...reached.map((each) => each.oid), ...resolved.functions])];
   const objects = { names, relations: [...new Set(relations)], functions, enums: resolved.enums };
   const [version] = await session(readCatalogVersion(objects));
-  const [write, secondWrite] = writes;
-  const isBlind =
-    secondWrite === undefined &&
-    userWrites?.statements[0]?.name !== undefined &&
-    write?.relations.length === 1 &&
-    !ownTables.includes(write.relations[0] ?? "") &&
-    changes.functions.every((each) => each.relations.length === 0);
-  const hasWritingCode = changes.opaque !== undefined || changes.writers.length > writes.length;
+  const takesTurns = serialCause !== undefined || watchedTables.length > 0 || writePlan.isRepeated;
+  const repeated = writes.filter(
+    (_, index) => writePlan.isRepeated && !writePlan.isBatchable[index],
+  );
+  const hasWritingCode =
+    hasCallback || changes.opaque !== undefined || changes.writers.length > writes.length;
   return {
     serialCause,
     readsOtherRows: reads.opaque !== undefined || reads.relations.length > 0,
     runsUserCode: hasWritingCode || changes.tables.some(({ triggers }) => triggers.length > 0),
+    writePlan,
+    watchedTables,
     locks: {
       // Writes may keep a total in every row. Two transactions would then compute it from stale rows, or deadlock.
-      exclusive: serialCause === undefined ? exclusive : [...exclusive, oid],
+      exclusive: takesTurns ? [...exclusive, oid, ...listWritten(repeated)] : exclusive,
       shared: [...shared, ...ownTables, ...listWritten(writes)],
     },
     changesOtherTables: hasWritingCode || changes.tables.some((each) => each.isThroughForeignKey),
-    blindInsert: isBlind ? toEmbeddedInsert(write.sql) : undefined,
+    blindInsert: writePlan.isRepeated ? undefined : findBlindInsert(writes, ownTables, changes),
     warnings: [
+      ...writePlan.warnings,
       ...(await findFilteredTables(session, reads)).map(formatFilterWarning),
       ...changes.writers.flatMap(
         ({ label, sql }) => findBalanceWriteWarning(table, label, sql) ?? [],
@@ -122,23 +136,20 @@ async function inspect(
   };
 }
 
-function formatFilterWarning(name: string): string {
-  return `Warning: row-level security may hide rows of ${name} from the rules, which would then admit too much. Give this role a policy for all of them, or read them in a "security definer" function.`;
+function findBlindInsert(
+  [write, secondWrite]: readonly PlannedWrite[],
+  ownTables: readonly string[],
+  { functions }: Changes,
+): string | undefined {
+  const isBlind =
+    secondWrite === undefined &&
+    write?.statement.name !== undefined &&
+    write.relations.length === 1 &&
+    !ownTables.includes(write.relations[0] ?? "") &&
+    functions.every((each) => each.relations.length === 0);
+  return isBlind ? toEmbeddedInsert(write.sql) : undefined;
 }
 
-async function planWrites(
-  session: QuerySession,
-  userWrites: UserWrites | undefined,
-  sqls: readonly string[],
-) {
-  const writes = [];
-  for (const [index, statement] of bindWrites(userWrites, [], 0).entries()) {
-    const reach = await findReach(session, statement);
-    const label = `the statement at /writes/${index}`;
-    const sql = sqls[index] ?? "";
-    const hazard = await findBatchHazard(session, statement, sql);
-    const serialCause = hazard === undefined ? undefined : `${label} ${hazard}`;
-    writes.push({ ...reach, label, sql, serialCause });
-  }
-  return writes;
+function formatFilterWarning(name: string): string {
+  return `Warning: row-level security may hide rows of ${name} from the rules, which would then admit too much. Give this role a policy for all of them, or read them in a "security definer" function.`;
 }

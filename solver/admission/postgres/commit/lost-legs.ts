@@ -12,16 +12,15 @@ import {
   parsePlans,
   readsNode,
 } from "../inspect/query-plan.ts";
-import { QueryFailure, type QueryRows, type QuerySession, type SqlStatement } from "../session.ts";
-import type { EncodedOperation } from "./admitted-operations.ts";
+import { addReturning, splitUpdate } from "../inspect/update-text.ts";
+import { QueryFailure, type QueryRequest, type QueryRows, type QuerySession } from "../session.ts";
 import { legValuePattern, operationValuePattern } from "./admitted-table.ts";
-import { TransactionConflict } from "./retry.ts";
 
-// Deciding operations one at a time does not separate the legs of one operation, and legs can reach an `update` through
+// Running the writes for each operation does not separate the legs of one operation, and legs can reach an `update` through
 // groups and other tables. Unless its plan shows that it matches each row once, an `update` runs under `explain analyze`,
 // which reports how many rows its join has produced and how many it has updated.
 
-class RepeatedMatchError extends AdmissionError {
+export class RepeatedMatchError extends AdmissionError {
   constructor(index: number) {
     super(
       "operation",
@@ -30,63 +29,106 @@ class RepeatedMatchError extends AdmissionError {
   }
 }
 
-/** Returns a statement that runs `text` and returns the rows for `checkMatches`, or undefined if it needs no check. */
+/** Returns a statement with its definition of `admitted`. */
+type Formatter = (parameter: string, legCount?: number) => string;
+
+export type LegCheck = {
+  /** The statement, with a `returning` clause on each update. */
+  readonly counted: Formatter;
+  /** Selects whether all matches of each row compute the same values. Undefined if a value may read the row itself. */
+  readonly agreement: Formatter | undefined;
+};
+
+/** Returns undefined if the statement needs no check. */
 export async function prepareLegCheck(
   session: QuerySession,
-  text: string,
-): Promise<SqlStatement | undefined> {
-  if (!/\bupdate\b/i.test(text)) return undefined;
-  const counted = addReturning(text);
+  sql: string,
+  defineAdmitted: (sql: string) => Formatter,
+): Promise<LegCheck | undefined> {
+  if (!/\bupdate\b/i.test(sql)) return undefined;
+  const counted = defineAdmitted(addReturning(sql));
   try {
-    const [rows] = await session({
-      text: `explain (verbose, format json) ${counted}`,
-      values: ["[]"],
-    });
-    if (parsePlans(rows).flatMap(listDoubtfulUpdates).length === 0) return undefined;
+    if ((await explain(session, counted)).flatMap(listDoubtfulUpdates).length === 0)
+      return undefined;
   } catch (error) {
     // A view whose rewrite rule has no `returning` clause cannot count its rows.
     if (error instanceof QueryFailure && error.routine === "RewriteQuery") return undefined;
     throw error;
   }
-  return {
-    text: `explain (analyze, verbose, timing off, format json) ${counted}`,
+  return { counted, agreement: await prepareAgreement(session, sql, defineAdmitted) };
+}
+
+async function prepareAgreement(
+  session: QuerySession,
+  sql: string,
+  defineAdmitted: (sql: string) => Formatter,
+): Promise<Formatter | undefined> {
+  const clauses = splitUpdate(sql);
+  if (clauses === undefined) return undefined;
+  const { target, alias, values, sources, condition } = clauses;
+  const row = `row(${values.join()})::text collate "C"`;
+  const agreement = defineAdmitted(`select (not exists (
+    select from ${target}, ${sources} where ${condition}
+    group by ${alias}.tableoid, ${alias}.ctid having count(distinct ${row}) > 1))::text`);
+  try {
+    // Without the updated table, a value that reads its row does not parse.
+    await explain(session, defineAdmitted(`select ${row} from ${sources}`));
+    await explain(session, agreement);
+    return agreement;
+  } catch (error) {
+    if (error instanceof QueryFailure && /^(?:42|0A)/.test(error.sqlState ?? "")) return undefined;
+    throw error;
+  }
+}
+
+async function explain(session: QuerySession, format: Formatter): Promise<readonly Explained[]> {
+  const text = `explain (verbose, format json) ${format("$1")}`;
+  return parsePlans((await session({ text, values: ["[]"] }))[0]);
+}
+
+type CheckedRun = {
+  /** The statement's position in `writes`. */
+  readonly index: number;
+  readonly values: readonly string[];
+  readonly legCount: number;
+  readonly operationCount: number;
+  /** Whether the rules ask for one run per batch, so that several operations may match a row if nothing is lost. */
+  readonly isBatchIntended: boolean;
+};
+
+/** Returns the requests that run a statement, and fail if it has matched a row several times and lost something. */
+export function bindLegCheck(
+  { counted, agreement }: LegCheck,
+  run: CheckedRun,
+): readonly QueryRequest[] {
+  const { index, values, legCount, operationCount, isBatchIntended } = run;
+  const mayRepeat = operationCount === 1 || isBatchIntended;
+  let doMatchesAgree = false;
+  const check: QueryRequest = {
+    text: `explain (analyze, verbose, timing off, format json) ${counted("$1", legCount)}`,
+    values,
     isUserCode: true,
+    onRows: (rows) => {
+      for (const explained of doMatchesAgree ? [] : parsePlans(rows)) {
+        const repeated = listDoubtfulUpdates(explained).filter((each) =>
+          exceedsMatches(each, explained, 1),
+        );
+        if (repeated.some((each) => !mayRepeat || losesLeg(each, explained, run)))
+          throw new RepeatedMatchError(index);
+      }
+    },
   };
-}
-
-/** Throws if the statement has matched a row several times, unless one operation did so and nothing is lost. */
-export function checkMatches(
-  rows: QueryRows,
-  index: number,
-  operations: readonly EncodedOperation[],
-): void {
-  const legCount = operations.flatMap(({ legs }) => legs).length;
-  for (const explained of parsePlans(rows)) {
-    const repeated = listDoubtfulUpdates(explained).filter((each) =>
-      exceedsMatches(each, explained, 1),
-    );
-    if (repeated.some((each) => operations.length > 1 || losesLeg(each, explained, legCount)))
-      throw new RepeatedMatchError(index);
-  }
-}
-
-/** Restarts the transaction if the writes of these operations have failed on a repeated match that may not recur. */
-export function restartAfterRepeatedMatch(
-  error: unknown,
-  operations: readonly EncodedOperation[],
-  needs: { serialCause: string | undefined; recheckedId: string | undefined },
-): void {
-  const isCardinalityViolation = error instanceof QueryFailure && error.sqlState === "21000";
-  if (operations.length > 1 && (error instanceof RepeatedMatchError || isCardinalityViolation)) {
-    needs.serialCause =
-      'a write matched one row with several operations; group "admitted" by that row first';
-    throw new TransactionConflict(needs.serialCause);
-  }
-  // A row that another writer deletes or changes during the update is counted like a repeated match.
-  if (error instanceof RepeatedMatchError && needs.recheckedId !== operations[0]?.id) {
-    needs.recheckedId = operations[0]?.id;
-    throw new TransactionConflict("other writers keep changing the rows of a write");
-  }
+  if (agreement === undefined || !mayRepeat) return [check];
+  const onRows = ([row]: QueryRows): void => {
+    doMatchesAgree = row?.[0] === "true";
+  };
+  // The savepoint undoes the effects of any function that the values call.
+  return [
+    { text: "savepoint yichus_matches" },
+    { text: agreement("$1", legCount), values, isUserCode: true, onRows },
+    { text: "rollback to yichus_matches; release yichus_matches" },
+    check,
+  ];
 }
 
 function listUpdates({ Plan }: Explained): readonly PlanNode[] {
@@ -146,38 +188,27 @@ function exceedsMatches(update: PlanNode, explained: Explained, perRow: number):
   return matched > perRow * Math.max(update["Actual Rows"] ?? 0, ...calls);
 }
 
-/** Returns whether it matters which of one operation's matches is applied. For `set paid = true`, any will do. */
-function losesLeg(update: PlanNode, explained: Explained, legCount: number): boolean {
+/** Returns whether it matters which of the matches is applied. For `set paid = true`, any will do. */
+function losesLeg(
+  update: PlanNode,
+  explained: Explained,
+  { legCount, operationCount }: CheckedRun,
+): boolean {
   if (sharesTable(update, explained)) return true;
   const nodes = listNodes(explained.Plan);
   // A statement that joins the legs, but reads only what they share, repeats each match once per leg.
   const repeatsPerLeg =
-    hasRowPerLeg(update, nodes) && !legValuePattern.test(JSON.stringify(explained.Plan));
+    operationCount === 1 &&
+    hasRowPerLeg(update, nodes) &&
+    !legValuePattern.test(JSON.stringify(explained.Plan));
   if (repeatsPerLeg && !exceedsMatches(update, explained, legCount)) return false;
   const joined = listJoined(update);
   const comesFromLegs = (node: PlanNode) => hasRowPerLeg(node, nodes, () => false);
   return listAssignedValues(update).some((value) => {
-    const isRead = (node: PlanNode) => readsNode(value.replaceAll(operationValuePattern, ""), node);
+    const varying = operationCount === 1 ? value.replaceAll(operationValuePattern, "") : value;
+    const isRead = (node: PlanNode) => readsNode(varying, node);
     // In `total + products.price`, the leg may have chosen the product.
     const aliases = new Set([update, ...joined].filter(isRead).map(({ Alias }) => Alias));
     return aliases.size > 1 || joined.filter(isRead).some(comesFromLegs);
-  });
-}
-
-/** Matches comments, strings and quoted names, and then words, punctuation and the end of the text. */
-const tokenPattern =
-  /--.*|\/\*[\s\S]*?\*\/|e'(?:\\[\s\S]|''|[^'\\])*'|'[^']*'|"[^"]*"|(\$\w*\$)[\s\S]*?\1|[\p{L}\d_$]+|[();]|$/giu;
-
-/** Gives each `update` a `returning` clause, without which a plan does not count the updated rows. */
-function addReturning(sql: string): string {
-  // The words so far within each open parenthesis.
-  const levels: string[][] = [[]];
-  return sql.replaceAll(tokenPattern, (token) => {
-    if (token === "(") levels.push([]);
-    else if (/^\w+$/.test(token)) levels.at(-1)?.push(token.toLowerCase());
-    if (![")", ";", ""].includes(token)) return token;
-    const words = levels.pop()?.join(" ") ?? "";
-    const isUpdate = /(?<!\b(?:do|then) )\bupdate\b.* set\b/.test(words);
-    return isUpdate && !/\breturning\b/.test(words) ? `\nreturning 1${token}` : token;
   });
 }

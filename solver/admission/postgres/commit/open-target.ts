@@ -1,5 +1,6 @@
 import type { ConnectionSetting } from "@receipts/postgres/parameters.ts";
 import { findAmountFieldsByOperation } from "../../layout/amounts.ts";
+import type { WritesPer } from "../../rules/rules.ts";
 import { createLazyConnection } from "../connection.ts";
 import { AdmissionError } from "../error.ts";
 import { formatSerialNotice, listReadColumns } from "../inspect/serial-cause.ts";
@@ -23,7 +24,11 @@ type TargetOptions = TableOptions &
   IdsOptions &
   DecisionSettings &
   Pick<AdmitterOptions, "versionColumn" | "write" | "amountField"> &
-  Pick<CommitTarget, "failsOnIdConflict" | "lockWaitMs"> & { readonly database: string };
+  Pick<CommitTarget, "failsOnIdConflict" | "lockWaitMs"> & {
+    readonly database: string;
+    /** Applies if the rules have no `writesPer`. The command has none. */
+    readonly writesPerDefault?: WritesPer;
+  };
 
 /** Connects to the database and checks the tables. The caller must disconnect the returned target's connection. */
 export async function openTarget(model: TableModel, options: TargetOptions): Promise<CommitTarget> {
@@ -66,7 +71,15 @@ export async function inspectTarget(
     options.onNotice(warning);
   }
   const ids = await openIdsTable(session, table, options, listNetChangeObservers(facts));
-  const dependencies = await inspectDependencies(session, { model, table, ids, userWrites });
+  const writesPer = rules?.writesPer ?? options.writesPerDefault;
+  const dependencies = await inspectDependencies(session, {
+    model,
+    table,
+    ids,
+    userWrites,
+    writesPer,
+    mode,
+  });
   for (const warning of dependencies.warnings) noticeOnce(warning, warning);
   const readsRows = dependencies.readsOtherRows || listReadColumns(table).length > 0;
   // A dry run may lack the privileges to plan the writes.
@@ -88,6 +101,7 @@ export async function inspectTarget(
     failsOnIdConflict,
     lockWaitMs,
     userWrites,
+    writesPer,
     noticeOnce,
     options: schemaOptions,
     inspection: { dependencies: (await hasSameColumns(session, table)) ? dependencies : undefined },

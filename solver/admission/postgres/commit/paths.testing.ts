@@ -22,6 +22,7 @@ export const targetSettings = {
   replay: "all",
   isDryRun: false,
   failsOnIdConflict: false,
+  writesPerDefault: "operation",
   onNotice: () => undefined,
 } as const;
 

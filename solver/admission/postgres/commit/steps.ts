@@ -10,7 +10,7 @@ import { assertNoPaddedDuplicates } from "../table/padded-keys.ts";
 import type { BalanceTable } from "../table/table.ts";
 import { listAdmittedOperations } from "./admitted-operations.ts";
 import { type StepWrites, startWrites } from "./apply-writes.ts";
-import { findLimitBrokenByNewRow, type LimitWarning } from "./broken-limits.ts";
+import { findLimitBrokenByNewRow, hasLaterLimit, type LimitWarning } from "./broken-limits.ts";
 import { type DecidedRows, decideRows, type RowSnapshot } from "./decide-rows.ts";
 import type { LockedRows } from "./lock-and-read.ts";
 import type { BatchEntry } from "./model.ts";
@@ -19,7 +19,7 @@ import { TransactionConflict } from "./retry.ts";
 import type { BatchScope } from "./scope.ts";
 import type { CommitTarget } from "./target.ts";
 import { listFinalChecks, type Transaction } from "./transaction.ts";
-import { buildWriteSet } from "./write-set.ts";
+import { buildWriteSet, splitWriteSet } from "./write-set.ts";
 
 /** Operations that were decided together. Indexes in `batchDecision` refer to `newEntries`. */
 export type DecidedStep = {
@@ -42,6 +42,7 @@ export async function runTogether(
   checkNewRows(transaction, snapshot);
   const decided = decideRows(target.model, newEntries, snapshot, target);
   checkSpellings(target, decided, snapshot, spellings);
+  checkLaterLimits(transaction, decided);
   const writes = prepareWrites(target, newEntries, decided, snapshot);
   // SQL that was prepared before a migration could turn every operation away.
   if (writes === undefined && !target.isDryRun && target.table.rowExpressions.source !== "")
@@ -90,6 +91,17 @@ function checkNewRows({ target, needs }: Transaction, snapshot: RowSnapshot): vo
   target.noticeOnce("serial", formatSerialNotice(target.table, needs.serialCause, true));
 }
 
+/** Restarts one operation at a time if one that does not fit could fit after its own callback, which only a trial shows. */
+function checkLaterLimits(
+  { target, dependencies, needs }: Transaction,
+  { problem, decision }: DecidedRows,
+): void {
+  if (dependencies.watchedTables.length === 0 || !hasLaterLimit(target)) return;
+  if (problem.operations.every((_, index) => decision.admitted[index])) return;
+  needs.serialCause = "the write callback may move a limit that an operation does not fit";
+  throw new TransactionConflict(needs.serialCause);
+}
+
 export function checkSpellings(
   { table }: CommitTarget,
   { problem }: DecidedRows,
@@ -109,11 +121,12 @@ export function prepareWrites(
   const { ids, isDryRun, userWrites } = target;
   const writeSet = isDryRun ? undefined : buildWriteSet(decided, entries, snapshot, target);
   if (writeSet === undefined || ids === undefined) return undefined;
-  if (userWrites === undefined) return { ...writeSet, ids, operations: [], before: snapshot.rows };
+  const writes = { ...writeSet, ids, before: snapshot.rows };
+  if (userWrites === undefined) return { ...writes, operations: [], split: () => [] };
   const ordered = getWitnessOrder(decided.decision).flatMap((index) => entries[index] ?? []);
   const balances = new Map(decided.problem.keys.map(({ key, initial }) => [key, initial]));
   const operations = listAdmittedOperations(target, ordered, balances);
-  return { ...writeSet, ids, operations, before: snapshot.rows };
+  return { ...writes, operations, split: () => splitWriteSet(decided, ordered, snapshot, target) };
 }
 
 /** Returns whether a limit, an exemption or a condition differs between two results of `readRows`. */

@@ -11,6 +11,8 @@ export type Transaction = {
   readonly target: CommitTarget;
   readonly dependencies: Dependencies;
   readonly needs: BatchNeeds;
+  /** Whether the operations are decided one at a time. */
+  readonly isSerial: boolean;
   /** Whether to run the deferred triggers after each step, even if none are known. */
   readonly mustVerify: boolean;
 };
@@ -21,7 +23,7 @@ export type BatchNeeds = {
   readonly keys: Set<string>;
   /** Set once an operation had to be undone. Until then, one that seems to fit pays for no subtransaction. */
   savepoints: boolean;
-  /** Set if the clock or another writer has changed a rule's value, a new row starts beyond a limit, or an update has matched a row twice. */
+  /** Set if the clock, the callback or another writer has changed a rule's value, a new row starts beyond a limit, or an update has matched a row twice. */
   serialCause: string | undefined;
   /** The operation whose update has dropped a match in an earlier attempt. It fails if that happens again. */
   recheckedId: string | undefined;

@@ -42,7 +42,7 @@ test.for([
     const run = async (isGuarded: boolean) => {
       const db = await createDatabase(schemaSql);
       const { target, paths } = await openObservedTarget(db.url, {
-        rules: { writes: [write] },
+        rules: { writes: [write], writesPer: "batch" },
         scale: 2,
       });
       const outcomes = [];
@@ -299,19 +299,16 @@ describe("a total of two accounts", () => {
     expect(await run(writes, ["spend ann", "spend bo", "spend ann"])).toMatchObject({ exitCode: 0, total });
   });
 
-  test.for([
-    ["row_number() over (order by ordinal)", 3],
-    ["ordinal", 6],
-  ] as const)(
-    "one at a time, the maximum plus %s numbers three rows up to %i",
-    async ([position, total]) => {
+  test.for(["row_number() over (order by ordinal)", "ordinal"])(
+    "beside a fixed increment, the maximum plus %s numbers three rows up to 3",
+    async (position) => {
       const writes = [
         `insert into lines select account, 'number', (select coalesce(max(n), 0) from lines) + ${position} from admitted`,
         "update totals set n = (select max(n) from lines), fee = fee + 1",
       ];
       expect(await run(writes, ["spend ann", "spend bo", "spend ann"])).toMatchObject({
         exitCode: 0,
-        total,
+        total: 3,
       });
     },
   );

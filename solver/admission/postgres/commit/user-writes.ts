@@ -1,28 +1,34 @@
 import type pg from "pg";
 import type { DatabaseConnection } from "../connection.ts";
 import { AdmissionError } from "../error.ts";
-import {
-  QueryFailure,
-  type QueryRequest,
-  type QuerySession,
-  type SqlStatement,
-} from "../session.ts";
+import { parsePlans } from "../inspect/query-plan.ts";
+import { QueryFailure, type QuerySession } from "../session.ts";
 import type { BalanceTable } from "../table/table.ts";
 import { expandCode, hasRelativeTime } from "../table/user-code.ts";
 import type { TransactionClient, WriteCallback } from "../types.ts";
 import type { EncodedOperation } from "./admitted-operations.ts";
-import { encodeLegs, listAdmittedColumns, mayReadInput, selectAdmitted } from "./admitted-table.ts";
-import { checkMatches, prepareLegCheck } from "./lost-legs.ts";
+import { listAdmittedColumns, mayReadInput, selectAdmitted } from "./admitted-table.ts";
+import { type LegCheck, prepareLegCheck } from "./lost-legs.ts";
 
 /** The user's own writes, which run in a batch's transaction after the balances have changed. */
 export type UserWrites = {
-  /** The `writes` of the JSON rules, each preceded by the definition of `admitted`. */
-  readonly statements: readonly SqlStatement[];
-  /** For each statement that could drop a leg, the statement that replaces it if there are several legs. */
-  readonly legChecks: readonly (SqlStatement | undefined)[];
+  readonly statements: readonly UserStatement[];
   readonly callback: WriteCallback | undefined;
   /** Whether the operations' inputs are needed. They are the costliest part to encode and to parse. */
   readonly readsInput: boolean;
+};
+
+/** One of the `writes` of the JSON rules. */
+export type UserStatement = {
+  readonly index: number;
+  readonly sql: string;
+  /** Puts the definition of `admitted` before the statement. The arguments are those of `selectAdmitted`. */
+  readonly format: (parameter: string, legCount?: number) => string;
+  /** Undefined if the statement must not be prepared. */
+  readonly name: string | undefined;
+  readonly returnsRows: boolean;
+  /** Replaces the statement if there are several legs. Undefined if it cannot drop a leg. */
+  readonly legCheck: LegCheck | undefined;
 };
 
 /** Matches the spaces and comments before a keyword. */
@@ -45,35 +51,45 @@ export async function prepareUserWrites(
 ): Promise<UserWrites | undefined> {
   if (writes.length === 0 && callback === undefined) return undefined;
   let readsInput = callback !== undefined;
-  const statements = writes.map((text) => {
-    const match = withPattern.exec(text);
-    const rest = match === null ? text : `, ${text.slice(match[0].length)}`;
-    return `with ${match?.[1] ?? ""} admitted as (${selectAdmitted(table, "$1")})\n${rest}`;
-  });
-  const prepared: SqlStatement[] = [];
-  const legChecks: (SqlStatement | undefined)[] = [];
-  for (const [index, text] of statements.entries()) {
-    const plan = await session({ text: `explain verbose ${text}`, values: ["[]"] }).catch(
-      (error: unknown) => {
-        if (!(error instanceof QueryFailure) || transientPattern.test(error.sqlState ?? ""))
-          throw error;
-        const columns = listAdmittedColumns(table).map(([name]) => name);
-        const fix =
-          error.routine === "RewriteQuery"
-            ? "Replace the table's rewrite rule with a trigger, or write to the table in a function."
-            : `It must be one insert, update, delete or select, and can read admitted (${columns.join(", ")}).`;
-        throw new AdmissionError(
-          "setup",
-          `The rules' statement at /writes/${index} cannot be run: ${error.message}. ${fix}`,
-        );
-      },
-    );
-    readsInput ||= mayReadInput(writes[index] ?? "", plan.join());
-    const isPrepared = !hasRelativeTime(await expandCode(session, writes[index] ?? ""));
-    prepared.push({ text, isUserCode: true, name: isPrepared ? `write ${index}` : undefined });
-    legChecks.push(await prepareLegCheck(session, text));
+  const statements: UserStatement[] = [];
+  for (const [index, sql] of writes.entries()) {
+    const format = defineAdmitted(table, sql);
+    const explain = { text: `explain (verbose, format json) ${format("$1")}`, values: ["[]"] };
+    const [rows] = await session(explain).catch((error: unknown) => {
+      if (!(error instanceof QueryFailure) || transientPattern.test(error.sqlState ?? ""))
+        throw error;
+      const columns = listAdmittedColumns(table).map(([name]) => name);
+      const fix =
+        error.routine === "RewriteQuery"
+          ? "Replace the table's rewrite rule with a trigger, or write to the table in a function."
+          : `It must be one insert, update, delete or select, and can read admitted (${columns.join(", ")}).`;
+      throw new AdmissionError(
+        "setup",
+        `The rules' statement at /writes/${index} cannot be run: ${error.message}. ${fix}`,
+      );
+    });
+    const plans = parsePlans(rows);
+    readsInput ||= mayReadInput(sql, JSON.stringify(plans));
+    const isPrepared = !hasRelativeTime(await expandCode(session, sql));
+    const root = plans[0]?.Plan;
+    statements.push({
+      index,
+      sql,
+      format,
+      name: isPrepared ? `write ${index}` : undefined,
+      returnsRows:
+        root !== undefined && (root.Operation === undefined || root.Output !== undefined),
+      legCheck: await prepareLegCheck(session, sql, (text) => defineAdmitted(table, text)),
+    });
   }
-  return { statements: prepared, legChecks, callback, readsInput };
+  return { statements, callback, readsInput };
+}
+
+function defineAdmitted(table: BalanceTable, sql: string): UserStatement["format"] {
+  const match = withPattern.exec(sql);
+  const rest = match === null ? sql : `, ${sql.slice(match[0].length)}`;
+  return (parameter, legCount) =>
+    `with ${match?.[1] ?? ""} admitted as (${selectAdmitted(table, parameter, { legCount })})\n${rest}`;
 }
 
 const insertPattern = new RegExp(String.raw`^(${blank}insert\b[^;]*);?\s*$`, "i");
@@ -81,23 +97,6 @@ const insertPattern = new RegExp(String.raw`^(${blank}insert\b[^;]*);?\s*$`, "i"
 /** Returns an insert without its semicolon, or undefined if the statement cannot be part of a `with` query. */
 export function toEmbeddedInsert(sql: string): string | undefined {
   return /\breturning\b/i.test(sql) ? undefined : insertPattern.exec(sql)?.[1];
-}
-
-/** Returns the statements for these operations, which follow `earlierCount` admitted ones in their batch. */
-export function bindWrites(
-  userWrites: UserWrites | undefined,
-  operations: readonly EncodedOperation[],
-  earlierCount: number,
-): readonly QueryRequest[] {
-  if (!userWrites?.statements.length) return [];
-  const values = [encodeLegs(operations, earlierCount)];
-  const hasSeveralLegs = operations.length > 1 || operations.some(({ legs }) => legs.length > 1);
-  const checks = hasSeveralLegs ? userWrites.legChecks : [];
-  return userWrites.statements.map((statement, index): QueryRequest => {
-    const check = checks[index];
-    if (check === undefined) return { ...statement, values };
-    return { ...check, values, onRows: (rows) => checkMatches(rows, index, operations) };
-  });
 }
 
 /** Names the empty fields of the input if a write failed to cast an empty string. Returns any other error unchanged. */

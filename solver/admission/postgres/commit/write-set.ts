@@ -1,5 +1,6 @@
 import { add, type Int, subtract } from "../../../bosatsu/evaluate/int.ts";
 import { getReserved } from "../../decide/escrow.ts";
+import { listLegs } from "../../program/legs.ts";
 import { formatUnits } from "../table/column-types.ts";
 import type { AppliedOperations, NewRows, RowChanges } from "../table/statements.ts";
 import { encodeAppliedInput } from "./applied-inputs.ts";
@@ -14,6 +15,12 @@ export type WriteSet = {
   readonly created: NewRows;
 };
 
+/** A key's balance before some operations, and their net change to it. */
+type KeyChange = { readonly key: string; readonly initial: Int; readonly delta: Int };
+
+/** The keys that have rows, and the groups of keys whose rows are created together. */
+type KnownRows = Pick<RowSnapshot, "scope"> & { readonly rows: Pick<ReadonlySet<string>, "has"> };
+
 /** Returns the changes that the admitted operations make to the tables, or undefined if no operation was admitted. */
 export function buildWriteSet(
   { problem, decision }: DecidedRows,
@@ -21,10 +28,58 @@ export function buildWriteSet(
   snapshot: RowSnapshot,
   target: CommitTarget,
 ): WriteSet | undefined {
-  const { inputFormat, table } = target;
-  const { scale } = inputFormat;
   const admitted = entries.filter((_, index) => decision.admitted[index]);
   if (admitted.length === 0) return undefined;
+  const keys: KeyChange[] = [];
+  for (const [index, { key, initial, sumOf }] of problem.keys.entries()) {
+    if (sumOf !== undefined) continue;
+    const delta = subtract(
+      getReserved(decision.reserved, "credits", index),
+      getReserved(decision.reserved, "debits", index),
+    );
+    keys.push({ key, initial, delta });
+  }
+  return toWriteSet(keys, admitted, snapshot, target);
+}
+
+/** Returns the changes that each of the admitted operations makes, if they are applied in this order. */
+export function splitWriteSet(
+  { problem }: DecidedRows,
+  ordered: readonly BatchEntry[],
+  { scope, rows: existing }: RowSnapshot,
+  target: CommitTarget,
+): readonly WriteSet[] {
+  const balances = new Map<string, Int>();
+  for (const { key, initial, sumOf } of problem.keys)
+    if (sumOf === undefined) balances.set(key, initial);
+  const known = { scope, rows: new Set(existing.keys()) };
+  return ordered.map((entry) => {
+    const legs = listLegs(target.model.program, entry.request);
+    const keys: KeyChange[] = [];
+    for (const key of findRequiredKeys([entry], known)) {
+      const initial = balances.get(key);
+      if (initial === undefined) continue;
+      const delta = legs.reduce<Int>(
+        (sum, leg) => (leg.key === key ? add(sum, leg.delta) : sum),
+        0,
+      );
+      keys.push({ key, initial, delta });
+      balances.set(key, add(initial, delta));
+    }
+    const writeSet = toWriteSet(keys, [entry], known, target);
+    for (const key of writeSet.created.keys) known.rows.add(key);
+    return writeSet;
+  });
+}
+
+function toWriteSet(
+  keys: readonly KeyChange[],
+  admitted: readonly BatchEntry[],
+  snapshot: KnownRows,
+  target: CommitTarget,
+): WriteSet {
+  const { inputFormat, table } = target;
+  const { scale } = inputFormat;
   const changes: RowChanges = { keys: [], deltas: [], balances: [] };
   const created: NewRows = { keys: [], balances: [] };
   // A row gets a new version even if its changes cancel out, because the user's writes may change its other columns.
@@ -43,12 +98,7 @@ export function buildWriteSet(
     if (isUpdated) update(key, initial, delta);
   };
   let requiredKeys: ReadonlySet<string> | undefined;
-  for (const [index, { key, initial, sumOf }] of problem.keys.entries()) {
-    if (sumOf !== undefined) continue;
-    const delta = subtract(
-      getReserved(decision.reserved, "credits", index),
-      getReserved(decision.reserved, "debits", index),
-    );
+  for (const { key, initial, delta } of keys) {
     if (!snapshot.rows.has(key)) {
       requiredKeys ??= findRequiredKeys(admitted, snapshot);
       if (requiredKeys.has(key)) create(key, initial, delta);
@@ -69,7 +119,7 @@ export function buildWriteSet(
  */
 function findRequiredKeys(
   admitted: readonly BatchEntry[],
-  { scope }: RowSnapshot,
+  { scope }: KnownRows,
 ): ReadonlySet<string> {
   const touched = new Set(admitted.flatMap(({ footprint }) => footprint));
   const groups = scope.groups.filter((group) => group.some((key) => touched.has(key)));

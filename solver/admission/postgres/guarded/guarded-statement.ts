@@ -187,11 +187,8 @@ function formatInsert(
   parameter: string,
 ): string {
   if (blindInsert === undefined) return "";
-  const admitted = selectAdmitted(
-    table,
-    parameter,
-    "(select jsonb_object_agg(key::text, balance) from locked)",
-  );
+  const initialBalances = "(select jsonb_object_agg(key::text, balance) from locked)";
+  const admitted = selectAdmitted(table, parameter, { initialBalances });
   return `,
 written as (
   with admitted as (${admitted} where (select fits from verdict))

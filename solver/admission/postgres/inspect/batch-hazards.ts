@@ -1,4 +1,3 @@
-import type { QuerySession, SqlStatement } from "../session.ts";
 import { mentions } from "../table/user-code.ts";
 import {
   hasRowPerLeg,
@@ -8,12 +7,12 @@ import {
   listJoined,
   listNodes,
   type PlanNode,
-  parsePlans,
   readsNode,
 } from "./query-plan.ts";
 
-// A write runs once per batch. This recognizes the common statements that are right for one operation, but give another
-// result for several. A wrong guess refuses nothing: the operations are then decided one at a time, in arrival order.
+// FROZEN: add no pattern and change none. They keep the command as it was in 0.6.0 for rules without `writesPer`, and
+// nothing else uses them. They recognize some statements that are right for one operation, but give another result for
+// several. No list of such statements is complete, so the answer to a missed one is `"writesPer": "operation"`.
 
 type Write = {
   readonly sql: string;
@@ -36,14 +35,9 @@ const constantPattern = /^\(?'?-?[\d.]*[1-9][\d.]*(?:$|'|\))/;
 const batchValuePattern = /jsonb_array_elements|CTE Scan|\b(?:sum|count|\w+_agg)\(/;
 
 /** Returns why a write may be right only for one operation at a time. `sql` is its text without the definition of `admitted`. */
-export async function findBatchHazard(
-  session: QuerySession,
-  { text, values = [] }: SqlStatement,
-  sql: string,
-): Promise<string | undefined> {
+export function findBatchHazard(plan: PlanNode, sql: string): string | undefined {
   if (!/\b(?:update|not|max)\b/i.test(sql)) return undefined;
-  const [rows] = await session({ text: `explain (verbose, format json) ${text}`, values });
-  const nodes = parsePlans(rows).flatMap(({ Plan }) => listNodes(Plan));
+  const nodes = listNodes(plan);
   const assigned = [...sql.matchAll(assignedPattern)].flatMap(
     ([, name, list]) => (name ?? list)?.toLowerCase().match(/\w+/g) ?? [],
   );
@@ -57,6 +51,11 @@ export async function findBatchHazard(
   return nodes.some((node) => testsOwnChange(node, write))
     ? "tests the rows that it changes, so each operation must see the earlier ones"
     : undefined;
+}
+
+/** Returns whether a write may number its rows with `max(…) + ordinal`, which skips numbers if `ordinal` keeps counting. */
+export function numbersByOrdinal(sql: string): boolean {
+  return /\bmax\s*\(/i.test(sql) && /\+\s*(?:\w+\.)?"?ordinal\b|\bordinal"?\s*\+/i.test(sql);
 }
 
 function isUpdate({ Operation, "Conflict Resolution": resolution }: PlanNode): boolean {

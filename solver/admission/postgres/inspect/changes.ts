@@ -19,8 +19,10 @@ type ChangedTable = {
   readonly isThroughForeignKey: boolean;
   /** Whether it is a view or a foreign table, or has a rewrite rule. */
   readonly isRedirected: boolean;
-  /** Its defaults, checks and policies, and the calls of its triggers. */
+  /** Its defaults, checks and policies. */
   readonly expressions: string;
+  /** The definitions of its triggers. */
+  readonly calls: string | null;
   readonly triggers: readonly Trigger[];
 };
 
@@ -48,7 +50,7 @@ export async function findChanges(
     const cascading = writers.filter(({ sql }) => cascadingPattern.test(sql));
     const roots = [[...ownTables, ...listWritten(writers)], listWritten(cascading)];
     const tables = await selectJson<ChangedTable>(session, changedTablesSql, roots);
-    const expressions = new Set(tables.map((table) => table.expressions));
+    const expressions = new Set(tables.flatMap((table) => [table.calls ?? "", table.expressions]));
     const { functions, opaque } = await traceCode(session, [text, ...expressions].join("\n"));
     const writing = functions.flatMap(({ name, definition: sql, relations: written }) =>
       written.length > 0 && (cascadingPattern.test(sql) || addingPattern.test(sql))
@@ -107,7 +109,7 @@ changed (oid, root, cascades, is_through_key) as (
     from edges join changed on cause = oid where is_direct or cascades)
 select c.oid::text, c.oid::regclass::text as name, root::text, is_through_key as "isThroughForeignKey",
   r.relkind = 'f' or exists (select from pg_rewrite where ev_class = c.oid) as "isRedirected",
-  concat_ws(' ', fired.calls,
+  fired.calls, concat_ws(' ',
     (select string_agg(pg_get_expr(adbin, adrelid), ' ') from pg_attrdef where adrelid = c.oid),
     (select string_agg(pg_get_expr(conbin, conrelid), ' ') from pg_constraint where conrelid = c.oid),
     (select string_agg(concat_ws(' ', pg_get_expr(polqual, polrelid), pg_get_expr(polwithcheck, polrelid)), ' ')

@@ -9,6 +9,9 @@ export type PlanNode = {
   readonly "Subplan Name"?: string;
   readonly "CTE Name"?: string;
   readonly "Function Name"?: string;
+  readonly "Function Call"?: string;
+  readonly "Sort Key"?: readonly string[];
+  readonly Filter?: string;
   readonly "Join Type"?: string;
   readonly "Conflict Resolution"?: string;
   readonly Operation?: string;

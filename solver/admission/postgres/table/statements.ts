@@ -103,28 +103,37 @@ export type AppliedOperations = {
 };
 
 /**
- * Records the ids, adds the deltas and increments the version column. Selects how many rows ended with the intended
- * balance.
+ * Formats the statement that records the ids, adds the deltas and increments the version column. It selects how many
+ * rows ended with the intended balance. `parameter` returns the SQL for a position in `listWriteValues`, from 1.
  */
-export function write(
+export function formatWrite(
   table: BalanceTable,
   ids: IdsTable,
-  changes: RowChanges,
-  applied: AppliedOperations,
-): SqlStatement {
+  parameter: (position: number) => string,
+): string {
   const { key, balance, amountArrayType } = quoteColumns(table);
-  const text = `
+  const lists = ["text[]", "text[]", "text[]", key.arrayType, amountArrayType, amountArrayType].map(
+    (type, index) => `${parameter(index + 1)}::${type}`,
+  );
+  return `
 with recorded as (
-  insert into ${ids.sql} (id, operation, input) select * from unnest($1::text[], $2::text[], $3::text[])),
+  insert into ${ids.sql} (id, operation, input) select * from unnest(${lists.slice(0, 3).join(", ")})),
 changed as (
   update ${table.sql} as a set ${balance} = a.${balance} + c.delta${formatVersionIncrement(table)}
-  from unnest($4::${key.arrayType}, $5::${amountArrayType}, $6::${amountArrayType}) as c (key, delta, balance)
+  from unnest(${lists.slice(3).join(", ")}) as c (key, delta, balance)
   where ${key.equals("c.key")} returning a.${balance} = c.balance as is_intended)
 select count(*)::text from changed where is_intended`;
-  const { keys, deltas, balances } = changes;
-  const values = [applied.ids, applied.operations, applied.inputs, keys, deltas, balances];
-  return { name: "write", text, values };
 }
+
+export function listWriteValues(
+  { keys, deltas, balances }: RowChanges,
+  { ids, operations, inputs }: AppliedOperations,
+): readonly (readonly string[])[] {
+  return [ids, operations, inputs, keys, deltas, balances];
+}
+
+/** The position of the keys in `listWriteValues`. */
+export const writeKeysPosition = 4;
 
 /** Returns the further item of a `set` list that increments the version column of the row `a`, if there is one. */
 export function formatVersionIncrement({ versionColumn }: BalanceTable): string {

@@ -1,0 +1,189 @@
+import fc from "fast-check";
+import { expect } from "vitest";
+import { collectOutcomes, createRulesFile, type useTestServer } from "../database.testing.ts";
+
+// Generates writes and triggers, and compares the tables that two admitters leave with those that plain SQL leaves
+// when it applies the same operations one by one.
+
+type CreateDatabase = Awaited<ReturnType<typeof useTestServer>>["createDatabase"];
+type Database = Awaited<ReturnType<CreateDatabase>>;
+
+const schemaSql = `
+create table accounts (account text primary key, balance int not null, visits int not null default 0, lock_version int);
+create table history (position serial, account text, id text, value text);
+create table copies (position serial, account text references accounts, id text, value text);
+create table totals (account text primary key, n int not null, found int not null default 0);
+create table codes (code int primary key, owner text);
+create table invoices (number int, id text);
+create table audit (account text, balance int);
+create view balances as select account, balance from accounts;
+create function richest() returns int language plpgsql as 'begin return (select max(balance) from balances); end';
+create function count_history() returns int language plpgsql as $$
+  declare n int; begin execute 'select count(*) from his' || 'tory' into n; return n; end $$;
+insert into accounts values ('ann', 60), ('bo', 40), ('c''y $$ \\ "', 30);
+insert into totals select account, 0 from accounts;
+insert into codes select generate_series(1, 40)`;
+
+const grouped = "(select account, sum(delta) as change from admitted group by account) as a";
+const record = (table: string, value: string, rest = "") =>
+  `insert into ${table} (account, id, value) select account, operation_id, ${value} from admitted ${rest}`;
+
+export const statements = [
+  record("history", "concat(leg, delta, balance_after, input ->> 'memo')", "order by ordinal, leg"),
+  record("history", "delta", "order by delta, leg"),
+  record("history", "'first'", "where ordinal = 1"),
+  record("history", "count(*) over ()"),
+  record("history", "'one'", "order by ordinal, leg limit 1"),
+  record("history", "(select count(*) from history)"),
+  record("copies", "balance", "join accounts using (account) order by leg"),
+  record("copies", "(select count(*) from accounts)"),
+  record("copies", "richest()"),
+  record("copies", "count_history()"),
+  record("copies", "(select sum(n) from totals)", "returning *;"),
+  record("copies", "$$;$yichus$ $$ || 'end loop'", "; -- plain"),
+  "insert into history (account, value) select distinct account, 'seen' from admitted",
+  "insert into invoices values (0, 'constant')",
+  "insert into invoices select (select coalesce(max(number), 0) from invoices) + ordinal, operation_id from admitted where leg = 1",
+  `update totals t set n = n + abs(change) / 10 from ${grouped} where a.account = t.account`,
+  "update totals set found = 1 + found where account in (select account from admitted) -- a counter",
+  "update totals t set n = n * 2 % 1000 + delta from admitted a where a.account = t.account",
+  "insert into totals as t select distinct account, 30 from admitted on conflict (account) do update set n = t.n + 30",
+  "update accounts set visits = visits + balance % 7 where account in (select account from admitted)",
+  "update codes set owner = (select min(operation_id) from admitted) where code = (select min(code) from codes where owner is null)",
+  "with gone as (delete from codes where code = (select max(code) from codes) returning code) select code as loop from gone",
+];
+
+const createTrigger = (name: string, definition: string, body: string) => `
+create function ${name}() returns trigger language plpgsql as $$ begin ${body}; return new; end $$;
+create ${definition.replace("trigger", `trigger ${name}`)} execute function ${name}()`;
+
+const triggers = [
+  createTrigger(
+    "stamp",
+    "trigger before insert on history for each row",
+    "new.value = concat(new.value, (select balance from accounts where account = new.account))",
+  ),
+  createTrigger(
+    "count_statements",
+    "trigger after insert on history for each statement",
+    "update totals set n = n + 1 where account = 'ann'",
+  ),
+  createTrigger(
+    "settle",
+    "constraint trigger after insert on copies initially deferred for each row",
+    "update totals set n = n + (select count(*) from copies) where account = 'bo'",
+  ),
+  createTrigger(
+    "log_change",
+    "trigger after update on accounts for each row",
+    "insert into audit values (new.account, new.balance)",
+  ),
+];
+
+/** `dee` and `eve` have no row at first. */
+const keys = ["ann", "bo", `c'y $$ \\ "`, "dee", "eve"];
+
+const moveArbitrary = fc.record({
+  operation: fc.constantFrom("spend", "transfer"),
+  accounts: fc.shuffledSubarray(keys, { minLength: 2, maxLength: 2 }),
+  amount: fc.integer({ min: 1, max: 19 }),
+  memo: fc.constantFrom("", "it's", '\\"', "$$ $yichus$", "{a,\n}"),
+});
+
+export const programArbitrary = fc.record({
+  writes: fc.shuffledSubarray(statements, { minLength: 1, maxLength: 3 }),
+  triggers: fc.subarray(triggers, { maxLength: 2 }),
+  moves: fc.array(moveArbitrary, { minLength: 10, maxLength: 16 }),
+  createsRows: fc.boolean(),
+});
+export type Program = ReturnType<typeof programArbitrary.generate>["value"];
+
+/** Returns a program in which several transfers meet in each account. */
+export function createProgram(writes: readonly string[]): Program {
+  const moves = Array.from({ length: 12 }, (_, index) => ({
+    operation: "transfer" as const,
+    accounts: [keys[index % 3] ?? "", keys[(index + 1) % 3] ?? ""],
+    amount: 1 + ((index * 5) % 7),
+    memo: "it's" as const,
+  }));
+  return { writes: [...writes], triggers: [], moves, createsRows: false };
+}
+
+/** `connect` returns the URL that the admitters use. */
+export async function expectSameAsOneByOne(
+  createDatabase: CreateDatabase,
+  program: Program,
+  connect: (db: Database) => Promise<string> = async ({ url }) => url,
+): Promise<void> {
+  const rows = program.createsRows ? [] : ["insert into accounts values ('dee', 20), ('eve', 20)"];
+  const setup = [schemaSql, ...rows, ...program.triggers].join(";\n");
+  const db = await createDatabase(setup);
+  const order = await admitAll(db, await connect(db), program);
+  const actual = await readTables(db);
+  const oracle = await createDatabase(setup);
+  for (const index of order) await applyAlone(oracle, program, index);
+  expect(actual).toEqual(await readTables(oracle));
+}
+
+const idsTable = "yichus_applied_accounts_balance";
+
+/** Returns the indexes of the admitted moves, in the order in which their ids were recorded. */
+async function admitAll(db: Database, database: string, { writes, moves }: Program) {
+  const operations = {
+    spend: { takes: ["source"], amount: "amount", notes: ["target", "memo"] },
+    transfer: { takes: ["source"], adds: ["target"], amount: "amount", notes: ["memo"] },
+  };
+  const options = { database, sources: [createRulesFile({ operations, writes, newKeys: 20 })] };
+  const admitters = [await db.open(options), await db.open(options)] as const;
+  await db.sql(`alter table ${idsTable} add position serial`);
+  const outcomes = await collectOutcomes(
+    moves.map(({ operation, accounts: [source = "", target = ""], amount, memo }, index) =>
+      admitters[index % 2 === 0 ? 0 : 1].submit({
+        id: `o${index}`,
+        operation,
+        input: { source, target, amount, memo },
+      }),
+    ),
+  );
+  await Promise.all(admitters.map(({ close }) => close()));
+  expect(outcomes.filter((each) => each !== "admitted" && each !== "deferred")).toEqual([]);
+  const order = await db.sql(`select substr(id, 2)::int from ${idsTable} order by position`);
+  expect(order).toHaveLength(outcomes.filter((each) => each === "admitted").length);
+  return order.flat().map(Number);
+}
+
+async function applyAlone(db: Database, { writes, moves }: Program, index: number): Promise<void> {
+  const move = moves[index];
+  if (move === undefined) throw new Error(`no move has the index ${index}`);
+  const quote = (text = "") => `'${text.replaceAll("'", "''")}'`;
+  const legs = [
+    `(1, ${quote(move.accounts[0])}, ${-move.amount}::bigint)`,
+    ...(move.operation === "transfer" ? [`(2, ${quote(move.accounts[1])}, ${move.amount})`] : []),
+  ];
+  const from = `(values ${legs.join()}) as l (leg, account, delta)`;
+  const admitted = `select 1 as ordinal, 'o${index}' as operation_id, jsonb_build_object('memo', ${quote(move.memo)}) as input,
+    l.*, balance as balance_after from ${from} join accounts using (account) order by leg`;
+  await db.sql(`begin;
+    insert into accounts select account, 20 from ${from} on conflict do nothing;
+    update accounts a set balance = balance + delta from ${from} where a.account = l.account`);
+  for (const write of writes)
+    await db.sql(
+      `with admitted as (${admitted}) ${write.startsWith("with") ? write.replace("with", ",") : write}`,
+    );
+  await db.sql("commit");
+}
+
+/** A restarted transaction leaves gaps in a sequence, so only the order of each account's rows is compared. */
+async function readTables(db: Database) {
+  const queries = [
+    "select account, balance, visits from accounts order by account",
+    "select account, id, value from history order by account, position",
+    "select account, id, value from copies order by account, position",
+    "select * from totals order by account",
+    "select * from codes order by code",
+    "select * from invoices order by number, id",
+  ];
+  const tables: Record<string, unknown> = {};
+  for (const query of queries) tables[query] = await db.sql(query);
+  return tables;
+}
