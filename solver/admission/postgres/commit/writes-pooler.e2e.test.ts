@@ -1,27 +1,31 @@
 import fc from "fast-check";
-import { onTestFinished, test } from "vitest";
-import { findPgbouncer, startPooler } from "../../../../scripts/servers/pgbouncer.ts";
+import { test } from "vitest";
+import { findPgbouncer, type Pooler, startPooler } from "../../../../scripts/servers/pgbouncer.ts";
 import { includesNightly } from "../../../../tests/support/nightly.ts";
 import { assertAsyncProperty } from "../../../../tests/support/property.ts";
 import { useTestServer } from "../database.testing.ts";
-import { expectSameAsOneByOne, programArbitrary } from "./writes-oracle.testing.ts";
+import { expectSameAsOneByOne, type Program, programArbitrary } from "./writes-oracle.testing.ts";
 
 const { server, createDatabase } = await useTestServer();
 const pgbouncer = findPgbouncer();
 
-async function connectThroughPooler({ role }: { readonly role: string }): Promise<string> {
-  const pooler = await startPooler(pgbouncer ?? "", server, { connections: 2, user: role });
-  onTestFinished(pooler.stop);
-  return pooler.url();
+async function compareThroughPooler(program: Program): Promise<void> {
+  let pooler: Pooler | undefined;
+  try {
+    await expectSameAsOneByOne(createDatabase, program, async ({ role }) => {
+      pooler = await startPooler(pgbouncer ?? "", server, { connections: 2, user: role });
+      return pooler.url();
+    });
+  } finally {
+    await pooler?.stop();
+  }
 }
 
 test.skipIf(pgbouncer === undefined)(
   "two admitters behind PgBouncer leave the same data as one by one, with any writes and triggers",
   () =>
     assertAsyncProperty(
-      fc.asyncProperty(programArbitrary, (program) =>
-        expectSameAsOneByOne(createDatabase, program, connectThroughPooler),
-      ),
+      fc.asyncProperty(programArbitrary, compareThroughPooler),
       { numRuns: includesNightly ? 45 : 24 },
     ),
 );
