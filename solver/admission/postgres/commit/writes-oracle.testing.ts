@@ -91,12 +91,14 @@ const moveArbitrary = fc.record({
 });
 
 /** Shrinking would open hundreds of admitters. */
-export const programArbitrary = fc.noShrink(fc.record({
-  writes: fc.shuffledSubarray(statements, { minLength: 1, maxLength: 3 }),
-  triggers: fc.subarray(triggers, { maxLength: 2 }),
-  moves: fc.array(moveArbitrary, { minLength: 10, maxLength: 16 }),
-  createsRows: fc.boolean(),
-}));
+export const programArbitrary = fc.noShrink(
+  fc.record({
+    writes: fc.shuffledSubarray(statements, { minLength: 1, maxLength: 3 }),
+    triggers: fc.subarray(triggers, { maxLength: 2 }),
+    moves: fc.array(moveArbitrary, { minLength: 10, maxLength: 16 }),
+    createsRows: fc.boolean(),
+  }),
+);
 export type Program = ReturnType<typeof programArbitrary.generate>["value"];
 
 /** Returns a program in which several transfers meet in each account. */

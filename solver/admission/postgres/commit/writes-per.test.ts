@@ -34,6 +34,8 @@ test.for([
   ["a write to another table", "1,2,3", "", [count]],
   ["a trigger that its insert does not run", "1,2,3", createTrigger("before update on history"), []],
   ["a trigger on the balance table", "1,2,3", createTrigger("after update on accounts", count), []],
+  ["a write that advances another sequence", "1,2,3", "create sequence tickets", ["update totals set n = nextval('tickets')"]],
+  ["a write that advances its sequence", "1,1,1", "", ["update totals set n = nextval('history_position_seq')"]],
   ["a trigger of its own", "1,1,1", createTrigger("before insert on history"), []],
   ["a trigger that reads its table", "1,1,1", createTrigger("after update on accounts", "perform from history"), []],
   ["a trigger that reads it through a view", "1,1,1", `create view past as table history; ${createTrigger("after update on accounts", "perform from past")}`, []],
@@ -47,6 +49,20 @@ test.for([
   const db = await createDatabase(`${schemaSql}; ${setup}`);
   const { target } = await openObservedTarget(db.url, { rules: { writes: [record, ...others] } });
   expect(await settle(target, transfers)).toEqual(["admitted", "admitted", "admitted"]);
+  expect(await readOrdinals(db)).toBe(ordinals);
+});
+
+test.for([
+  ["order by ordinal, leg", "1,2,3"],
+  ["and input ->> 'source' = 'ann' order by 1", "1,2,3"],
+  ["order by ordinal desc", "1,1,1"],
+  ["order by account, ordinal", "1,1,1"],
+  ["and ordinal > 0", "1,1,1"],
+  ["on conflict do nothing", "1,1,1"],
+])("a history insert that ends with %s stores the ordinals %s", async ([rest, ordinals]) => {
+  const db = await createDatabase(schemaSql);
+  const { target } = await openObservedTarget(db.url, { rules: { writes: [`${record} ${rest}`] } });
+  await settle(target, transfers);
   expect(await readOrdinals(db)).toBe(ordinals);
 });
 

@@ -24,8 +24,7 @@ async function compareThroughPooler(program: Program): Promise<void> {
 test.skipIf(pgbouncer === undefined)(
   "two admitters behind PgBouncer leave the same data as one by one, with any writes and triggers",
   () =>
-    assertAsyncProperty(
-      fc.asyncProperty(programArbitrary, compareThroughPooler),
-      { numRuns: includesNightly ? 45 : 24 },
-    ),
+    assertAsyncProperty(fc.asyncProperty(programArbitrary, compareThroughPooler), {
+      numRuns: includesNightly ? 45 : 24,
+    }),
 );

@@ -3,8 +3,8 @@ import { listNodes, type PlanNode } from "./query-plan.ts";
 /** Pass this as the legs when planning a statement, to tell `admitted` from any other JSON array. */
 export const legsMarker = '["yichus legs"]';
 
-/** The expression of `ordinal` in a verbose plan. */
-const ordinalPattern = /^\(\(\w+\.leg ->> 0\)\)::integer$/;
+/** The expression of `ordinal` in a verbose plan, as in `(((legs.leg ->> 0))::integer)`. */
+const ordinalPattern = /^\(+\w+\.leg ->> 0\)\)::integer\)*$/;
 
 /**
  * Returns whether a verbose plan inserts at most one row per leg, in the order of the operations, and computes each from

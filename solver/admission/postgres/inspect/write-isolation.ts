@@ -1,6 +1,6 @@
 import { type QuerySession, selectJson } from "../session.ts";
 import type { Reach } from "../table/reach.ts";
-import { traceCode } from "../table/user-code.ts";
+import { mentions, traceCode } from "../table/user-code.ts";
 import type { Changes, Writer } from "./changes.ts";
 
 // Finds the parts of a batch's writes that no other part can observe, and that may therefore run once for all operations.
@@ -24,12 +24,13 @@ type RelationFacts = {
   readonly hasDeferredTrigger: boolean;
   /** The tables that a foreign key joins to it, in either direction. */
   readonly neighbors: readonly string[];
-  /** The sequences of its identity columns and its defaults. */
+  /** The names of the sequences of its identity columns and its defaults. */
   readonly sequences: readonly string[];
 };
 
-/** These pass values from one statement to another without a table. A default's own `nextval` is in `sequences`. */
-const sessionStatePattern = /\b(?:currval|lastval|setval|set_config)\b/i;
+/** Matches the calls that pass values between statements without a table, unless they advance a sequence that they name. */
+const sessionStatePattern =
+  /\b(?:currval|lastval|setval|set_config)\b|\bnextval\b(?!\(\s*'+[^']+'+\s*(?:::regclass)?\))/i;
 
 export async function findWriteIsolation(
   session: QuerySession,
@@ -49,9 +50,9 @@ export async function findWriteIsolation(
     ...writes.map(({ sql }) => sql),
     ...changes.functions.map(({ definition }) => definition),
   ].join("\n");
-  const sharesState =
-    /\bnextval\b/i.test(code) ||
-    sessionStatePattern.test([code, ...changes.tables.map((each) => each.expressions)].join("\n"));
+  const sharesState = sessionStatePattern.test(
+    [code, ...changes.tables.map((each) => each.expressions)].join("\n"),
+  );
 
   const isIsolated = async (write: InspectedWrite): Promise<boolean> => {
     const family = listFamily(write.written);
@@ -63,9 +64,10 @@ export async function findWriteIsolation(
       ...others.flatMap(({ relations }) => relations),
       ...listFamily(writers.flatMap(({ written }) => written)).map(({ oid }) => oid),
     ];
+    const sequences = own.flatMap((each) => each.sequences);
     const neighbors = own.flatMap((each) => each.neighbors);
     const otherSequences = getFacts(changed.filter((oid) => !oids.includes(oid))).flatMap(
-      ({ sequences }) => sequences,
+      (each) => each.sequences,
     );
     const text = [write.text, ...family.map(({ expressions }) => expressions)].join("\n");
     return (
@@ -73,7 +75,8 @@ export async function findWriteIsolation(
       oids.every((oid) => ![...ownTables, ...touched, ...queried, ...neighbors].includes(oid)) &&
       neighbors.every((oid) => !touched.includes(oid)) &&
       own.every(({ hasInsertTrigger }) => !hasInsertTrigger) &&
-      own.every(({ sequences }) => sequences.every((oid) => !otherSequences.includes(oid))) &&
+      !mentions(write.sql, "nextval") &&
+      sequences.every((name) => !otherSequences.includes(name) && !mentions(code, name)) &&
       (await traceCode(session, text)).functions.length === 0
     );
   };
@@ -101,8 +104,8 @@ select r.oid::text, relkind in ('v', 'f') or relrowsecurity as "isIndirect",
   exists (select from pg_trigger where tgrelid = r.oid and tginitdeferred) as "hasDeferredTrigger",
   array(select (case conrelid when r.oid then confrelid else conrelid end)::text from pg_constraint
     where contype = 'f' and r.oid in (conrelid, confrelid)) as neighbors,
-  array(select seqrelid::text from pg_depend join pg_sequence on seqrelid = objid
-      where classid = 'pg_class'::regclass and refclassid = 'pg_class'::regclass and refobjid = r.oid
-    union select seqrelid::text from pg_attrdef d join pg_depend on classid = 'pg_attrdef'::regclass and objid = d.oid
-      join pg_sequence on refclassid = 'pg_class'::regclass and seqrelid = refobjid where adrelid = r.oid) as sequences
+  array(select relname from pg_class where relkind = 'S' and oid in (
+    select objid from pg_depend where classid = 'pg_class'::regclass and refclassid = 'pg_class'::regclass and refobjid = r.oid
+    union select refobjid from pg_attrdef d join pg_depend on classid = 'pg_attrdef'::regclass and objid = d.oid
+      where refclassid = 'pg_class'::regclass and adrelid = r.oid)) as sequences
 from pg_class r where r.oid = any($1::oid[])`;
