@@ -217,7 +217,7 @@ is written on exit code 2.`,
   },
   run: async ({ file, level, ...options }, { out, error, write, progress }) => {
     const { runRaceCommand } = await import("./race-task.ts");
-    const { stdout } = process;
+    const { stdout, stderr } = process;
     return runRaceCommand(
       file,
       { ...options, levels: level === undefined ? undefined : levelsByFlagValue[level] },
@@ -227,6 +227,7 @@ is written on exit code 2.`,
         out,
         error,
         progress,
+        hidesProgress: !stderr.isTTY,
         width: stdout.isTTY ? stdout.columns : widthDefault,
       },
     );

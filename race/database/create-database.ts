@@ -29,7 +29,7 @@ export async function createEmptyDatabase(
     }
   }
   process.emitWarning(
-    `The race's database uses the C locale, in which lower(), upper() and ILIKE know only ASCII letters. Install the locale ${locales.join(" or ")}.`,
+    `The race's database uses the C locale, in which lower(), upper() and ILIKE know only ASCII letters. Install the locale ${utf8Locales.join(" or ")}.`,
   );
   await create("C");
 }

@@ -1,5 +1,4 @@
-import { once } from "node:events";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { nightly } from "../../tests/support/nightly.ts";
 import { createEmptyDatabase } from "../database/create-database.ts";
 import { connect } from "../database/session.ts";
@@ -253,10 +252,18 @@ test("the database knows the case of non-ASCII letters, and sorts text by code p
 test("a database is created with the first locale that exists, or with C and a warning", async () => {
   const admin = await connect({ host: server.directory, database: "postgres" });
   await createEmptyDatabase(admin, "second", ["none", "POSIX"]);
-  const warned = once(process, "warning");
+  // A real warning would appear in the output of every test run.
+  const emitWarning = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+  onTestFinished(() => emitWarning.mockRestore());
   await createEmptyDatabase(admin, "fallback", ["none"]);
   await admin.end();
-  expect(String(await warned)).toContain("know only ASCII letters. Install the locale none.");
+  expect(emitWarning.mock.calls).toEqual([
+    [
+      expect.stringContaining(
+        "know only ASCII letters. Install the locale C.UTF-8 or en_US.UTF-8.",
+      ),
+    ],
+  ]);
 });
 
 const logInsert = `create table log (n int);

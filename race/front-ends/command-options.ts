@@ -43,6 +43,8 @@ export type RaceCommandContext = InputContext & {
   ) => void;
   readonly out: (text: string) => void;
   readonly progress: (text: string) => void;
+  /** Whether `progress` shows nothing, because standard error is not a terminal. A scan then prints lines instead. */
+  readonly hidesProgress?: boolean;
   /** The line width of the text report, in characters. */
   readonly width: number;
   /** Provides the PostgreSQL server. Tests pass one that they share. */

@@ -82,9 +82,10 @@ export async function runScan(
           adapter: options.adapter && adapters[options.adapter],
           noRequestAdvice: getNoRequestAdvice(rest.directory, options.adapter),
           port: options.port,
-          isMissing: expected && ((requests, races) => lacksRace(expected, { requests }, races)),
+          isMissing: expected && ((pair, races) => lacksRace(expected, pair, races)),
           // A progress line that wraps cannot be erased.
           onStage: (stage) => progress(stage.slice(0, width - 1)),
+          onMilestone: context.hidesProgress ? (text) => error(`progress: ${text}\n`) : undefined,
           onCommandFailure: (failure) =>
             error(
               `warning: scanning only the requests that were recorded, because the scan command failed with ${failure}\n`,

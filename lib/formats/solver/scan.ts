@@ -19,6 +19,8 @@ const racedRequestSchema = z.extend(requestSchema, {
 const scannedRaceSchema = z.strictObject({
   /** The two calls. They are equal if a request was raced against a copy of itself. */
   requests: z.readonly(z.tuple([racedRequestSchema, racedRequestSchema])),
+  /** Present if the routes share a table, and the second request was given the ids of the first. */
+  pairedByTable: z.optional(z.literal(true)),
   verdict: z.enum(["broken", "differs", "bounded", "good", "undecided"]),
   /** The worst failure: wrong data or a failed rule, a server error, or another status. */
   failure: z.nullable(z.enum(["data", "error", "response"])),
@@ -59,6 +61,10 @@ export const scanSchema = z.strictObject({
     readOnly: countSchema,
     /** The pairs that were not raced, because the later request does not work before the earlier one. */
     skippedPairs: countSchema,
+    /** The pairs of different routes that have a decided race. Absent from a scan of 0.6.0 or earlier. */
+    routePairs: z.optional(countSchema),
+    /** The pairs of routes that share a table and have no race. Absent from a scan of 0.6.0 or earlier. */
+    unracedRoutePairs: z.optional(countSchema),
   }),
   /** Whether the scan command exited with an error, so that requests may be missing. */
   commandFailed: z.boolean(),

@@ -1,14 +1,21 @@
 // Groups the findings of a scan by their cause.
 
+import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { rankHarm } from "../../common/violation.ts";
 import { analyzeFailure } from "../../result/diagnosis/analysis.ts";
 import { diagnose } from "../../result/diagnosis/diagnose.ts";
 import type { Diagnosis } from "../../result/diagnosis/types.ts";
-import type { RaceResult, ResultOutcome } from "../../result/race-result.ts";
+import type { RaceResult, ResultOutcome, ResultPass } from "../../result/race-result.ts";
 import { findFirstFailure } from "../../result/verdict.ts";
 import { toReadKey } from "../../sql/literals.ts";
 import { hideRaceTokens } from "./redact.ts";
-import { failsScan, isFinding, type ScannedRace, type ScanResult } from "./scan-result.ts";
+import {
+  failsScan,
+  hasOtherStatus,
+  isFinding,
+  type ScannedRace,
+  type ScanResult,
+} from "./scan-result.ts";
 
 /** The most harmful of the findings with one cause, without its tokens. */
 export type Bug = ScannedRace & {
@@ -60,6 +67,34 @@ export function listBugs(scan: ScanResult, isStrict: boolean): readonly Bug[] {
     if (!bugs.has(key)) bugs.set(key, finding);
   }
   return [...bugs.values()];
+}
+
+/**
+ * Returns whether a bug is only that two copies of a request both succeed, where a serial order refuses the second by
+ * its status, as with a repeated delete. The data is right, and no response has a token.
+ */
+export function isHarmlessRepeat(bug: Bug): boolean {
+  return [bug, ...bug.others].every(({ verdict, requests: [first, second], result }) => {
+    const passes: readonly ResultPass[] = result?.levels.flatMap(getPasses) ?? [];
+    const outcomes = passes.flatMap((pass) => pass.outcomes);
+    const failures = outcomes.filter(isBroken);
+    const statuses = [first.status, second.status];
+    return (
+      verdict === "differs" &&
+      first.number === second.number &&
+      hasOtherStatus(outcomes, statuses) &&
+      !hasOtherStatus(failures, statuses) &&
+      !failures.some(({ violation }) => violation?.hasConstantToken)
+    );
+  });
+}
+
+/** Returns whether a bug is only the response to a read that was paired by table, as when its row is being deleted. */
+export function isOverlappingRead(bug: Bug): boolean {
+  return [bug, ...bug.others].every(
+    ({ verdict, isPairedByTable, requests: [, second] }) =>
+      verdict === "differs" && isPairedByTable && second.ownTables.length === 0,
+  );
 }
 
 /** The cause is the query on whose outdated result a route acts. Without one, it is all the conflicting statements. */

@@ -17,6 +17,7 @@ function createScan(text: string, first: number): Scan {
     };
     return {
       requests: [request, other === undefined ? request : { number: 99, route: other }],
+      ...(details.includes("table") && { pairedByTable: true }),
       verdict: verdict as ScanEntry["verdict"],
       failure: verdict === "broken" ? failure : null,
       ...(details.includes("0.5.0") ? {} : { acceptedTwice }),
@@ -29,11 +30,12 @@ function createScan(text: string, first: number): Scan {
     };
   });
   const counts = { recorded: 0, raced: 0, repeated: 0, readOnly: 0, skippedPairs: 0 };
+  const routePairs = /0\.[56]\.0/.test(text) ? undefined : 0;
   return {
     schema: "yichus.scan/1",
     races,
     leftOut: [],
-    counts,
+    counts: { ...counts, routePairs },
     commandFailed: false,
     wroteBetweenRequests: false,
     notes: [],
@@ -77,6 +79,15 @@ test.for([
   ["good a, good a", "good a", "fails", "fails"],
   ["good a+b, good a+b again", "good a+b", "passes", "passes"],
   ["broken a+b, broken a+b again, good a+b", "broken a+b, broken a+b, good a+b", "fails", "fails"],
+  ["good a 0.6.0", "good a, bounded a+b table 40P01", "passes", "passes"],
+  ["good a 0.6.0", "good a, differs a+b table", "warns", "warns"],
+  ["good a 0.6.0", "good a, undecided a+b", "warns", "warns"],
+  ["good a 0.6.0", "good a, broken a+b table", "fails", "fails"],
+  ["good a 0.6.0", "good a, undecided b", "fails", "fails"],
+  ["good a+b 0.6.0", "good a+b, undecided a+b table", "warns", "warns"],
+  ["good a+b 0.6.0", "undecided a+b, good a+b table", "fails", "fails"],
+  ["good a+b 0.6.0", "good a+b table", "passes", "passes"],
+  ["good a", "good a, undecided a+b table", "fails", "fails"],
   ["broken /14.xml 0.5.0, broken /15.xml 0.5.0", "broken /:id.xml", "warns", "warns"],
   ["good /14.xml 0.5.0, broken /alpha.xml 0.5.0", "broken /:id.xml", "warns", "warns"],
   ["good /a+/14.xml 0.5.0", "good /a+/:id.xml", "warns", "warns"],

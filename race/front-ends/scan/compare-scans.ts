@@ -29,13 +29,16 @@ export function compareScans(
   return [...new Set(all.map(toKey))].flatMap((key) => {
     const select = (races: readonly ScanEntry[]) =>
       omitRepeats(races.filter((race) => toKey(race) === key)).toSorted(compareSeverity);
-    const [expected, found] = [select(earlier.races), select(current.races)];
+    const [expected, raced] = [select(earlier.races), select(current.races)];
+    const added = earlier.counts.routePairs === undefined ? listAddedPairs(expected, raced) : [];
+    const found = raced.filter((race) => !added.includes(race));
     const renamed = [...new Set(expected.map(toSavedKey))].filter((saved) => saved !== key);
     const differences = [
       ...pairVariants(expected, found).flatMap((sides) =>
         compareRaces(...sides, { isStrict, isMerged: renamed.length > 0 }),
       ),
       ...renamed.map(createRenameWarning),
+      ...added.flatMap(getAddedPairWarning),
     ];
     return differences.map(({ message, fails }) => ({
       message: `${fails ? "" : "warning: "}${key}: ${message}`,
@@ -45,6 +48,28 @@ export function compareScans(
 }
 
 type Races = readonly ScanEntry[];
+
+/**
+ * Lists the races of different requests that a version before 0.7.0 did not run, apart from broken ones. They must not
+ * fail the comparison with its result.
+ */
+function listAddedPairs(expected: Races, raced: Races): Races {
+  const recorded = raced.filter(({ pairedByTable }) => !pairedByTable);
+  // A race that is paired by table may stand for an expected one whose requests no longer share a row.
+  const surplus = raced
+    .filter(({ pairedByTable }) => pairedByTable)
+    .slice(Math.max(0, expected.length - recorded.length));
+  return (expected.length === 0 ? raced : surplus).filter(
+    ({ requests: [first, second], verdict }) =>
+      first.number !== second.number && verdict !== "broken",
+  );
+}
+
+function getAddedPairWarning(race: ScanEntry): readonly ScanDifference[] {
+  if (race.verdict !== "differs" && race.verdict !== "undecided") return [];
+  const message = `the earlier version did not race this pair; found ${formatVerdict(race)}. Save a new result with --result`;
+  return [{ message, fails: false }];
+}
 
 /** Version 0.5.0 could race and save the same pair twice. */
 function omitRepeats(races: Races): Races {
@@ -88,14 +113,16 @@ export function isIncomplete(current: Scan, earlier?: Scan): boolean {
   );
 }
 
-type RacedPair = Pick<ScanEntry, "requests">;
+type RacedPair = Pick<ScanEntry, "requests" | "pairedByTable">;
 
 /** Returns whether the `earlier` scan has more races of a pair's routes than `races`. */
 export function lacksRace(earlier: Scan, pair: RacedPair, races: readonly RacedPair[]): boolean {
   const toKey = chooseKey(earlier, [pair, ...races]);
   const count = (list: readonly RacedPair[]) =>
     list.filter((race) => toKey(race) === toKey(pair)).length;
-  return count(races) < count(omitRepeats(earlier.races));
+  // The pairs by table come last, so a recorded pair must not take the place of one.
+  const expected = earlier.races.filter((race) => pair.pairedByTable || !race.pairedByTable);
+  return count(races) < count(omitRepeats(expected));
 }
 
 /** Returns the function that identifies a race. The routes of version 0.5.0 have no operations, and may contain ids. */

@@ -49,6 +49,8 @@ export type Trial = {
   readonly mismatch: string | undefined;
 };
 
+export const rateLimitStatus = 429;
+
 const memoryAdvice =
   "It may depend on a token that has expired, or on a session or key in the memory of one process. Keep those in the database or the environment, and let tokens outlast the scan. A file that an earlier request left behind is another possible cause, because only the database is reset.";
 
@@ -165,10 +167,23 @@ export async function tryAlone(
   return { effect, status, errors, mismatch: difference && `${subject} ${difference}` };
 }
 
+/** Works like `tryAlone`, but tries again on new servers if the scan's own requests may have used up a rate limit. */
+export async function tryPastRateLimit(
+  copies: Copies,
+  copy: Copy,
+  request: ScannedRequest,
+  state: SavedState,
+): Promise<Trial> {
+  const trial = await tryAlone(copies, copy, request, state);
+  if (trial.status !== rateLimitStatus || request.status === rateLimitStatus) return trial;
+  await stopCopies(copies);
+  return tryAlone(copies, copy, request, state);
+}
+
 function getStatusAdvice(status: number | undefined): string {
   if (status === undefined)
     return `The server crashed, or paused for more than ${idleMsMax / 1000} s. Shorten such a pause for the scan.`;
-  return status === 429 ? "Turn rate limits off." : memoryAdvice;
+  return status === rateLimitStatus ? "Turn rate limits off." : memoryAdvice;
 }
 
 function compareWrites(

@@ -111,7 +111,7 @@ test("a rejected request whose cause is too far back is named", async () => {
 });
 
 test.for([
-  ["aaaaa", ": a (#2, #3, #4)."],
+  ["aaaaa", ""],
   ["wrrrr", "1 pair that may share a row went untried"],
   [`w${"-".repeat(20)}r`, ": #1+#22."],
   [`w${"-".repeat(19)}r`, ""],
@@ -134,7 +134,9 @@ test("a partner that writes the same task precedes those that share only a row t
 });
 
 test("a pair of an expected result is raced beyond the limit on partners", async () => {
-  const options: RaceAllOptions = { isMissing: ([, partner]) => partner.number === 6 };
+  const options: RaceAllOptions = {
+    isMissing: ({ requests: [, partner] }) => partner.number === 6,
+  };
   expect((await choose("wrrrrr", {}, Infinity, options)).races).toBe("1 1+2 1+3 1+4 1+6");
 });
 

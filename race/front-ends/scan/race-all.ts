@@ -13,25 +13,39 @@ import {
   type WeighChange,
 } from "./choose-races.ts";
 import type { RequestPair } from "./race-requests.ts";
+import {
+  createTablePairTally,
+  type IsMissing,
+  raceTablePairs,
+  type TablePairTally,
+} from "./race-table-pairs.ts";
 import type { LeftOutRequest } from "./record.ts";
+import { usesCreatedRow } from "./request-ids.ts";
 import { fitsRoute } from "./routes.ts";
 import {
   formatNumbers,
+  formatRoutePair,
+  listRoutePairs,
   type ScanCounts,
   type ScannedRace,
   type ScanResult,
   type ScanVerdict,
 } from "./scan-result.ts";
+import type { TablePair } from "./table-pairs.ts";
 import {
   getNoWriteNote,
   getRejectionNote,
-  getRepeatNote,
   getSkippedNote,
+  getTablePairNotes,
   getUntriedNote,
 } from "./unraced-notes.ts";
 
-/** What to do with a pair: the name of a function in `bring-session.ts` or `race-rejected.ts`. */
-export type PairTask = "racePair" | "raceIfAccepted" | "confirmRejection";
+/** What to do with a pair: call a function of `bring-session.ts` or `race-rejected.ts`, or race it on one row of a table. */
+export type PairTask =
+  | "racePair"
+  | "raceIfAccepted"
+  | "confirmRejection"
+  | Pick<TablePair, "table">;
 
 /**
  * Returns `undefined` if the task gives no race, as when the second request does not work before the first. Returns the
@@ -48,10 +62,11 @@ export type RaceSummary = Pick<ScanResult, "races" | "leftOut" | "notes"> & {
 };
 
 export type RaceAllOptions = {
+  readonly tablePairs?: readonly TablePair[];
   /** Called before the first race and after each, with what is known so far. */
   readonly onProgress?: (summary: RaceSummary) => void;
   /** Returns whether an expected result has a race of a pair's routes that `races` lacks. No limit excludes that pair. */
-  readonly isMissing?: ((pair: RequestPair, races: readonly ScannedRace[]) => boolean) | undefined;
+  readonly isMissing?: IsMissing | undefined;
 };
 
 /** Unlike other `broken` races, one that is only `accepted` twice does not end the search for wrong data on its route. */
@@ -68,6 +83,9 @@ type Tally = {
   readonly tried: Set<string>;
   /** For the key of each pair that a limit excluded, the first such pair. */
   readonly excluded: Map<string, RequestPair>;
+  /** The same for the pairs in which the later request uses a row that the earlier one created. */
+  readonly dropped: Map<string, RequestPair>;
+  readonly tablePairs: TablePairTally;
   readonly races: ScannedRace[];
   readonly leftOut: LeftOutRequest[];
   readonly repeats: Set<ScannedRequest>;
@@ -75,8 +93,8 @@ type Tally = {
   readonly rejections: Set<string>;
   /** The rejected requests that did not write from any earlier state that was tried. */
   readonly unexplained: ScannedRequest[];
-  /** The numbers of the pairs whose later request does not work before the earlier one. */
-  readonly skipped: string[];
+  /** The pairs whose later request does not work before the earlier one. */
+  readonly skipped: RequestPair[];
   readonly counts: { raced: number; readOnly: number };
 };
 
@@ -96,12 +114,13 @@ const attemptsMax = 3;
 /**
  * Races each route once, so that an interrupted scan has the widest coverage.
  * Then races each kind of request that wrote against itself, from its first and its last states, and against its partners.
- * Races each kind of rejected request against the write that caused the rejection. The notes say what was not raced.
+ * Races each kind of rejected request against the write that caused the rejection. Finally races the routes that
+ * share only a table. The notes say what was not raced.
  */
 export async function raceAll(
   requests: readonly ScannedRequest[],
   run: RunRace,
-  { onProgress, isMissing }: RaceAllOptions = {},
+  { onProgress, isMissing, tablePairs = [] }: RaceAllOptions = {},
 ): Promise<RaceSummary> {
   const counts = { raced: 0, readOnly: 0 };
   const kinds = new Map<string, KindProgress>();
@@ -120,6 +139,8 @@ export async function raceAll(
     skipped: [],
     tried: new Set(),
     excluded: new Map(),
+    dropped: new Map(),
+    tablePairs: createTablePairTally(),
   };
   tally.report();
   const firstWrites = findFirstWrites(requests);
@@ -138,8 +159,15 @@ export async function raceAll(
     if (progress.verdicts.size === 0) continue;
     await racePartners(request, requests.slice(index + 1), progress, tally);
   }
-  for (const [key, pair] of tally.excluded)
-    if (!tally.tried.has(key) && isMissing?.(pair, tally.races)) await racePartner(pair, tally);
+  for (const [key, pair] of [...tally.excluded, ...tally.dropped])
+    if (!tally.tried.has(key) && isMissing?.({ requests: pair }, tally.races))
+      await racePartner(pair, tally);
+  await raceTablePairs(tablePairs, tally.tablePairs, {
+    races: tally.races,
+    isMissing,
+    canRace: ({ hasWritten, kind }) => !hasWritten || Boolean(kinds.get(kind)?.verdicts.size),
+    race: (pair, table) => race(tally, pair, undefined, { table }),
+  });
   return summarize(requests, tally);
 }
 
@@ -155,21 +183,30 @@ function getProgress({ kind }: ScannedRequest, { kinds }: Tally): KindProgress {
 }
 
 function summarize(requests: readonly ScannedRequest[], tally: Tally): RaceSummary {
-  const { races, leftOut, repeats, skipped, tried, excluded, counts } = tally;
-  const untried = [...excluded].flatMap(([key, pair]) =>
-    tried.has(key) ? [] : formatNumbers(pair),
-  );
+  const { races, leftOut, repeats, tried, excluded, counts } = tally;
+  const racedRoutes = listRoutePairs(races);
+  const omitRaced = (pairs: readonly RequestPair[]) =>
+    pairs.filter((pair) => !racedRoutes.has(formatRoutePair(pair) ?? ""));
+  const skipped = omitRaced(tally.skipped);
+  const untried = omitRaced([...excluded].flatMap(([key, pair]) => (tried.has(key) ? [] : [pair])));
+  const [unfit, surplus] = [omitRaced(tally.tablePairs.unfit), omitRaced(tally.tablePairs.surplus)];
   const notes = [
     ...getNoWriteNote(requests),
-    ...getRepeatNote([...repeats]),
     ...getRejectionNote(tally.unexplained),
-    ...getSkippedNote(skipped),
-    ...getUntriedNote(untried),
+    ...getSkippedNote(skipped.map(formatNumbers)),
+    ...getUntriedNote(untried.map(formatNumbers)),
+    ...getTablePairNotes(unfit, surplus),
   ];
   return {
     races: [...races],
     leftOut,
-    counts: { ...counts, skippedPairs: skipped.length, repeated: repeats.size },
+    counts: {
+      ...counts,
+      skippedPairs: skipped.length,
+      repeated: repeats.size,
+      routePairs: listRoutePairs(races.filter(({ verdict }) => verdict !== "undecided")).size,
+      unracedRoutePairs: new Set([...unfit, ...surplus].map(formatRoutePair)).size,
+    },
     notes,
   };
 }
@@ -246,16 +283,20 @@ async function racePartners(
   progress: KindProgress,
   tally: Tally,
 ): Promise<void> {
-  const { tried, excluded, weigh, toPairKey } = tally;
+  const { tried, excluded, dropped, weigh, toPairKey } = tally;
   const isNear = ({ number }: ScannedRequest) => number - request.number <= lookaheadMax;
   // Most pairs of a long recording repeat a known one, and comparing their rows would take longer than the races.
   const candidates = following.filter((other) => {
     const key = toPairKey(request, other);
-    return !tried.has(key) && (isNear(other) || !excluded.has(key));
+    return !tried.has(key) && (isNear(other) || !(excluded.has(key) || dropped.has(key)));
   });
   for (const partner of findPartners(request, candidates, weigh)) {
     const key = toPairKey(request, partner);
     if (tried.has(key)) continue;
+    if (usesCreatedRow(partner, request)) {
+      dropped.set(key, dropped.get(key) ?? [request, partner]);
+      continue;
+    }
     const hasRoom = progress.partnerCount < partnersMax && progress.triedCount < triedPartnersMax;
     if (!hasRoom || !isNear(partner)) {
       excluded.set(key, excluded.get(key) ?? [request, partner]);
@@ -270,7 +311,7 @@ async function racePartners(
 async function racePartner(pair: RequestPair, tally: Tally): Promise<boolean> {
   tally.tried.add(tally.toPairKey(...pair));
   const isRaced = (await race(tally, pair)) !== undefined;
-  if (!isRaced) tally.skipped.push(formatNumbers(pair));
+  if (!isRaced) tally.skipped.push(pair);
   return isRaced;
 }
 

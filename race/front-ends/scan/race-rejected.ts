@@ -3,7 +3,7 @@
 import { hasSafeMethod } from "../applications/http.ts";
 import { raceWithSession } from "./bring-session.ts";
 import { describeRequest, isAcceptedWrite, type ScannedRequest } from "./choose-races.ts";
-import { stopCopies, tryAlone } from "./copies.ts";
+import { stopCopies, tryPastRateLimit } from "./copies.ts";
 import { postponeExpiry } from "./postpone-expiry.ts";
 import {
   createUndecided,
@@ -66,7 +66,12 @@ async function whenRepeated(
   try {
     if (getSettings(before).restart) await stopCopies(copies);
     const state = postponeExpiry(before, recordedAt) ?? before;
-    const { effect, status, errors } = await tryAlone(copies, copies.pair[1], pair[1], state);
+    const { effect, status, errors } = await tryPastRateLimit(
+      copies,
+      copies.pair[1],
+      pair[1],
+      state,
+    );
     if (status === undefined) return undefined;
     const request = describeRequest({ ...pair[1], ...effect, status, errors });
     copies.isUsed ||= isAcceptedWrite(request);

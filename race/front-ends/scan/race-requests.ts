@@ -8,15 +8,23 @@ import { countErrors } from "../../result/verdict.ts";
 import { omitSelectLists } from "../../sql/brief-statement.ts";
 import { toReadKey, toStatementShape } from "../../sql/literals.ts";
 import { createRequestCall, getCallStatus } from "../applications/calls.ts";
+import { formatStatus } from "../applications/http.ts";
 import { type ApplicationOptions, raceFromCurrentState } from "../applications/race-application.ts";
 import type { ApplicationSettings } from "../applications/settings.ts";
 import type { ScannedRequest } from "./choose-races.ts";
-import { type Copies, enterState, stopCopies, tryAlone } from "./copies.ts";
+import {
+  type Copies,
+  enterState,
+  rateLimitStatus,
+  stopCopies,
+  type Trial,
+  tryAlone,
+  tryPastRateLimit,
+} from "./copies.ts";
 import { type RequestEffect, readAccesses } from "./effects.ts";
-import { formatOperation } from "./operation.ts";
 import { postponeExpiry, restoreAges } from "./postpone-expiry.ts";
 import type { SavedState } from "./saved-states.ts";
-import { findUnfinishedPass, judgeRace, type ScannedRace } from "./scan-result.ts";
+import { findUnfinishedPass, formatRequests, judgeRace, type ScannedRace } from "./scan-result.ts";
 import { createSharedWatch } from "./shared-watch.ts";
 
 /** What the races of a scan share. */
@@ -34,6 +42,8 @@ export type RequestPair = readonly [ScannedRequest, ScannedRequest];
 type Attempt = Omit<ScannedRace, "requests" | "state"> & {
   /** Where an undecided attempt ended: in the check before the race, for a reason that a repetition cannot change, or elsewhere. */
   readonly end?: "check" | "final" | "race";
+  /** Whether the race used up a rate limit. */
+  readonly isRateLimited?: boolean;
 };
 
 const renewalNote =
@@ -42,7 +52,8 @@ const renewalNote =
 /**
  * Races two requests from the state before the first. Returns `undefined` if they differ and one of them does not work
  * from that state. A race that is not decided is repeated as a single race would run, on new servers and with all its
- * pauses, because an earlier race may have disturbed it.
+ * pauses, because an earlier race may have disturbed it. If it then uses up a rate limit, the servers are restarted for
+ * every interleaving.
  */
 export async function raceRequests(
   racer: Racer,
@@ -56,7 +67,14 @@ export async function raceRequests(
     await stopCopies(copies);
     attempt = await attemptRace(racer, requests, "own");
   }
-  const { end, ...race } = attempt;
+  if (attempt.isRateLimited && !racer.getSettings(requests[0].before).restart) {
+    const getSettings = (state: SavedState) => ({ ...racer.getSettings(state), restart: true });
+    attempt = {
+      ...(await attemptRace({ ...racer, getSettings }, requests, "own")),
+      needsRestart: true,
+    };
+  }
+  const { end, isRateLimited: _, ...race } = attempt;
   // Work that the race has left behind must not reach the next one.
   if ((end === "race" || end === "check") && copies.isUsed) await stopCopies(copies);
   const notes =
@@ -73,6 +91,7 @@ async function attemptWithRenewal(racer: Racer, recorded: RequestPair) {
   };
   let last = { requests: recorded, attempt: await attemptRace(racer, recorded, "shared") };
   if (last.attempt.end !== "check" && last.attempt.end !== "race") return last;
+  if (last.attempt.isRateLimited) return last;
   const postponed = postponeExpiry(first.before, first.recordedAt);
   if (postponed !== undefined) last = await attemptFrom({ ...first, before: postponed });
   const restored = last.attempt.end === "check" && restoreAges(first.before, first.recordedAt);
@@ -97,7 +116,13 @@ async function attemptRace(
     // A token may have expired during the race, or a rate limit may have been reached.
     await clearMemory();
     const last = await tryAlone(copies, copies.pair[0], request, request.before);
-    if (last.mismatch !== undefined) return createUndecided(last.mismatch, "race", run.runs);
+    const { mismatch: lateMismatch, status } =
+      last.mismatch === undefined && hasRateLimit(run) ? await retrySecond(racer, requests) : last;
+    if (lateMismatch !== undefined)
+      return {
+        ...createUndecided(lateMismatch, "race", run.runs),
+        isRateLimited: status === rateLimitStatus,
+      };
     const notes = [
       ...falseRules.map(formatRuleNote),
       ...getRetryNote(run),
@@ -108,6 +133,20 @@ async function attemptRace(
     copies.isUsed = true;
     return toUndecided(error);
   }
+}
+
+function hasRateLimit({ race }: RaceRun): boolean {
+  const outcomes = race.levels.flatMap(getPasses).flatMap((pass) => pass.outcomes);
+  return outcomes.some(({ statuses }) => statuses?.includes(formatStatus(rateLimitStatus)));
+}
+
+/** Tells a quota in the database from a limit in the memory of the second copy, which rejects its request even alone. */
+async function retrySecond(
+  { copies, getSettings }: Racer,
+  [first, second]: RequestPair,
+): Promise<Trial> {
+  if (getSettings(first.before).restart) await stopCopies(copies);
+  return tryAlone(copies, copies.pair[1], second, first.before);
 }
 
 /** Turns an expected error into an undecided attempt, and throws any other. */
@@ -134,7 +173,7 @@ async function checkRequests(
     [copies.pair[1], second],
     [copies.pair[0], first],
   ] as const) {
-    const { mismatch } = await tryAlone(copies, copy, request, first.before);
+    const { mismatch } = await tryPastRateLimit(copies, copy, request, first.before);
     if (mismatch !== undefined) return { mismatch, falseRules: [] };
     await checkRules();
   }
@@ -171,13 +210,6 @@ async function runRequests(
         ),
     },
   );
-}
-
-/** Names the requests of a race, as in `3 POST /cart and 4 POST /checkout`. */
-export function formatRequests([first, second]: ScannedRace["requests"]): string {
-  const format = (request: typeof first) =>
-    `#${request.number} ${request.label}${formatOperation(request)}`;
-  return `${format(first)} ${first === second ? "twice" : `and ${format(second)}`}`;
 }
 
 /** Judges a race as a scan does. `statuses` are those with which the requests were recorded. */

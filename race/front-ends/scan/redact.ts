@@ -6,7 +6,7 @@ import { replaceLiterals } from "../../sql/literals.ts";
 import type { CallSettings } from "../applications/parse-call.ts";
 import type { SavedRecording } from "../applications/recording.ts";
 import { findSecrets, isRandom, replaceUrlTokens, type SecretSource } from "./find-secrets.ts";
-import type { RacedRequest, ScannedRace } from "./scan-result.ts";
+import { formatRequests, type RacedRequest, type ScannedRace } from "./scan-result.ts";
 import { findStateSecrets, findStoredSecrets } from "./stored-secrets.ts";
 
 type Redactor = (text: string) => string;
@@ -105,16 +105,17 @@ export function hideRaceTokens(race: ScannedRace): ScannedRace {
     const pattern = toSecretPattern(
       findSecrets(request).filter((secret) => !request.shownRoute.includes(secret)),
     );
-    return { ...request, label: request.label.replace(pattern, (token) => hide(token)) };
+    return { ...request, label: request.label.replace(pattern, ":id") };
   };
   const first = relabel(requests[0]);
+  const relabeled = [first, requests[1] === requests[0] ? first : relabel(requests[1])] as const;
   return {
     ...race,
-    requests: [first, requests[1] === requests[0] ? first : relabel(requests[1])],
+    requests: relabeled,
     reason: reason && hide(reason, "value"),
     result: result && {
       ...hideValues(result, hide),
-      source: { ...result.source, path: hide(result.source.path) },
+      source: { ...result.source, path: hide(formatRequests(relabeled)) },
     },
   };
 }

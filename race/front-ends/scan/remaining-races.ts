@@ -2,6 +2,7 @@ import type { ScannedRequest } from "./choose-races.ts";
 import { raceAll } from "./race-all.ts";
 import type { RequestPair } from "./race-requests.ts";
 import { formatNumbers } from "./scan-result.ts";
+import type { TablePair } from "./table-pairs.ts";
 
 /**
  * Returns a function that is called at the start of each race, and estimates how many races are left, including that one.
@@ -9,6 +10,7 @@ import { formatNumbers } from "./scan-result.ts";
  */
 export async function createRaceCountdown(
   requests: readonly ScannedRequest[],
+  tablePairs: readonly TablePair[] = [],
 ): Promise<(pair: RequestPair) => number> {
   const passed = {
     verdict: "good",
@@ -17,10 +19,13 @@ export async function createRaceCountdown(
     result: undefined,
     notes: [],
   } as const;
-  const { races } = await raceAll(requests, async (pair, task, earlier) =>
-    task === "confirmRejection"
-      ? undefined
-      : (earlier ?? { ...passed, requests: pair, state: pair[0].before }),
+  const { races } = await raceAll(
+    requests,
+    async (pair, task, earlier) =>
+      task === "confirmRejection"
+        ? undefined
+        : (earlier ?? { ...passed, requests: pair, state: pair[0].before }),
+    { tablePairs },
   );
   const planned = races.map((race) => formatNumbers(race.requests));
   let position = 0;

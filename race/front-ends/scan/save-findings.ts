@@ -98,7 +98,7 @@ function findFreeName(directory: string, { requests }: ScannedRace): string {
 
 function toSettingsFile(
   { origin }: ScanResult,
-  { requests, state, result, verdict }: ScannedRace,
+  { requests, state, result, verdict, needsRestart }: ScannedRace,
   directory: string,
   options: SavedOptions,
 ) {
@@ -134,7 +134,7 @@ function toSettingsFile(
     rules: Object.fromEntries(checked.map(({ name, text }) => [name, text])),
     logs,
     ignoreTables: ignoredTables,
-    restart,
+    restart: restart || needsRestart,
     recording,
   };
 }

@@ -1,3 +1,4 @@
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import { watchMs as defaultWatchMs } from "../../common/limits.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import { readIgnoredTables } from "../../database/ignored-tables.ts";
@@ -18,6 +19,7 @@ import { describeRequest, type ScannedRequest } from "./choose-races.ts";
 import { type Copies, openCopies } from "./copies.ts";
 import { finishRecording } from "./finish-recording.ts";
 import { type PairTask, type RaceAllOptions, type RaceSummary, raceAll } from "./race-all.ts";
+import { raceOnOneRow } from "./race-on-one-row.ts";
 import { confirmRejection, raceIfAccepted } from "./race-rejected.ts";
 import type { Racer, RequestPair } from "./race-requests.ts";
 import { type Recording, recordRequests } from "./record.ts";
@@ -35,6 +37,7 @@ import {
   type ScannedRace,
   type ScanResult,
 } from "./scan-result.ts";
+import { findTablePairs } from "./table-pairs.ts";
 
 export type ScanOptions = Omit<ApplicationOptions, "onRun"> &
   Pick<RaceAllOptions, "isMissing"> & {
@@ -46,9 +49,14 @@ export type ScanOptions = Omit<ApplicationOptions, "onRun"> &
     readonly onCommandFailure: (failure: string) => void;
     /** Called before the first race and after each, with what is known so far. */
     readonly onProgress: (scan: ScanResult) => void;
+    /** Called now and then with a line for a log. It depends on no clock, so that the log is reproducible. */
+    readonly onMilestone?: ((text: string) => void) | undefined;
   };
 
 type AdaptedRecording = Recording & { readonly adapterReport: AdapterReport | undefined };
+
+/** How many requests, and how many races, lie between two milestones. */
+const milestoneIntervals = { requests: 50, races: 10 };
 
 const pairTasks = { racePair, raceIfAccepted, confirmRejection };
 
@@ -79,7 +87,11 @@ export async function scanApplication(
           port,
           commandEnv: adapter?.env,
           watchMs: 2 * watchMs,
-          onRequest: (count) => onStage?.(`recording request ${count}`),
+          onRequest: (count) => {
+            onStage?.(`recording request ${count}`);
+            if (count === 1 || count % milestoneIntervals.requests === 0)
+              options.onMilestone?.(`recording request ${count}`);
+          },
         },
       );
       const adapterReport = await adapter?.finish();
@@ -124,14 +136,28 @@ async function raceRecording(
     notes: [...prepared.notes, ...getStrayWriteNote(recording), ...notes],
     origin: { initial: recording.initial, values: prepared.values, getSettings },
   });
-  const countRemaining = await createRaceCountdown(requests);
-  const run = (pair: RequestPair, task: PairTask, earlier?: ScannedRace) =>
-    runRace(racer, pair, countRemaining(pair), (reporting) =>
-      pairTasks[task](reporting, pair, earlier),
+  const tablePairs = findTablePairs(requests);
+  const countRemaining = await createRaceCountdown(requests, tablePairs);
+  let [raceCount, nextMilestone] = [0, 0];
+  const run = (pair: RequestPair, task: PairTask, earlier?: ScannedRace) => {
+    const remaining = countRemaining(pair);
+    if (raceCount >= nextMilestone) {
+      options.onMilestone?.(`${formatCount(raceCount, "race")} run, about ${remaining} left`);
+      nextMilestone += milestoneIntervals.races;
+    }
+    return runRace(racer, pair, remaining, (reporting) =>
+      typeof task === "string"
+        ? pairTasks[task](reporting, pair, earlier)
+        : raceOnOneRow(reporting, pair, task.table),
     );
+  };
   const summary = await raceAll(requests, run, {
+    tablePairs,
     isMissing: options.isMissing,
-    onProgress: (known) => options.onProgress(toResult(known)),
+    onProgress: (known) => {
+      raceCount = known.races.length;
+      options.onProgress(toResult(known));
+    },
   });
   return toResult(summary);
 }

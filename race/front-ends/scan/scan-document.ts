@@ -39,7 +39,7 @@ export function formatRoutes([first, second]: ScanEntry["requests"]): string {
 }
 
 function toEntry(
-  { requests: [first, second], verdict, reason, runs, result, notes }: ScannedRace,
+  { requests: [first, second], verdict, reason, runs, result, notes, isPairedByTable }: ScannedRace,
   all: readonly RacedRequest[],
   toText: (text: string) => string,
 ): ScanEntry {
@@ -50,6 +50,7 @@ function toEntry(
   const kind = result && getWorstKind(result);
   return {
     requests: [toEntryRequest(first, all), toEntryRequest(second, all)],
+    ...(isPairedByTable && { pairedByTable: true }),
     verdict,
     failure: kind === "accepted" ? "response" : (kind ?? null),
     acceptedTwice: kind === "accepted",

@@ -70,6 +70,11 @@ test.for([
   },
 );
 
+test("without a terminal, a scan prints its progress as lines", async () => {
+  const { text } = await createProject().start(toArgs(createOfficeFlags("/like"))).ended;
+  expect(text).toContain("progress: recording request 1\nprogress: 0 races run, about 1 left\n");
+});
+
 test("a finding with local expiry times works a day later in another time zone, or says that it may have expired", async () => {
   const { start, read, write } = createProject();
   const flags = { ...createOfficeFlags("/login/kim", "/invites/accept"), save: "races" };

@@ -4,9 +4,11 @@ import { getWorstKind, hasStrictFailure, judgePass } from "../../result/verdict.
 import { formatStatus } from "../applications/http.ts";
 import type { ApplicationSettings } from "../applications/settings.ts";
 import type { RaceValues } from "../applications/values.ts";
+import { formatOperation } from "./operation.ts";
 import type { LeftOutRequest, SentRequest } from "./record.ts";
 import type { Routes } from "./routes.ts";
 import type { SavedState } from "./saved-states.ts";
+import type { TouchedRows } from "./touched-rows.ts";
 
 /** The result of a whole scan. */
 export type ScanResult = {
@@ -38,6 +40,10 @@ export type ScanCounts = {
   readonly readOnly: number;
   /** The pairs that were not raced, because the later request does not work before the earlier one. */
   readonly skippedPairs: number;
+  /** The pairs of different routes that have a decided race. */
+  readonly routePairs: number;
+  /** The pairs of routes that share a table and have no race, because of a limit or because they do not work on one row. */
+  readonly unracedRoutePairs: number;
 };
 
 export type ScanVerdict = "broken" | "differs" | "bounded" | "good" | "undecided";
@@ -57,10 +63,15 @@ export type ScannedRace = {
   readonly notes: readonly string[];
   /** Whether a request with the same route and statements had this verdict, so that a finding is already reported. */
   readonly isDuplicate?: boolean | undefined;
+  /** Whether the second request was given the ids of the first, and usually its login. */
+  readonly isPairedByTable?: boolean;
+  /** Whether the servers were restarted for every interleaving, to clear a rate limit. */
+  readonly needsRestart?: boolean;
 };
 
 export type RacedRequest = SentRequest &
-  Routes & {
+  Routes &
+  Pick<TouchedRows, "changes"> & {
     readonly kind: string;
     readonly status: number;
     readonly recordedAt: number;
@@ -72,9 +83,29 @@ export function formatNumbers(requests: readonly { readonly number: number }[]):
   return [...new Set(requests.map(({ number }) => `#${number}`))].join("+");
 }
 
+/** Names the requests of a race, as in `3 POST /cart and 4 POST /checkout`. */
+export function formatRequests([first, second]: ScannedRace["requests"]): string {
+  const format = (request: typeof first) =>
+    `#${request.number} ${request.label}${formatOperation(request)}`;
+  return `${format(first)} ${first === second ? "twice" : `and ${format(second)}`}`;
+}
+
 /** Names a race by its printed routes, as in `POST /cart and POST /orders/:id/pay`. */
 export function formatShownRoutes([first, second]: ScannedRace["requests"]): string {
   return `${first.shownRoute} ${first.number === second.number ? "twice" : `and ${second.shownRoute}`}`;
+}
+
+/** Names two different routes, in the same way for either order. Returns `undefined` for requests on one route. */
+export function formatRoutePair(
+  requests: readonly Pick<Routes, "shownRoute">[],
+): string | undefined {
+  const routes = [...new Set(requests.map(({ shownRoute }) => shownRoute))].sort();
+  return routes.length > 1 ? routes.join(" and ") : undefined;
+}
+
+/** Lists the pairs of different routes that have one of the races. */
+export function listRoutePairs(races: readonly ScannedRace[]): ReadonlySet<string> {
+  return new Set(races.flatMap(({ requests }) => formatRoutePair(requests) ?? []));
 }
 
 export function isFinding({ verdict, isDuplicate }: ScannedRace): boolean {

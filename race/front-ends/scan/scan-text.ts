@@ -11,17 +11,18 @@ import {
 } from "../../result/text/text.ts";
 import { formatUncompared } from "../../result/text/verdict-text.ts";
 import { urlVariable } from "../applications/environment.ts";
-import { type Bug, listBugs } from "./bugs.ts";
-import { formatRequests } from "./race-requests.ts";
+import { type Bug, isHarmlessRepeat, isOverlappingRead, listBugs } from "./bugs.ts";
 import { createOutputHider } from "./redact.ts";
 import {
   formatNumbers,
+  formatRequests,
   formatShownRoutes,
+  listRoutePairs,
   type ScannedRace,
   type ScanResult,
   type ScanVerdict,
 } from "./scan-result.ts";
-import { formatList } from "./unraced-notes.ts";
+import { formatByRoute, formatList } from "./unraced-notes.ts";
 
 export type ScanTextOptions = ReportOptions & {
   readonly width: number;
@@ -49,19 +50,23 @@ export function renderRaceLine({ verdict, requests, runs, reason, result }: Scan
 
 /** Renders what follows the lines of the races: each bug, the notes, the counts, and one line for each bug and gap. */
 export function renderScanText(scan: ScanResult, options: ScanTextOptions): string {
-  const bugs = listBugs(scan, options.isStrict);
+  const all = listBugs(scan, options.isStrict);
+  // With --strict, every finding fails the scan, and so needs its explanation.
+  const isBrief = !options.isStrict && !options.isFullTrace;
+  const repeats = isBrief ? all.filter(isHarmlessRepeat) : [];
+  const bugs = all.filter((bug) => !repeats.includes(bug));
   const traceHint =
     bugs.length === 0 || options.isFullTrace
       ? ""
       : "\nFor every step of an interleaving, pass --report or --full-trace, or race a file of --save.\n";
   return [
-    ...bugs.map((bug) => renderBug(bug, options)),
+    ...bugs.map((bug) => (isBrief && isOverlappingRead(bug) ? "" : renderBug(bug, options))),
     traceHint,
     renderNotes([...groupNotes(scan.races.map(collectNotes)), ...scan.notes]),
     renderLeftOut(scan),
     options.saved,
     renderCounts(scan),
-    renderSummary(scan, bugs),
+    renderSummary(scan, bugs, repeats),
   ].join("");
 }
 
@@ -123,28 +128,35 @@ export function groupNotes(races: readonly NotedRace[]): readonly string[] {
   );
 }
 
-function renderLeftOut({ leftOut }: ScanResult): string {
-  const lines = leftOut.flatMap(({ number, shownRoute, reason, mayHaveWritten }) =>
-    mayHaveWritten ? [] : `  #${number} ${shownRoute}: ${reason}\n`,
+/** Lists the left-out requests that may have written, unless another request on their route was raced. */
+function listUnraced({ leftOut, races }: ScanResult): ScanResult["leftOut"] {
+  const raced = new Set(
+    races.flatMap(({ requests }) => requests.map(({ shownRoute }) => shownRoute)),
   );
+  return leftOut.filter(
+    ({ shownRoute, mayHaveWritten }) => mayHaveWritten && !raced.has(shownRoute),
+  );
+}
+
+function renderLeftOut(scan: ScanResult): string {
+  const unraced = listUnraced(scan);
+  const lines = scan.leftOut
+    .filter((request) => !unraced.includes(request))
+    .map(({ number, shownRoute, reason }) => `  #${number} ${shownRoute}: ${reason}\n`);
   return lines.length === 0 ? "" : `\nLeft out:\n${lines.join("")}`;
 }
 
 /** Renders the last lines: the writing requests that were not raced, the undecided races, and the bugs. */
-function renderSummary(
-  { races, leftOut, isInterrupted }: ScanResult,
-  bugs: readonly Bug[],
-): string {
+function renderSummary(scan: ScanResult, bugs: readonly Bug[], repeats: readonly Bug[]): string {
+  const { races, isInterrupted } = scan;
   const format = (label: string, text: string, numbers: readonly string[]) =>
     `${label.padEnd(labelWidth)}${text} (${formatList(numbers)})\n`;
   const gaps = [
-    ...leftOut
-      .filter(({ mayHaveWritten }) => mayHaveWritten)
-      .map((request) => ({
-        label: "not raced",
-        text: `${request.shownRoute}: ${request.reason}`,
-        requests: [request],
-      })),
+    ...listUnraced(scan).map((request) => ({
+      label: "not raced",
+      text: `${request.shownRoute}: ${request.reason}`,
+      requests: [request],
+    })),
     ...races
       .filter(({ verdict }) => verdict === "undecided")
       .map(({ requests }) => ({
@@ -168,6 +180,7 @@ function renderSummary(
         [bug, ...bug.others].map(({ requests }) => formatNumbers(requests)),
       ),
     ),
+    ...renderRepeats(repeats),
     ...(isInterrupted
       ? [
           `${"INCOMPLETE".padEnd(labelWidth)}The scan was interrupted, and its other races did not run.\n`,
@@ -175,6 +188,38 @@ function renderSummary(
       : []),
   ];
   return lines.length === 0 ? "" : `\n${lines.join("")}`;
+}
+
+function renderRepeats(repeats: readonly Bug[]): readonly string[] {
+  if (repeats.length === 0) return [];
+  const requests = repeats
+    .flatMap((bug) => [bug, ...bug.others])
+    .map(({ requests }) => requests[0]);
+  return [
+    `${verdictLabels.differs.padEnd(labelWidth)}${formatByRoute(requests)}: sent twice, both are accepted and the data is right. That is harmless unless the response grants something.\n`,
+  ];
+}
+
+/** Says how many pairs of different routes were raced, because a scan without any can miss the most common bugs. */
+function formatRoutePairs({
+  races,
+  counts: { routePairs, unracedRoutePairs },
+}: ScanResult): string {
+  const writingCount = listRoutePairs(
+    races.filter(
+      ({ requests, verdict }) =>
+        verdict !== "undecided" && requests.every(({ ownTables }) => ownTables.length > 0),
+    ),
+  ).size;
+  const writing =
+    writingCount === routePairs ? "" : `, ${writingCount} of them with two writing routes`;
+  const raced =
+    routePairs === 0
+      ? "No pair of different routes was raced, so a race between two routes would not be found."
+      : `${formatCount(routePairs, "pair")} of different routes raced${writing}.`;
+  return unracedRoutePairs === 0
+    ? raced
+    : `${raced} ${formatCount(unracedRoutePairs, "pair")} on a shared table not raced.`;
 }
 
 export function renderCounts(scan: ScanResult): string {
@@ -187,6 +232,7 @@ export function renderCounts(scan: ScanResult): string {
   const lines = [
     `${formatCount(recorded, "request")} recorded: ${raced} raced, ${leftOut.length} left out, ${repeated} repeated an earlier one, ${readOnly} wrote nothing.`,
     `${formatCount(races.length, "race")}${races.length === 0 ? "" : ": "}${verdicts.join(", ")}.`,
+    formatRoutePairs(scan),
     ...(leftOut.some(({ mayHaveWritten }) => mayHaveWritten)
       ? ["A request that may have written was not raced. With --strict, that fails the scan."]
       : []),

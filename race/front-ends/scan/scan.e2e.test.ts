@@ -83,7 +83,7 @@ test("a scan races each distinct request that wrote from the state before it, al
   expect(out).toContain('#1: The rule "select count(*) > 0 from files" was not checked');
   expect(out).toContain("not raced    GET /reset: it truncates or recreates a table");
   expect(out).toContain("not raced    GET /note: it changes the schema (#9)");
-  expect(out).toContain("were not raced against themselves: GET /borrow (#7).");
+  expect(out).not.toMatch(/not raced.*\/borrow/);
   expect(out).toContain(
     "9 requests recorded: 5 raced, 2 left out, 1 repeated an earlier one, 1 wrote nothing.",
   );
@@ -93,10 +93,21 @@ test("a scan races each distinct request that wrote from the state before it, al
 
 test("a scan exits with 0 if only a status differs, as after a repeated delete or a reported conflict", async () => {
   const { status, races, out } = await scan(runSteps("/close/kim", "/bonus/lee"));
-  expect(races).toEqual(["differs #1 GET /close/kim twice", "differs #2 GET /bonus/lee twice"]);
-  expect(out).toContain("ends with HTTP 200 instead of HTTP 404");
+  expect(races).toEqual([
+    "differs #1 GET /close/kim twice",
+    "differs #2 GET /bonus/lee twice",
+    "bounded #1 GET /close/kim and #2 GET /bonus/kim",
+  ]);
+  expect(out).toMatch(/\ndiffers +GET \/close\/:id \(#1\): sent twice, both are accepted/);
+  expect(out).toContain("#2 GET /bonus/lee twice: another response");
   expect(out).not.toContain("BROKEN");
   expect(status).toBe(0);
+});
+
+test("a route is not listed as not raced if another of its requests was raced", async () => {
+  const { out } = await scan(runSteps("/note", "/note"));
+  expect(out).toContain("Left out:\n  #1 GET /note: it changes the schema");
+  expect(out).not.toMatch(/^not raced/m);
 });
 
 test("a rejected request is raced against the write that caused the rejection, even on another route and before other writes", async () => {
@@ -192,11 +203,13 @@ if (includesNightly) {
     expect(out).toContain("Expiry times in the starting state were postponed");
   });
 
-  test("a race that uses up a rate limit is not decided, unless --restart clears the limit", async () => {
-    expect((await scan(runSteps("/limited/kim"))).out).toMatch(/not decided.*\n.*429/);
-    const { races } = await scan(runSteps("/limited/kim"), { restart: true });
-    expect(races).toEqual(["good #1 GET /limited/kim twice"]);
-  });
+  test.for([false, true])(
+    "a race that uses up a rate limit is decided, with restart: %s",
+    async (restart) => {
+      const { races } = await scan(runSteps("/limited/kim"), { restart });
+      expect(races).toEqual(["good #1 GET /limited/kim twice"]);
+    },
+  );
 
   test("the last request that a limit allows is raced against the first that it rejects", async () => {
     const { races } = await scan(runSteps("/join/ana", "/join/ben", "/join/eve"));
@@ -208,7 +221,7 @@ if (includesNightly) {
   test("a status that differs for the first and the last of the same requests is explained once", async () => {
     const { races, out } = await scan(runSteps("/close/kim", "/close/lee"));
     expect(races).toEqual(["differs #1 GET /close/kim twice", "differs #2 GET /close/lee twice"]);
-    expect(out.match(/^#\d GET .* twice(?=: )/gm)).toEqual(["#1 GET /close/kim twice"]);
+    expect(out.match(/.+(?=: sent twice)/g)).toEqual(["differs      GET /close/:id (#1)"]);
   });
 
   test("a passing race names a serialization failure that the application did not retry", async () => {

@@ -8,27 +8,24 @@ import {
   type ScannedRequest,
   triedPartnersMax,
 } from "./choose-races.ts";
+import type { RequestPair } from "./race-requests.ts";
+import { formatRoutePair, type RacedRequest } from "./scan-result.ts";
+import { tablePairsMax, triedTablePairsMax } from "./table-pairs.ts";
 
 /** How many requests or pairs a note lists. */
 const listedMax = 10;
 
 /** Names the routes that were expected to write. Their write may have come during a later request, or after the last. */
 export function getNoWriteNote(requests: readonly ScannedRequest[]): readonly string[] {
+  const writing = new Set(requests.flatMap((each) => (each.hasWritten ? each.shownRoute : [])));
   const routes = requests.flatMap((request) => {
-    const { hasWritten, status, shownRoute } = request;
+    const { status, shownRoute } = request;
     const isExpected = status === 202 || !hasSafeMethod(request);
-    return isExpected && status < 400 && !hasWritten ? shownRoute : [];
+    return isExpected && status < 400 && !writing.has(shownRoute) ? shownRoute : [];
   });
   if (routes.length === 0) return [];
   return [
     `These requests succeeded without a write, and were not raced against themselves: ${[...new Set(routes)].join(", ")}. If one writes in a background job, run the job inline.`,
-  ];
-}
-
-export function getRepeatNote(repeats: readonly ScannedRequest[]): readonly string[] {
-  if (repeats.length === 0) return [];
-  return [
-    `These requests repeat the route and statements of a raced one, and were not raced against themselves: ${formatByRoute(repeats)}.`,
   ];
 }
 
@@ -55,10 +52,24 @@ export function getUntriedNote(pairs: readonly string[]): readonly string[] {
   ];
 }
 
-function formatByRoute(requests: readonly ScannedRequest[]): string {
-  const routes = [...new Set(requests.map(({ route }) => route))].map((name) => {
-    const onRoute = requests.filter(({ route }) => route === name);
-    return `${onRoute[0]?.shownRoute} (${formatList(onRoute.map(({ number }) => `#${number}`))})`;
+export function getTablePairNotes(
+  unfit: readonly RequestPair[],
+  surplus: readonly RequestPair[],
+): readonly string[] {
+  const format = (pairs: readonly RequestPair[]) =>
+    formatList([...new Set(pairs.flatMap((pair) => formatRoutePair(pair) ?? []))]);
+  return [
+    unfit.length > 0 &&
+      `These routes share a table, but were not raced, because no state was found in which both work on one row: ${format(unfit)}. To race a pair, send both for one row in the scan command.`,
+    surplus.length > 0 &&
+      `These routes were not raced, because a table gets at most ${tablePairsMax} pairs, in ${triedTablePairsMax} attempts: ${format(surplus)}. To race a pair, send both for one row in the scan command.`,
+  ].filter((note) => note !== false);
+}
+
+export function formatByRoute(requests: readonly RacedRequest[]): string {
+  const routes = [...new Set(requests.map(({ shownRoute }) => shownRoute))].map((name) => {
+    const onRoute = requests.filter(({ shownRoute }) => shownRoute === name);
+    return `${name} (${formatList(onRoute.map(({ number }) => `#${number}`))})`;
   });
   return routes.join(", ");
 }

@@ -10,7 +10,7 @@ import { diagnose, diagnoseRace } from "./diagnose.ts";
 import type { Anomaly } from "./types.ts";
 
 const readRepositoryFile = (path: string) =>
-  readFileSync(new URL(`../../../../${path}`, import.meta.url), "utf8");
+  readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
 const loadRace = (run: string) =>
   decodeResult(readRepositoryFile(`accepted/race/${run}/race.json`));
 

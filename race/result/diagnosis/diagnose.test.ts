@@ -262,6 +262,19 @@ test("the result describes the rule's table if the conflict's table ends as in a
   expect(diagnoseRace(race)?.difference?.description).toBe("u has 2 rows");
 });
 
+test.for([
+  ["an update", "update t set m = /*n*/0 where id = 2;"],
+  ["an insert", "insert into u (k) values (/*n*/0);"],
+])("the diagnosis cites %s that writes the differing column", async ([, write = ""]) => {
+  const { race } = await runRace({
+    setup: "update t set n = 5; alter table t add a int, add b int;",
+    ana: `${read} update t set n = 0 where id = 1; ${write}`,
+    ben: "update t set n = n - 1, a = 1, b = 1 where id = 1 and n > 0;",
+  });
+  const texts = diagnoseRace(race)?.statements.map(({ text }) => text);
+  expect(texts).toContainEqual(expect.stringContaining(write.slice(0, 14)));
+});
+
 test("with --first, a long trace has the lines of the conflict, and folds the statements on each call's own row", async () => {
   const ownWork = "update t set m = m + 1 where id = @;\nselect m from t where id = @;\n".repeat(4);
   const { race, sources } = await runRace(

@@ -7,6 +7,7 @@ import {
   analyzeFailure,
   type FailureAnalysis,
   type Finding,
+  type FindingPart,
   getKey,
   toParts,
   toPlainPart,
@@ -20,7 +21,7 @@ import { findLockWaits } from "./lock-waits.ts";
 import { findStateDifference } from "./state-difference.ts";
 import type { Diagnosis } from "./types.ts";
 import { isSameFailure } from "./window.ts";
-import { mayAffect, mayShareRow } from "./writes.ts";
+import { listWrittenColumns, mayAffect, mayShareRow } from "./writes.ts";
 
 /** The most statements in a diagnosis. The others appear only in the trace. */
 const statementsMax = 4;
@@ -46,21 +47,28 @@ export function diagnose(analysis: FailureAnalysis): Diagnosis {
   const finding = sameFailure ? noFinding : findConflict(analysis);
   const window = sameFailure ? undefined : analysis.window;
   const trace = (exchange: TracedExchange) => toTracedStatement(race, exchanges, exchange);
-  const statements = finding.parts
+  // A transaction that an error rolls back changes the final state for that reason alone, and so does a refused request.
+  const difference =
+    sameFailure || hasError(outcome) || getFailureKind(outcome) === "response"
+      ? undefined
+      : findStateDifference(analysis, finding);
+  const parts = finding.parts
     .filter(([exchange], index, all) => all.findIndex(([other]) => other === exchange) === index)
-    .slice(0, statementsMax)
-    .map(([exchange, role]) => ({ ...trace(exchange), role }));
+    .slice(0, statementsMax);
+  const statements = addColumnWrite(parts, analysis, difference).map(([exchange, role]) => ({
+    ...trace(exchange),
+    role,
+  }));
   return {
     anomaly: finding.anomaly,
     tables: [...new Set(finding.tables)].map((table) => race.tables[table]?.name ?? ""),
     key: finding.key ?? [],
     statements: statements.sort((one, other) => one.step - other.step),
     staleReads: (finding.staleReads ?? []).map(trace),
-    // A transaction that an error rolls back changes the final state for that reason alone, and so does a refused request.
-    difference:
-      sameFailure || hasError(outcome) || getFailureKind(outcome) === "response"
-        ? undefined
-        : findStateDifference(analysis, finding),
+    difference: difference && {
+      description: difference.description,
+      serialValues: difference.serialValues,
+    },
     window: window && {
       call: getName(window.call),
       others: window.others.map(getName),
@@ -69,6 +77,26 @@ export function diagnose(analysis: FailureAnalysis): Diagnosis {
     },
     failingSerialOrder: failingSerial?.order.map(getName),
   };
+}
+
+/** Adds the last write of the column that differs from the serial orders, unless a part writes that column. */
+function addColumnWrite(
+  parts: readonly FindingPart[],
+  { race, outcome, writes }: FailureAnalysis,
+  difference: ReturnType<typeof findStateDifference>,
+): readonly FindingPart[] {
+  const [closest] = outcome.violation?.closest?.differences ?? [];
+  const isDiffering = (table: number, column: number) =>
+    difference === undefined
+      ? closest?.subject === `${race.tables[table]?.name}.${race.tables[table]?.columns[column]}`
+      : difference.table === table && difference.column === column;
+  const causes = writes.filter((write) =>
+    listWrittenColumns(write).some((column) => isDiffering(write.table, column)),
+  );
+  const last = causes.at(-1);
+  const isCited = causes.some((write) => parts.some(([exchange]) => exchange === write.exchange));
+  if (last === undefined || isCited || parts.length === 0) return parts;
+  return [...parts.slice(0, statementsMax - 1), toWritePart(last)];
 }
 
 function findConflict(analysis: FailureAnalysis): Finding {

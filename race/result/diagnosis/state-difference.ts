@@ -11,6 +11,8 @@ import type { StateDifference } from "./types.ts";
 /** A property of a table's final rows. */
 type Measure = {
   readonly table: number;
+  /** Absent from the number of rows. */
+  readonly column?: number | undefined;
   readonly read: (rows: readonly Row[]) => string;
   readonly describe: (value: string) => string;
 };
@@ -25,7 +27,7 @@ const changesMax = 20;
 export function findStateDifference(
   { race, outcome, steps, serial, keys }: FailureAnalysis,
   { tables, lostColumns = [] }: Finding,
-): StateDifference | undefined {
+): (StateDifference & Pick<Measure, "table" | "column">) | undefined {
   if (!serial.isComplete) return undefined;
   const initial = getCommittedTables(race, race.initial);
   const getFinalRows = (execution: Pick<Execution, "steps">, table: number) =>
@@ -51,12 +53,14 @@ export function findStateDifference(
           ).map((measure) => ({ ...measure, table }));
     },
   );
-  for (const { table, read, describe } of measures) {
+  for (const { table, column, read, describe } of measures) {
     const value = read(getFinalRows({ steps }, table));
     const serialValues = serial.executions.map((execution) => read(getFinalRows(execution, table)));
     if (serialValues.includes(value)) continue;
     const format = distinguish([value, ...serialValues], truncateValue, String);
     return {
+      table,
+      column,
       description: describe(format(value)),
       serialValues: [...new Set(serialValues)].map(format),
     };
@@ -86,6 +90,7 @@ function listMeasures(
     })
     .filter(({ after, column }) => after[column] === null || typeof after[column] === "string");
   const values = cells.map(({ before, column }) => ({
+    column,
     read: (rows: readonly Row[]) => {
       const change = getChanges(rows).find((next) => isEqual(next.before, before));
       const row = change === undefined ? before : change.after;
@@ -95,6 +100,7 @@ function listMeasures(
   }));
   const countRows = (count: string) => `${name} has ${formatCount(Number(count), "row")}`;
   const counts = cells.map(({ after, column }) => ({
+    column,
     read: (rows: readonly Row[]) =>
       String(rows.filter((row) => row[column] === after[column]).length),
     describe: (count: string) =>

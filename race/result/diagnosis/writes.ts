@@ -3,7 +3,13 @@ import { getCommittedTables, type ResolvedStep } from "@receipts/formats/solver/
 import { mayIntersect, mayMatch, type Row } from "../../sql/conditions.ts";
 import type { TableReference } from "../../sql/statement-access.ts";
 import { getErrorCode, getWrittenRowCount, type TracedExchange } from "./exchanges.ts";
-import { getVersions, haveCommonRow, listRowChanges, type RowChange } from "./row-changes.ts";
+import {
+  getChangedColumns,
+  getVersions,
+  haveCommonRow,
+  listRowChanges,
+  type RowChange,
+} from "./row-changes.ts";
 
 /** The effect of a committed statement on one table. */
 export type Write = {
@@ -61,6 +67,14 @@ export function listWrites(
     }),
   );
   return [...named, ...unnamed].sort((one, other) => one.exchange.step - other.exchange.step);
+}
+
+/** The statements of a transaction share their changes to a row, so the text of an update decides. */
+export function listWrittenColumns({ reference, changes }: Write): readonly number[] {
+  if (reference?.action === "update") return reference.assignedColumns;
+  return changes.flatMap((change) =>
+    change.before === undefined ? [...(change.after?.keys() ?? [])] : getChangedColumns(change),
+  );
 }
 
 /** Returns whether a write may affect the rows that a reference selects. */
