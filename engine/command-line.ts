@@ -281,9 +281,10 @@ export const auditEntry = {
   name: "audit",
   description:
     "check every file of a published copy against its digest, and its figures against the outputs",
-  examples: ["https://example.org/", "public --rerun"],
+  examples: ["https://example.org/", "public --rerun", "https://example.org/ --against dist"],
   details: `
-A rerun is incomplete if nothing was rerun, an input is withheld, or this machine lacks a program or library.`,
+A rerun is incomplete if nothing was rerun, an input is withheld, or this machine lacks a program or library.
+A comparison with a rebuild is incomplete if a run was unavailable, or if files differ and so do the commit, settings or Node.`,
   exitCodes: "0 clean; 1 problems were found; 2 the audit could not run or is incomplete",
   operands: { place: { valueName: "location", description: "the directory or URL of the copy" } },
   flags: {
@@ -293,6 +294,10 @@ A rerun is incomplete if nothing was rerun, an input is withheld, or this machin
     "allow-partial": {
       description:
         "with --rerun, only list the runs that cannot be repeated, instead of exiting with 2",
+    },
+    against: {
+      valueName: "directory",
+      description: "also compare every file with this directory, which you built from the sources",
     },
     manifest: {
       valueName: "sha256",

@@ -114,7 +114,9 @@ describe("a new project", () => {
     expect((await receipts("publish", "site")).status).toBe(0);
     const auditor = path.join(folder, "site", "audit.mjs");
     expect(spawnSync(process.execPath, [auditor]).status).toBe(0);
-    expect((await receipts("audit", "site", "--rerun")).output).toContain("same     cities/people");
+    expect((await receipts("audit", "site", "--rerun")).output).toContain(
+      "reproduced cities/people",
+    );
     write("site/artifacts/cities/people/people.json", "{}");
     expect(spawnSync(process.execPath, [auditor]).status).toBe(1);
   });

@@ -337,7 +337,7 @@ test("the command verifies published and local bundles, and reports invalid opti
   const trusting = ["--repository", signer.repository, "--trusted-root", rootFile];
   const bundle = path.join(site, "attestations/provenance.sigstore.json");
   const clean = command(...trusting, "--bundle", bundle);
-  expect(clean.output).toMatch(/signed: https:\/\/slsa\.dev.*\n(.*\n)*clean\n$/);
+  expect(clean.output).toMatch(/^clean: .*you trust\n(.*\n)*signed: https:\/\/slsa\.dev/m);
   expect(clean.status).toBe(0);
   const missing = command(...trusting, "--bundle", path.join(scratch, "none.json"));
   expect(missing).toMatchObject({ status: 1, output: expect.stringContaining("is missing") });

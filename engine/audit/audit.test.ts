@@ -369,10 +369,10 @@ describe("a file outside the manifest that is changed together with its listed d
     const byManifest = await audit(copy, { manifest: getDigest("deploy-manifest.json") });
     expect(byManifest).toMatchObject({ status: 0, trusted: "manifest" });
     const lines = auditText(byManifest).split("\n");
-    expect(lines.slice(0, 4).join("\n")).toMatch(
+    expect(lines.join("\n")).toMatch(
       /deploy-manifest\.json sha256 [0-9a-f]{64}: covers 8 input and output files, but no pages\n.*\nWarning: the manifest digest does not cover HTML pages/,
     );
-    expect(lines.at(-2)).toMatch(/^clean: inputs and outputs match the trusted manifest/);
+    expect(lines[0]).toMatch(/^clean: inputs and outputs match the trusted manifest/);
 
     const byExecution = await audit(copy, { execution: getDigest("execution.json") });
     expect(byExecution.problems).toMatchObject([{ kind: "changed", name: "execution.json" }]);
@@ -395,7 +395,7 @@ describe("a file outside the manifest that is changed together with its listed d
   test("an unmodified copy is clean against a trusted digest of execution.json", async () => {
     const report = await audit(await folderPlace(site), { execution: getDigest("execution.json") });
     expect(report.status).toBe(0);
-    expect(auditText(report)).toMatch(/\nclean\n$/);
+    expect(auditText(report)).toMatch(/^clean: every file matches a digest that you trust\n/);
     expect(report.notChecked.map(({ gap }) => gap)).toEqual([
       "signature",
       "rerun",

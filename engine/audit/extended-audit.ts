@@ -16,6 +16,9 @@ import { loadPrograms, type ProgramSet, type RunProvider } from "../runs/program
 import { findToolChanges } from "../runs/programs/tools.ts";
 import { type Requirements, UnavailableError } from "../runs/requirements.ts";
 import { createProblem } from "./published-copy.ts";
+import { compareWithRebuild } from "./rebuild/compare-rebuild.ts";
+import { rememberDigests } from "./rebuild/digested-copy.ts";
+import { openRebuild } from "./rebuild/rebuild.ts";
 import { findUnpublishedRequirement, rerunPublished } from "./rerun-published.ts";
 import { checkSignatures, type SignatureOptions } from "./signatures.ts";
 import { readOrReport } from "./standalone/copy.ts";
@@ -49,6 +52,8 @@ export type ExtendedAuditOptions = {
   readonly rerun: boolean;
   /** Runs that cannot be repeated are only listed, and do not make the audit incomplete. */
   readonly allowPartial?: boolean;
+  /** A directory with the reviewer's build of the site, which the copy must match. */
+  readonly against?: string | undefined;
   readonly digests: TrustedDigests;
   /** The required signer. If undefined, no signature is verified. */
   readonly signatures: SignatureOptions | undefined;
@@ -56,15 +61,22 @@ export type ExtendedAuditOptions = {
   readonly log: (line: string) => void;
 };
 
-/** Audits a copy as `audit.mjs` does, with the project's own checks and, on request, signatures and a rerun. */
+/** Audits a copy as `audit.mjs` does, with the project's own checks and, on request, signatures, a rerun and a rebuild. */
 export async function runExtendedAudit(
   start: PublishedCopy,
   options: ExtendedAuditOptions,
 ): Promise<AuditReport> {
-  const copy = await openSite(start);
+  if (options.against === undefined) return auditCopy(await openSite(start), options);
+  const rebuild = await openRebuild(options.against);
+  const copy = rememberDigests(await openSite(start));
+  const report = await auditCopy(copy, options);
+  return report.manifest === null ? report : compareWithRebuild(copy, rebuild, report);
+}
+
+async function auditCopy(copy: PublishedCopy, options: ExtendedAuditOptions): Promise<AuditReport> {
   const { digests, rerun, allowPartial = false } = options;
   const signed = await auditSigned(copy, digests, options.signatures);
-  const report = rerun ? { ...signed, reran: 0 } : signed;
+  const report = rerun ? { ...signed, reran: 0, reproduced: 0 } : signed;
   if (report.manifest === null) return report;
   const manifest = await readPublishedManifest(copy);
   if ("kind" in manifest) {
@@ -76,15 +88,26 @@ export async function runExtendedAudit(
     const findings = await auditRuns({ copy, manifest, scratch }, options);
     const isAllRecorded = manifest.runs.length > 0 && manifest.runs.every((run) => run.recorded);
     const shortfall = rerun && !allowPartial && !isAllRecorded ? findRerunShortfall(findings) : [];
-    const problems = [...report.problems, ...findings.problems, ...shortfall];
-    const closedGaps: readonly Gap[] = [
-      ...options.checks.map(({ gap }) => gap),
-      ...(rerun ? (["rerun"] as const) : []),
+    const problems = [
+      ...report.problems,
+      ...findings.checked,
+      ...[...findings.problems, ...shortfall].map((each) => ({
+        ...each,
+        level: "reruns" as const,
+      })),
     ];
+    const verified = options.checks.map(({ gap }) => gap);
+    const closedGaps: readonly Gap[] = [...verified, ...(rerun ? (["rerun"] as const) : [])];
     const notChecked = report.notChecked.filter(({ gap }) => !closedGaps.includes(gap));
     notChecked.push(...findings.notChecked);
-    const count = rerun ? { reran: findings.reran } : {};
-    return { ...report, ...count, problems, notChecked, status: statusOf(problems) };
+    return {
+      ...report,
+      ...(rerun && { reran: findings.reran, reproduced: findings.reproduced }),
+      ...(verified.length > 0 && findings.checked.length === 0 && { verified }),
+      problems,
+      notChecked,
+      status: statusOf(problems),
+    };
   } finally {
     await rm(scratch, { recursive: true, force: true });
   }
@@ -139,23 +162,31 @@ type AuditedCopy = {
   readonly scratch: string;
 };
 
-/** The findings of the checks and the rerun, for one run or for all. */
+/** The findings of the rerun, for one run or for all. */
 type RunFindings = {
   readonly problems: readonly Problem[];
   readonly notChecked: readonly NotChecked[];
   /** The number of runs that were executed. */
   readonly reran: number;
+  /** The number of runs whose outputs matched. */
+  readonly reproduced: number;
   /** The number of runs that this machine could not execute, although another might. */
   readonly unavailable: number;
 };
 
-const noFindings: RunFindings = { problems: [], notChecked: [], reran: 0, unavailable: 0 };
+const noFindings: RunFindings = {
+  problems: [],
+  notChecked: [],
+  reran: 0,
+  reproduced: 0,
+  unavailable: 0,
+};
 
 /** Runs the project's checks and the optional rerun for each run, in separate directories. */
 async function auditRuns(
   audited: AuditedCopy,
   options: ExtendedAuditOptions,
-): Promise<RunFindings> {
+): Promise<RunFindings & { readonly checked: readonly Problem[] }> {
   const { copy, manifest, scratch } = audited;
   const { rerun, provider, checks } = options;
   const programs = await loadPrograms(
@@ -178,9 +209,11 @@ async function auditRuns(
   }).finally(requirements.close);
   const all = manifest.runs.flatMap((run) => reruns.get(run) ?? []);
   return {
-    problems: [...checked, ...all.flatMap(({ problems }) => problems)].sort(byName),
+    checked: checked.sort(byName),
+    problems: all.flatMap(({ problems }) => problems).sort(byName),
     notChecked: all.flatMap(({ notChecked }) => notChecked),
     reran: all.reduce((sum, { reran }) => sum + reran, 0),
+    reproduced: all.reduce((sum, { reproduced }) => sum + reproduced, 0),
     unavailable: all.reduce((sum, { unavailable }) => sum + unavailable, 0),
   };
 }
@@ -200,13 +233,13 @@ async function auditRerun(
     notChecked: [{ gap: "rerun", sentence: `Whether ${run.id} reproduces: ${reason}.` }],
   });
   if (run.recorded) {
-    log(`recorded ${run.id}`);
+    log(`recorded   ${run.id}`);
     // "Not checked" lists recorded runs in every audit.
     return noFindings;
   }
   const withheld = run.materials.filter(isWithheld).map(({ name }) => name);
   if (withheld.length > 0) {
-    log(`withheld ${run.id}`);
+    log(`withheld   ${run.id}`);
     // "Not checked" lists withheld inputs in every audit.
     if (allowPartial) return noFindings;
     const message = `${run.id} was not rerun: the publisher withheld ${withheld.join(", ")}. ${partialAdvice}`;
@@ -219,11 +252,14 @@ async function auditRerun(
     const directory = path.join(scratch, "sources", encodeURIComponent(run.id));
     const means = { program: programs.get(run), directory, requirements };
     const { isExecuted, problems, isClose = false } = await rerunPublished(copy, run, means);
-    log(`${formatOutcome(problems, isClose).padEnd(8)} ${run.id}`);
+    log(
+      `${formatOutcome(problems).padEnd(10)} ${run.id}${isClose && problems.length === 0 ? " (not byte for byte)" : ""}`,
+    );
     return {
       ...noFindings,
       problems: problems.map((each) => withToolChanges(each, run)),
       reran: Number(isExecuted),
+      reproduced: Number(isExecuted && problems.length === 0),
     };
   } catch (error) {
     if (!(error instanceof UnavailableError)) throw error;
@@ -231,9 +267,9 @@ async function auditRerun(
   }
 }
 
-function formatOutcome(problems: readonly Problem[], isClose: boolean): string {
-  if (problems.length === 0) return isClose ? "close" : "same";
-  return statusOf(problems) === 1 ? "NOT SAME" : "unknown";
+function formatOutcome(problems: readonly Problem[]): string {
+  if (problems.length === 0) return "reproduced";
+  return statusOf(problems) === 1 ? "DIFFERENT" : "unknown";
 }
 
 /** Returns the problem that makes a rerun incomplete: this machine skipped runs, or nothing was executed. */

@@ -38,7 +38,7 @@ test("a rerun is incomplete without a recorded library or program, and any other
     ["print(4)", 1, "rerun output differs"],
     ["1 / 0", 1, "ZeroDivisionError"],
     ["import unrecorded", 1, "No module named 'unrecorded'"],
-    ["raise SystemExit('No module named tides')", 1, "NOT SAME"],
+    ["raise SystemExit('No module named tides')", 1, "DIFFERENT"],
     [undefined, 2, "lacks tides (ModuleNotFoundError: No module named 'tides')"],
   ] as const) {
     if (code === undefined) fs.rmSync(library);
@@ -66,7 +66,7 @@ test("a rerun reports an identical PNG as the same, and one with other metadata 
   await added("art/dot", "draw");
   await acceptAll();
   await runReceipts(".", ["publish", "../site"]);
-  expect((await rerunSite()).stderr).toMatch(/^same /);
+  expect((await rerunSite()).stderr).toMatch(/^reproduced \S+\n/);
   draw("other");
-  expect((await rerunSite()).stderr).toMatch(/^close /);
+  expect((await rerunSite()).stderr).toMatch(/^reproduced \S+ \(not byte for byte\)/);
 });

@@ -53,19 +53,19 @@ async function auditRuns(names: readonly (keyof typeof kinds)[], ...flags: reado
 }
 
 test.for([
-  [["repeatable"], "reran 1 of 1", 0],
-  [["missing-program"], "reran 0 of 1", 2],
-  [["missing-program", "repeatable"], "reran 1 of 2", 2],
-  [["missing-server", "repeatable"], "reran 1 of 2", 2],
-  [["repeatable", "unpublished-libraries"], "reran 1 of 2", 0],
-  [["unpublished-libraries"], "reran 0 of 1", 2],
-  [["different", "missing-program"], "reran 1 of 2", 1],
-] as const)("audit --rerun of %j ends with %j and exits with %i", async ([names, count, code]) => {
+  [["repeatable"], "passed    1 of 1 run", 0],
+  [["missing-program"], "not done  0 of 1 run", 2],
+  [["missing-program", "repeatable"], "not done  1 of 2 runs", 2],
+  [["missing-server", "repeatable"], "not done  1 of 2 runs", 2],
+  [["repeatable", "unpublished-libraries"], "passed    1 of 2 runs", 0],
+  [["unpublished-libraries"], "not done  0 of 1 run", 2],
+  [["different", "missing-program"], "failed    0 of 2 runs", 1],
+] as const)("audit --rerun of %j reports %j and exits with %i", async ([names, count, code]) => {
   const { stdout, status } = await auditRuns(names, "--rerun");
-  expect(stdout.trimEnd().split("\n").at(-1)).toBe(count);
+  expect(stdout.split("\n")[2]).toBe(`  reruns   ${count} reproduced`);
   expect(status, stdout).toBe(code);
   expect(stdout.includes("--allow-partial")).toBe(code !== 0);
-  expect(stdout.includes("\nclean")).toBe(code === 0);
+  expect(stdout.startsWith("clean")).toBe(code === 0);
 });
 
 test.for([

@@ -9,6 +9,8 @@ import { loadProjectProvider, type RunProvider } from "../runs/programs/provider
 export type AuditOptions = {
   readonly rerun: boolean;
   readonly "allow-partial"?: boolean;
+  /** A directory with the reviewer's build of the site, which the copy must match. */
+  readonly against?: string | undefined;
   readonly manifest: string | undefined;
   readonly execution: string | undefined;
   readonly json: boolean;
@@ -46,6 +48,7 @@ export async function audit(location: string, options: AuditOptions): Promise<nu
       checks,
       rerun,
       allowPartial,
+      against: options.against,
       digests,
       signatures,
       log: printError,

@@ -164,7 +164,7 @@ test("an ignored input of a version 1 manifest reaches neither the published cop
   });
   expect(await runReceipts(root, ["audit", out, "--rerun", "--allow-partial"])).toMatchObject({
     status: 0,
-    output: expect.stringContaining("\nreran 0 of 1\n"),
+    output: expect.stringContaining("not done  0 of 1 run reproduced"),
   });
 
   git(root, "add", ".");

@@ -172,7 +172,9 @@ describe("a site with its copy in a subdirectory", () => {
 
   test("is rerun and saved through the site's address", async () => {
     await publishNested();
-    expect((await runReceipts(".", ["audit", "dist", "--rerun"])).output).toMatch(/^same +a\/b/m);
+    expect((await runReceipts(".", ["audit", "dist", "--rerun"])).output).toMatch(
+      /^reproduced a\/b/m,
+    );
     spawnSync(process.execPath, ["dist/x/proof/audit.mjs", "--save", "saved"]);
     expect(await auditAt("saved")).toMatchObject({ status: 0, pages: 2 });
   });
@@ -203,7 +205,7 @@ test("a generator's dotfile may be absent but not changed, and any other dotfile
     expect.stringContaining("dist/.well-known: warning"),
   ]);
   fs.rmSync("dist/.nojekyll");
-  expect(auditText(await auditAt("dist"))).toMatch(/^- \.nojekyll: .*^clean/ms);
+  expect(auditText(await auditAt("dist"))).toMatch(/^clean.*^- \.nojekyll: /ms);
   fs.rmSync("dist/.well-known/a");
   write("dist/.buildinfo", "2");
   expect((await auditAt("dist")).problems).toMatchObject([
@@ -221,7 +223,7 @@ test("a forged marker fails the audit, but is only named in an older copy", asyn
     "dist/execution.json",
     read("dist/execution.json").replace(/,\s*"checkedMarkers": true/, ""),
   );
-  expect(auditText(await auditAt("dist"))).toMatch(/^0 figures.* in index.html.*^clean/ms);
+  expect(auditText(await auditAt("dist"))).toMatch(/^clean.*^0 figures.* in index.html/ms);
 });
 
 const archive = (directory: string) => ({
@@ -333,7 +335,7 @@ test("a site passes with a colon in a file name, on a host that refuses to serve
     read: (name) =>
       name === "x/.htaccess" ? Promise.reject(new Error("HTTP 403")) : copy.read(name),
   });
-  expect(auditText(report)).toMatch(/^1 figure.*htaccess: this host does not serve.*^clean/ms);
+  expect(auditText(report)).toMatch(/^clean.*^1 figure.*htaccess: this host does not serve/ms);
 });
 
 const sentence = `We **now** have ${marker} [rows](a/1.md).\n`;

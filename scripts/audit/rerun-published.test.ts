@@ -70,9 +70,11 @@ function tamperWith(
 
 test("an untampered copy passes the audit, and the report does not list reruns or certificates as unchecked", async () => {
   const { directory, status, text, progressLines } = await publishAndAudit(genuineExecution);
-  expect(text).toMatch(/\nclean: .*\nreran 1 of 1\n$/);
-  expect(text).not.toMatch(/certificates|--rerun/);
-  expect(progressLines).toEqual(["same     admission/escrow"]);
+  expect(text).toMatch(
+    /^clean: .*\n.*; certificates verified\n {2}reruns +passed +1 of 1 run reproduced\n/,
+  );
+  expect(text).not.toMatch(/the certificates|--rerun/);
+  expect(progressLines).toEqual(["reproduced admission/escrow"]);
   expect(status).toBe(0);
   expect(runAuditScript(directory)).toMatchObject({ status: 0 });
 });

@@ -76,7 +76,7 @@ test("the generated workflows pin actions to the commits that this site's deploy
 test("the starter's workflow deploys a fresh clone under a base path, with working links at both widths", async () => {
   const host = await startHost();
   await runScript(starter, `git init --quiet; ${commit}`);
-  expect(await runWorkflow(starter, "receipts-pages.yml", host)).toMatch(/\nclean\n$/);
+  expect(await runWorkflow(starter, "receipts-pages.yml", host)).toMatch(/^clean: .* you trust$/m);
 
   const browser = await openBrowser();
   onTestFinished(() => browser.close());
@@ -106,7 +106,7 @@ test("the starter's pull request check passes in a fresh clone", async () => {
 
 test("another generator's site in a subdirectory deploys, and its workflows fail on an old live site or a changed result", async () => {
   const host = await startHost();
-  expect(await runWorkflow(existing, "receipts-pages.yml", host)).toMatch(/\nclean\n$/);
+  expect(await runWorkflow(existing, "receipts-pages.yml", host)).toMatch(/^clean: .* you trust$/m);
   expect(await (await fetch(host.url)).text()).toContain("7552");
 
   const staleHost = { ...host, served: mkdtempSync(path.join(scratch, "unserved-")) };

@@ -90,7 +90,7 @@ test("a post with a hyperfine result builds in a clone without hyperfine, and fa
   expect(post).toMatch(/Recorded on \d{4}-\d\d-\d\d\.\s*Machine: .+ cores/);
   expect(readText("receipts/runs/times/index.html")).not.toMatch(/reproduced/i);
   expect(expectSuccess(deploy("receipts audit dist --rerun"))).toContain(
-    "reran 1 of 2 (1 recorded)",
+    "1 of 2 runs reproduced (1 recorded)",
   );
 
   fs.appendFileSync(path.join(clone, "fast.sh"), "sleep 60\n");

@@ -127,7 +127,7 @@ test("the audit page's command reruns the published runs", async () => {
   for (const page of ["en/audit", "ja/audit"]) {
     const html = readSiteFile(`${page}/index.html`).toString();
     expect(html).toContain(
-      `reran ${runs.length - recorded} of ${runs.length} (${recorded} recorded)`,
+      `${runs.length - recorded} of ${runs.length} runs reproduced (${recorded} recorded)`,
     );
     expect(readNpxCommand(page)).toBe(readNpxCommand("en/audit"));
   }
@@ -144,8 +144,10 @@ test("the audit page's command reruns the published runs", async () => {
   const { output, status } = await runInCleanShell(command);
   // Only the nightly run includes the application, which an audit reruns only inside bubblewrap.
   const skippedCount = includesNightly && !hasBubblewrap("child processes") ? 1 : 0;
-  expect(output.trimEnd().split("\n").at(-1), output).toBe(
-    `reran ${runsByKind.size - skippedCount} of ${runsByKind.size}`,
+  expect(output).toMatch(
+    new RegExp(
+      `reruns .* ${runsByKind.size - skippedCount} of ${runsByKind.size} runs? reproduced`,
+    ),
   );
   expect(status, output).toBe(skippedCount === 0 ? 0 : 2);
 });

@@ -5,10 +5,10 @@ import { formatNames } from "./names.ts";
 import { type AuditReport, addProblem } from "./report.ts";
 
 /** A host of single-page applications answers this address, like any unknown one, with a fallback page. */
-const unknownAddress = "receipts-audit-no-such-page";
+export const unknownAddress = "receipts-audit-no-such-page";
 
 /** An error page has no address of its own. */
-const errorPage = /(?:^|\/)404\.html$/;
+export const errorPage = /(?:^|\/)404\.html$/;
 
 /**
  * Compares each intact page with the response at the address that readers open, such as `a/` for `a/index.html` and `a`

@@ -7,12 +7,17 @@ import { type AuditReport, addProblem } from "./report.ts";
 /** Directories in which every file must be listed. */
 export const ownDirectories = /^(artifacts|sources|schemas)\//;
 /** Signatures are made after the build, so no list includes them. */
-const attestations = /^attestations\/[\w-]+\.sigstore\.json$/;
+export const attestations = /^attestations\/[\w-]+\.sigstore\.json$/;
 /** Files that many hosts use as configuration and do not serve. */
 const hostFiles =
   /^\/?(?:_headers|_redirects|_routes\.json|_worker\.js(?:\/.*\.m?js)?|CNAME|404\.html)$/;
 /** Apache answers with HTTP 403 for these. */
 const apacheFiles = /^(?!artifacts\/|sources\/)(?:.*\/)?\.htaccess$/;
+
+/** Returns whether a file has a name that hosts read as their configuration, and do not serve. */
+export function isHostConfiguration(name: string): boolean {
+  return hostFiles.test(name) || apacheFiles.test(name);
+}
 
 /** Compares one file with every claim about it. */
 export async function checkFile(
@@ -57,7 +62,7 @@ function reportAbsent(
   claims: readonly Claim[],
   report: AuditReport,
 ): void {
-  if (copy.list === undefined && (hostFiles.test(name) || apacheFiles.test(name))) {
+  if (copy.list === undefined && isHostConfiguration(name)) {
     const message = `${name}: this host does not serve it. Audit a directory to check it.`;
     report.notChecked.push({ gap: "kept by the host", sentence: message });
   } else if (isGeneratorDotfile(name)) {

@@ -6,8 +6,8 @@ const secondsMax = 60;
 /** A host may answer a burst of requests with HTTP 429. */
 const readsAtOnce = 8;
 
-/** `obstacle` says why the response need not be the page, such as "redirects elsewhere". */
-type PageResponse = { bytes?: Bytes; obstacle?: string };
+/** `obstacle` says why the response need not be the page, such as "redirects elsewhere". `errorPage` is the body of an HTTP 404. */
+type PageResponse = { bytes?: Bytes; obstacle?: string; errorPage?: Bytes };
 
 /** Read access to a published copy, in a directory or at a URL. */
 export type PublishedCopy = {
@@ -100,7 +100,9 @@ export function addressPlace(
       const isRefused = response.status === 403 || (isElsewhere && !response.ok);
       const bytes = isRefused ? undefined : await readBody(response);
       if (isElsewhere) return { ...(bytes && { bytes }), obstacle: "redirects elsewhere" };
-      return bytes ? { bytes } : { obstacle: `returns HTTP ${response.status}` };
+      if (bytes) return { bytes };
+      const errorPage = response.status === 404 && new Uint8Array(await response.arrayBuffer());
+      return { ...(errorPage && { errorPage }), obstacle: `returns HTTP ${response.status}` };
     },
   };
 }

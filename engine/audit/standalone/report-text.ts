@@ -1,31 +1,79 @@
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { isHtml } from "./find-figures.ts";
 import { executionName, manifestName } from "./names.ts";
-import type { AuditReport, Trusted } from "./report.ts";
+import { type AuditReport, type Problem, statusOf, type Trusted } from "./report.ts";
 
-/** The last line of a clean report, which depends on what the user trusts. */
+/** The verdict of a clean report without a rebuild, which depends on what the user trusts. */
 const cleanLines: Readonly<Record<Trusted, string>> = {
   nothing: "clean: every file matches this copy's own digests",
   manifest: `clean: inputs and outputs match the trusted manifest; pages and other files match only this copy's own ${executionName}`,
-  "every file": "clean",
+  "every file": "clean: every file matches a digest that you trust",
 };
 
-/** Returns the report as text: what was read, each problem, and what was not checked. */
+/** The outcome of a level, by the exit code that its problems would give. */
+const outcomes = ["passed", "failed", "not done"] as const;
+
+/** Returns the report as text: the verdict, the three levels, each problem, and what was and was not checked. */
 export function auditText(report: AuditReport): string {
-  const { place: location, runs, files, bytes, problems, notChecked, signatures, status } = report;
-  const recorded = report.recorded === undefined ? "" : ` (${report.recorded} recorded)`;
-  const lines = [
-    `${location}: ${runs} ${runs === 1 ? "run" : "runs"}${recorded}, ${files} files, ${Math.round(bytes / 1024)} kB read`,
-    ...formatCoverage(report),
+  // The line about reruns says that none was requested.
+  const gaps = report.notChecked.filter(({ gap }) => gap !== "rerun" || report.reran !== undefined);
+  const sections = [
+    [formatVerdict(report), formatFiles(report), formatReruns(report), formatRebuild(report)],
+    formatProblems(report.problems),
+    formatCoverage(report),
+    gaps.length === 0 ? [] : ["Not checked:", ...gaps.map(({ sentence }) => `- ${sentence}`)],
   ];
-  for (const { predicateType, signer, commit, files: signed } of signatures) {
-    lines.push(
-      `signed: ${predicateType} over ${signed} files, by ${signer}, commit ${commit ?? "unknown"}`,
-    );
-  }
-  if (problems.length > 0) lines.push("");
-  for (const { kind, sentence: message } of problems) lines.push(`${kind}: ${message}`);
-  const wrong = problems.filter(({ kind }) => kind !== "could not check");
+  // The lines quote the copy, whose control characters could overwrite the verdict in a terminal.
+  return sections
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.map((line) => `${line.replaceAll(/\p{Cc}/gu, " ")}\n`).join(""))
+    .join("\n");
+}
+
+function formatVerdict({ status, problems, rebuild, trusted }: AuditReport): string {
+  if (status === 2) return "incomplete: the audit could not finish";
+  if (status === 1) return `failed: ${formatCount(listWrong(problems).length, "problem")} found`;
+  return rebuild === undefined ? cleanLines[trusted] : "clean: the site matches your rebuild";
+}
+
+function formatFiles(report: AuditReport): string {
+  const { files, figures, manifest, verified = [] } = report;
+  if (manifest === null) return formatLine("files", 2, `${manifestName} could not be read`);
+  const counts = `${formatCount(files, "file")} and ${formatCount(figures, "figure")} checked`;
+  const details = [counts, ...verified.map((subject) => `${subject} verified`)].join("; ");
+  return formatLine("files", getStatus(report, undefined), details);
+}
+
+function formatReruns(report: AuditReport): string {
+  const { reran, reproduced = 0, runs, recorded } = report;
+  if (reran === undefined) return formatLine("reruns", 2, "use receipts audit --rerun");
+  const details = `${reproduced} of ${formatCount(runs, "run")} reproduced${recorded ? ` (${recorded} recorded)` : ""}`;
+  return formatLine("reruns", getStatus(report, "reruns") || (reran === 0 ? 2 : 0), details);
+}
+
+function formatRebuild(report: AuditReport): string {
+  const { rebuild } = report;
+  if (rebuild === undefined) return formatLine("rebuild", 2, "use receipts audit --against DIR");
+  const details = `${formatCount(rebuild.files, "file")} identical to ${rebuild.place}`;
+  return formatLine("rebuild", getStatus(report, "rebuild"), details);
+}
+
+function getStatus({ problems }: AuditReport, level: Problem["level"]): 0 | 1 | 2 {
+  return statusOf(problems.filter((problem) => problem.level === level));
+}
+
+function formatLine(level: string, status: 0 | 1 | 2, details: string): string {
+  return `  ${level.padEnd(8)} ${outcomes[status].padEnd(9)} ${details}`;
+}
+
+function listWrong(problems: readonly Problem[]): Problem[] {
+  return problems.filter(({ kind }) => kind !== "could not check");
+}
+
+/** Returns a line for each problem, and advice for their common causes. */
+function formatProblems(problems: readonly Problem[]): string[] {
+  const lines = problems.map(({ kind, sentence }) => `${kind}: ${sentence}`);
+  const wrong = listWrong(problems).filter(({ level }) => level !== "rebuild");
   if (wrong.length > 0 && wrong.every(({ kind }) => kind === "line endings")) {
     lines.push(
       "Only line endings differ. A program converted this copy to CRLF (git with core.autocrlf, an editor, or an FTP client in text mode). Copy it again in binary mode.",
@@ -36,26 +84,26 @@ export function auditText(report: AuditReport): string {
       "If this is your site and a build step ran after publishing, publish again after that step: npx --no -- receipts publish DIRECTORY",
     );
   }
-  if (notChecked.length > 0) lines.push("", "Not checked:");
-  for (const { sentence: message } of notChecked) lines.push(`- ${message}`);
-  const verdicts = [cleanLines[report.trusted], `${wrong.length} found`, "audit incomplete"];
-  const reran = report.reran === undefined ? "" : `reran ${report.reran} of ${runs}${recorded}\n`;
-  return `${lines.join("\n")}\n\n${verdicts[status]}\n${reran}`;
+  return lines;
 }
 
-/** Returns the lines that say which document covers which files. */
+/** Returns the lines that say what was read, and which document or signature covers which files. */
 function formatCoverage(report: AuditReport): string[] {
-  const { manifest, execution, heldByManifest, trusted, pages, figures } = report;
-  if (manifest === null) return [];
+  const { place, runs, files, bytes, manifest, execution, heldByManifest, pages, figures } = report;
+  const recorded = report.recorded === undefined ? "" : ` (${report.recorded} recorded)`;
   const lines = [
-    `${manifestName} sha256 ${manifest}: covers ${heldByManifest} input and output files, but no pages`,
+    `${place}: ${formatCount(runs, "run")}${recorded}, ${files} files, ${Math.round(bytes / 1024)} kB read`,
   ];
+  if (manifest === null) return lines;
+  lines.push(
+    `${manifestName} sha256 ${manifest}: covers ${heldByManifest} input and output files, but no pages`,
+  );
   if (execution !== null) {
     lines.push(
       `${executionName} sha256 ${execution}: covers the files that it lists; ${formatCount(pages, "page")} checked`,
     );
   }
-  if (trusted === "manifest") {
+  if (report.trusted === "manifest" && report.rebuild === undefined) {
     lines.push(
       `Warning: the manifest digest does not cover HTML pages. Pass --execution with a trusted digest of ${executionName} to verify them too.`,
     );
@@ -63,5 +111,9 @@ function formatCoverage(report: AuditReport): string[] {
   return [
     ...lines,
     `${formatCount(figures, "figure")} compared with the outputs (a table counts as one)`,
+    ...report.signatures.map(
+      ({ predicateType, signer, commit, files: signed }) =>
+        `signed: ${predicateType} over ${signed} files, by ${signer}, commit ${commit ?? "unknown"}`,
+    ),
   ];
 }

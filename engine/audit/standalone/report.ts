@@ -10,7 +10,13 @@ export type ProblemKind =
   | "wrong certificate"
   | "wrong signature";
 
-export type Problem = { kind: ProblemKind; name: string; sentence: string };
+export type Problem = {
+  kind: ProblemKind;
+  name: string;
+  sentence: string;
+  /** The level of the audit that found it. Absent for the first level, the check of the files. */
+  level?: "reruns" | "rebuild";
+};
 
 /** Something that an audit did not check. */
 export type Gap =
@@ -28,6 +34,8 @@ export type Gap =
   | "kept by the host"
   | "not run"
   | "recorded"
+  | "records"
+  | "retained"
   | "withheld"
   | "inexact"
   | "skipped";
@@ -73,6 +81,12 @@ export type AuditReport = {
   recorded?: number;
   /** The number of runs that were executed again. Present only if a rerun was requested. */
   reran?: number;
+  /** The number of those runs whose outputs matched. */
+  reproduced?: number;
+  /** The subjects of the project's own checks, such as "certificates", if those checks passed. */
+  verified?: Gap[];
+  /** The directory that the copy was compared with, and the number of identical files. */
+  rebuild?: { place: string; files: number };
 };
 
 /** Records a problem with the file called `name`. */

@@ -245,9 +245,9 @@ describe.skipIf(isUnobserved)("output that varies", () => {
     const { result, output } = await audited();
     expect(result, output).toBe(0);
     for (const line of [
-      "close    demo/timed",
-      "close    demo/close",
-      "same     demo/next",
+      "reproduced demo/timed (not byte for byte)",
+      "reproduced demo/close (not byte for byte)",
+      "reproduced demo/next",
       "Whether demo/close gives identical bytes",
     ]) {
       expect(output).toContain(line);

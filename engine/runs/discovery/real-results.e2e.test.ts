@@ -98,7 +98,7 @@ describe.for(anyMachine)("with $name", (machine) => {
     await acceptAll();
     await printed(() => publish("../site", { allowUnavailable: false }));
     const options = { rerun: true, json: false, manifest: undefined, execution: undefined };
-    expect((await printed(() => audit("../site", options))).output).toContain("same     demo/a");
+    expect((await printed(() => audit("../site", options))).output).toContain("reproduced demo/a");
     runInProject("ln -sf 2025.csv v1/latest.csv");
     expect(await rerunReport()).toMatch(/^bad.*v1\/latest.csv is now a link to v1\/2025.csv/s);
     await acceptAll();

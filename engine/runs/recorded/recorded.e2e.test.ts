@@ -125,7 +125,7 @@ test("a download needs --network, is fetched once, and deploys without its serve
   expect([requests, read("site/artifacts/data/stdout.txt")]).toEqual([1, "request 1\n"]);
   expect(await auditSite()).toMatchObject({
     result: 0,
-    output: expect.stringContaining("reran 0 of 1"),
+    output: expect.stringContaining("0 of 1 run reproduced"),
   });
   write("get.mjs", "");
   expect(await rerunReport()).toMatch(/^bad data/);
@@ -188,7 +188,7 @@ test("a recorded run is counted apart in the cache, shards, attestation, history
   expect(read(manifestPath)).not.toContain(`"${os.hostname()}`);
   const { result, output } = await auditSite();
   expect(output).toMatch(
-    /publisher's word.*depend on it: digits[\s\S]*reran 1 of 2 \(1 recorded\)/,
+    /1 of 2 runs reproduced \(1 recorded\)[\s\S]*publisher's word.*depend on it: digits/,
   );
   expect(result).toBe(0);
   remove("site/sources/work.txt");

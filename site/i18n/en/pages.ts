@@ -38,7 +38,7 @@ const messages = {
       ["edited", "you edited an input, so there is no verdict"],
     ] satisfies readonly (readonly [Verdict, string])[],
     otherVerdictNames:
-      "“Reproduced” is “good” in the JSON report and in the output of receipts rerun, and “same” in the output of the command-line audit.",
+      "“Reproduced” is “good” in the JSON report and in the output of receipts rerun.",
     browserNeedsScript:
       "The in-browser audit requires JavaScript. The commands below run the same checks without it.",
     tableTitle: (runs: number) => `The ${runs} runs behind this site`,
@@ -57,7 +57,7 @@ const messages = {
     checkRerun: (all: number) =>
       `So far, no program has been rerun. To confirm that the programs really produce the files, run this command. It downloads this site’s programs, reruns the ${all} runs that are not recorded on the published inputs, compares every output and verifies the certificates inside the results. It needs Node 20.12 or newer, and no clone.`,
     checkRerunNeeds: ({ all, recorded, postgres, bubblewrap }: RerunCounts) =>
-      `The last line should be “reran ${all - recorded} of ${all}${recorded > 0 ? ` (${recorded} recorded)` : ""}”. PostgreSQL 15 or newer must be installed for ${postgres} of the runs, and Linux with bubblewrap for ${bubblewrap}. Without them, the audit lists the runs that it skipped and exits with code 2, unless you add --allow-partial.`,
+      `The report should say “${all - recorded} of ${all} runs reproduced${recorded > 0 ? ` (${recorded} recorded)` : ""}”. PostgreSQL 15 or newer must be installed for ${postgres} of the runs, and Linux with bubblewrap for ${bubblewrap}. Without them, the audit lists the runs that it skipped and exits with code 2, unless you add --allow-partial.`,
     checkRerunUnpublished: (ids: readonly string[]) =>
       `The count is lower if the audit skips ${ids.join(", ")}, whose libraries or secrets are not published.`,
     checkOne: "To rerun a single command, see the run’s own page.",

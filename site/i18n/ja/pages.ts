@@ -28,7 +28,7 @@ export const messages: PageMessages = {
       ["edited", "入力を編集したため、判定しません"],
     ],
     otherVerdictNames:
-      "「再現」は、JSONの報告とreceipts rerunの出力ではgood、コマンドラインの監査の出力ではsameと表示されます。",
+      "「再現」は、JSONの報告とreceipts rerunの出力ではgoodと表示されます。",
     browserNeedsScript:
       "ブラウザーで検証するにはJavaScriptが必要です。下のコマンドでも同じ検証ができます。",
     tableTitle: (runs) => `このサイトの実行記録（${runs}件）`,
@@ -47,7 +47,7 @@ export const messages: PageMessages = {
     checkRerun: (all) =>
       `ここまでの検証は、プログラムを実行しません。プログラムが本当にこの結果を出すかどうかは、次のコマンドで確かめられます。このサイトのプログラムをダウンロードし、公開されている入力で記録値以外の${all}件を再実行して、出力を比較し、結果に含まれる証明書も検証します。Node 20.12以降が必要です。クローンは要りません。`,
     checkRerunNeeds: ({ all, recorded, postgres, bubblewrap }) =>
-      `すべて再実行できると、最後の行は「reran ${all - recorded} of ${all}${recorded > 0 ? ` (${recorded} recorded)` : ""}」になります。${postgres}件にはPostgreSQL 15以降が、${bubblewrap}件にはLinuxとbubblewrapが必要です。これらがない場合、監査は再実行しなかったものを一覧にして、終了コード2で終わります。一部だけの再実行でよければ、--allow-partialを付けてください。`,
+      `すべて再実行できると、レポートに「${all - recorded} of ${all} runs reproduced${recorded > 0 ? ` (${recorded} recorded)` : ""}」と表示されます。${postgres}件にはPostgreSQL 15以降が、${bubblewrap}件にはLinuxとbubblewrapが必要です。これらがない場合、監査は再実行しなかったものを一覧にして、終了コード2で終わります。一部だけの再実行でよければ、--allow-partialを付けてください。`,
     checkRerunUnpublished: (ids) =>
       `${ids.join("、")}は、ライブラリや秘密の値を公開していません。監査がこれらを再実行しなかった場合、件数はその分だけ少なくなります。`,
     checkOne: "コマンドを1つだけ実行することもできます。コマンドは、各実行のページにあります。",

@@ -1,0 +1,82 @@
+import { parseObject, toObjectList } from "../standalone/bytes.ts";
+import type { PublishedCopy } from "../standalone/copy.ts";
+import { executionName, formatNames } from "../standalone/names.ts";
+
+/** The facts that decide a build's bytes, each with the word for it in a message. */
+const factLabels = {
+  commit: "commit",
+  tree: "working tree",
+  repository: "repository",
+  branch: "branch",
+  address: "address",
+  basePath: "base path",
+  node: "Node version",
+} as const;
+
+type Fact = keyof typeof factLabels;
+
+/** The part of `execution.json` that the comparison uses. A value that is absent or malformed is left out. */
+export type BuildRecord = {
+  readonly facts: Readonly<Record<Fact, string | undefined>>;
+  /** The directory of the copy in its site, such as `receipts`. */
+  readonly sitePath: string | undefined;
+  readonly notRun: readonly string[];
+  readonly files: readonly { readonly name: string; readonly isRetained: boolean }[];
+};
+
+/** Reads the record of a build. The check of the files reports one that is missing or damaged. */
+export async function readBuildRecord(copy: PublishedCopy): Promise<BuildRecord> {
+  const bytes = await copy.read(executionName).catch(() => undefined);
+  const { commit, settings, tools, site, notRun, files } = Object(bytes && parseObject(bytes));
+  const { sha, clean } = Object(commit);
+  const { repository, branch, address, basePath, node } = Object(settings);
+  const listFiles = (list: unknown, prefix: string) =>
+    toObjectList(list).flatMap(({ name, keptFrom }) =>
+      typeof name === "string" ? { name: prefix + name, isRetained: keptFrom !== undefined } : [],
+    );
+  const tree = clean ? "clean" : "with uncommitted changes";
+  return {
+    facts: {
+      commit: toText(sha),
+      tree: typeof clean === "boolean" ? tree : undefined,
+      repository: toText(repository),
+      branch: toText(branch),
+      address: toText(address),
+      basePath: toText(basePath),
+      node: toText(node ?? toObjectList(tools).find(({ name }) => name === "node")?.["version"]),
+    },
+    sitePath: toText(Object(site).path),
+    notRun: toObjectList(notRun).flatMap(({ id }) => toText(id) ?? []),
+    files: [...listFiles(files, ""), ...listFiles(Object(site).files, "/")],
+  };
+}
+
+/** Returns a sentence for each fact in which two builds differ. */
+export function listCauses(published: BuildRecord, rebuilt: BuildRecord): string[] {
+  return (Object.keys(factLabels) as Fact[]).flatMap((fact) => {
+    const [theirs, ours] = [published.facts[fact], rebuilt.facts[fact]];
+    if (theirs === ours) return [];
+    const advice =
+      fact === "tree" ? "Only builds of a clean tree can be compared" : "Rebuild with the same one";
+    return `The ${factLabels[fact]} differs: ${theirs ?? "none"} in the published build, ${ours ?? "none"} in the rebuild. ${advice}.`;
+  });
+}
+
+/** Returns a sentence for each build that could not execute some of its runs. */
+export function listUnavailable(
+  published: BuildRecord,
+  rebuild: { readonly record: BuildRecord; readonly recordedRuns: ReadonlySet<string> },
+): string[] {
+  const [theirs = [], ours = []] = [published, rebuild.record].map(({ notRun }) =>
+    notRun.filter((id) => !rebuild.recordedRuns.has(id)),
+  );
+  return [
+    theirs.length > 0 && `The published build did not run ${formatNames(theirs)}.`,
+    ours.length > 0 &&
+      `The rebuild did not run ${formatNames(ours)}. Install the requirements that its ${executionName} names under "notRun", and build again.`,
+  ].filter((sentence) => sentence !== false);
+}
+
+function toText(value: unknown): string | undefined {
+  return typeof value === "string" ? value : undefined;
+}

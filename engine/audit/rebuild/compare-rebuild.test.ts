@@ -1,0 +1,250 @@
+import { once } from "node:events";
+import fs from "node:fs";
+import { createServer } from "node:http";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { runReceipts } from "../../command-line.testing.ts";
+import { publishInto, type Rerun, refresh } from "../../index.ts";
+import { inRoot } from "../../project.ts";
+import {
+  acceptAll,
+  added,
+  newProject,
+  read,
+  shareProject,
+  write,
+} from "../../runs/discovery/project.testing.ts";
+import { loadProjectProvider } from "../../runs/programs/provider.ts";
+import { runExtendedAudit } from "../extended-audit.ts";
+import { auditText, placeOf } from "../standalone/index.ts";
+
+let rerun: Rerun;
+const prepare = shareProject(async () => {
+  newProject({});
+  await added("a/b", "echo 42");
+  await acceptAll();
+  rerun = await refresh({});
+});
+
+type Files = Readonly<Record<string, string | undefined>>;
+
+const sources: Files = {
+  "index.html":
+    '<a href="post/">Post</a> <a href="draft/">Draft</a><script src="_astro/gone.1.js"></script>',
+  "post/index.html": '<h1>Five of these eight</h1><p class="a">The fee is 12 cents.</p>',
+  "404.html": "<p>Not found",
+  "_astro/page.1.js": "draw(5)",
+  "chart.png": "\u0000five",
+  "data/history.json": "[5]",
+  _headers: "/*\n  X-A: b\n",
+};
+
+/** Publishes `rebuilt`, and `live` with some changes. Every digest in `live` agrees with its files. */
+async function publishBoth(changes: Files = {}, options: { path?: string } = {}): Promise<void> {
+  await prepare();
+  const sites = { rebuilt: sources, live: { ...sources, ...changes } };
+  for (const [at, [directory, files]] of Object.entries(sites).entries()) {
+    for (const [name, text] of Object.entries(files))
+      if (text !== undefined) write(`${directory}/${name}`, text);
+    await publishInto(directory, rerun, { startedOn: new Date(at), ...options });
+  }
+}
+
+function editRecord(
+  directory: string,
+  edit: (record: ReturnType<typeof JSON.parse>) => unknown,
+): void {
+  const record = JSON.parse(read(`${directory}/execution.json`));
+  edit(record);
+  write(`${directory}/execution.json`, JSON.stringify(record));
+}
+
+/** Serves `live`. An override is a status, the target of a redirect, or a page. */
+async function serve(overrides: Readonly<Record<string, string | number>> = {}): Promise<string> {
+  const server = createServer(({ url = "" }, response) => {
+    const override = overrides[url];
+    if (typeof override === "number") return response.writeHead(override).end("<p>Eight");
+    if (override?.startsWith("/")) return response.writeHead(302, { location: override }).end();
+    if (override !== undefined) return response.end(override);
+    const file = inRoot(`live${url.replace(/\/$/, "/index.html")}`);
+    return fs.readFile(file, (error, bytes) =>
+      error || /^\/(?:_headers|404\.html)$/.test(url)
+        ? response.writeHead(404).end(read("live/404.html"))
+        : response.end(bytes),
+    );
+  });
+  onTestFinished(() => void server.close());
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  return `http://127.0.0.1:${Object(server.address()).port}/`;
+}
+
+async function compare(location = inRoot("live")) {
+  const report = await runExtendedAudit(await placeOf(location), {
+    provider: await loadProjectProvider(),
+    checks: [],
+    rerun: false,
+    against: inRoot("rebuilt"),
+    digests: {},
+    signatures: undefined,
+    log: () => undefined,
+  });
+  const found = report.problems.filter(({ level }) => level === "rebuild");
+  return {
+    status: report.status,
+    found: found.map(({ kind, name }) => `${kind} ${name.replace(/^\//, "")}`),
+    text: auditText(report),
+  };
+}
+
+describe.for([{}, { path: "receipts" }])("a site published with %j", (options) => {
+  test("passes as a directory and at a URL, and the report names the records", async () => {
+    await publishBoth({}, options);
+    for (const location of [inRoot("live"), await serve()]) {
+      const { status, text } = await compare(location);
+      expect(text).toMatch(
+        /^clean: the site matches your rebuild\n {2}files +passed .*\n {2}reruns +not done .*\n {2}rebuild +passed /,
+      );
+      expect(text).toMatch(/records.*execution\.json.*ro-crate-metadata\.json/);
+      expect(status).toBe(0);
+    }
+  });
+
+  test.for([
+    ["changed", "post/index.html", "<h1>Eight</h1>"],
+    ["changed", "404.html", "<p>Eight"],
+    ["changed", "_astro/page.1.js", "draw(8)"],
+    ["changed", "chart.png", "\u0000eight"],
+    ["changed", "data/history.json", "[8]"],
+    ["missing", "post/index.html", undefined],
+    ["extra", "news.html", "<p>Eight"],
+    ["extra", "attestations/index.html", "<p>Eight"],
+    ["extra", ".vite/index.html", "<p>Eight"],
+    ["extra", "_astro/more.1.js", "draw(8)"],
+    ["extra", "_redirects", "/post/ /news"],
+  ] as const)(
+    'fails with the finding "%s" for %s, although its digests agree',
+    async ([kind, name, text]) => {
+      await publishBoth({ [name]: text }, options);
+      expect(await compare()).toMatchObject({ status: 1, found: [`${kind} ${name}`] });
+      const served = await compare(await serve());
+      expect([served.status, served.found.join()]).toEqual([1, expect.stringContaining(name)]);
+    },
+  );
+});
+
+test.for([
+  ["Five", "Eight", 'published "Eight of these eight The fee is 12 ", rebuilt "Five of these'],
+  ["12", "13", 'The fee is 13 cents.", rebuilt "'],
+  ['class="a"', "hidden", "<p hidden>"],
+] as const)(
+  "the report shows the text of a page in which %s became %s",
+  async ([from, to, shown]) => {
+    await publishBoth({ "post/index.html": sources["post/index.html"]?.replace(from, to) });
+    const { text } = await compare();
+    expect(text).toMatch(/^failed: 1 problem found\n {2}files +passed .*\n.*\n {2}rebuild +failed/);
+    expect(text).toContain(shown);
+  },
+);
+
+test("a changed page that the copy does not list fails at a URL", async () => {
+  await publishBoth({ "post/index.html": undefined });
+  write("live/post/index.html", "<h1>Eight</h1>");
+  expect(await compare(await serve())).toMatchObject({
+    status: 1,
+    found: ["changed post/index.html"],
+  });
+});
+
+test.for([
+  ["_astro/page.0.js", []],
+  ["_astro/page.1.js", ["changed _astro/page.1.js"]],
+  ["_astro/gone.1.js", ["extra _astro/gone.1.js"]],
+  ["_astro/page.0.html", ["extra _astro/page.0.html"]],
+  ["_astro/page.0.svg", ["extra _astro/page.0.svg"]],
+  ["_astro/page", ["extra _astro/page"]],
+  ["worker.js", ["extra worker.js"]],
+] as const)("calling %s a retained asset gives %j", async ([name, found]) => {
+  await publishBoth({ [name]: "draw(8)" });
+  editRecord("live", ({ files }) => {
+    for (const file of files) file.keptFrom = "2026-01-01T00:00:00.000Z";
+  });
+  expect(await compare()).toMatchObject({ found, text: expect.stringContaining(name) });
+});
+
+test.for([
+  [{ "/post/": "<p>Eight" }, 1, "changed post/index.html"],
+  [
+    { "/post/": "<p>Eight", "/receipts-audit-no-such-page": "<p>Eight" },
+    1,
+    "changed post/index.html",
+  ],
+  [{ "/post/": "/other", "/other": "<p>Eight" }, 2, "could not check post/index.html"],
+  [{ "/post/": 404 }, 2, "could not check post/index.html"],
+  [{ "/": 403 }, 2, "could not check index.html"],
+  [{ "/draft/": "<p>Eight" }, 1, "extra draft/"],
+] as const)(
+  "a host with intact files that answers %j does not pass",
+  async ([overrides, status, found]) => {
+    await publishBoth();
+    expect(await compare(await serve(overrides))).toMatchObject({ status, found: [found] });
+  },
+);
+
+test("a copy that moves its manifest to another directory fails", async () => {
+  await publishBoth();
+  fs.rmSync(inRoot("live"), { recursive: true });
+  await publishInto("live", rerun, { startedOn: new Date(), path: "proof" });
+  expect(await compare()).toMatchObject({ status: 1, found: ["changed receipts-site.json"] });
+});
+
+describe("two builds with other facts", () => {
+  const commit = { sha: "a".repeat(40), clean: true };
+  const settings = { repository: null, branch: null, address: null, basePath: "/", node: "24.1.0" };
+  test.for([
+    ["commit differs", { commit: { ...commit, sha: "b".repeat(40) } }],
+    ["commit differs: none", { commit: null }],
+    ["working tree differs", { commit: { ...commit, clean: false } }],
+    ["address differs", { settings: { ...settings, address: "https://example.org" } }],
+    ["base path differs: /blog/", { settings: { ...settings, basePath: "/blog/" } }],
+    ["Node version differs: 26.0.0", { settings: { ...settings, node: "26.0.0" } }],
+  ] as const)(
+    "are incomplete only if files differ, and the report says that the %s",
+    async ([cause, facts]) => {
+      await publishBoth();
+      editRecord("rebuilt", (record) => Object.assign(record, { commit, settings }));
+      editRecord("live", (record) => Object.assign(record, { commit, settings }, facts));
+      expect((await compare()).status).toBe(0);
+      write("rebuilt/post/index.html", "<h1>Six</h1>");
+      const { status, text } = await compare();
+      expect(text).toMatch(/^incomplete.*\n.*\n.*\n {2}rebuild +not done/);
+      expect(text).toContain(cause);
+      expect(text).toContain("post/index.html differs from the rebuild");
+      expect(status).toBe(2);
+    },
+  );
+
+  test.for(["live", "rebuilt"])(
+    "are incomplete if a run was unavailable in %s",
+    async (directory) => {
+      await publishBoth();
+      editRecord(directory, (record) =>
+        Object.assign(record, { runs: [], notRun: [{ id: "a/b", reason: "no sh" }] }),
+      );
+      expect(await compare()).toMatchObject({
+        status: 2,
+        text: expect.stringMatching(/build did not run a\/b/),
+      });
+    },
+  );
+});
+
+test.for([
+  ["rebuilt", 0, "clean: the site matches your rebuild"],
+  ["live", 2, "is a copy of that build"],
+  ["accepted", 2, "accepted has no deploy-manifest.json"],
+] as const)("receipts audit --against %s exits with %i", async ([directory, code, message]) => {
+  await publishBoth();
+  expect(await runReceipts(".", ["audit", "live", "--against", directory])).toMatchObject({
+    status: code,
+    output: expect.stringContaining(message),
+  });
+});

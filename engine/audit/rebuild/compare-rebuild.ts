@@ -1,0 +1,153 @@
+import { formatCount } from "@receipts/formats/text/plural.ts";
+import { createProblem } from "../published-copy.ts";
+import { attestations } from "../standalone/check-files.ts";
+import { type PublishedCopy, readEach, readOrReport } from "../standalone/copy.ts";
+import { type AuditReport, type Gap, type Problem, statusOf } from "../standalone/index.ts";
+import { executionName, formatNames, siteLinkName } from "../standalone/names.ts";
+import { type BuildRecord, listCauses, listUnavailable, readBuildRecord } from "./build-record.ts";
+import { compareAddresses } from "./compare-addresses.ts";
+import { describeChange } from "./describe-change.ts";
+import type { DigestedCopy } from "./digested-copy.ts";
+import { buildRecords, isHostFile, type Rebuild, toPath } from "./rebuild.ts";
+import { findRetainedAssets } from "./retained-assets.ts";
+
+// The publisher controls every byte of the copy, so the rebuild alone decides which files are compared. The copy's
+// `execution.json` can add files to look for, and turn a failure into an incomplete audit, but never into a pass.
+
+/** The questions that a matching rebuild answers. */
+const closedGaps: readonly Gap[] = ["origin", "pages not held"];
+
+/** Further changed files are named without their differing text, which takes a second download. */
+const describedFilesMax = 50;
+
+type Findings = Pick<AuditReport, "problems" | "notChecked">;
+
+/** Compares a copy with the reviewer's build of its sources, and returns the copy's report with the findings added. */
+export async function compareWithRebuild(
+  copy: DigestedCopy,
+  rebuild: Rebuild,
+  report: AuditReport,
+): Promise<AuditReport> {
+  const findings: Findings = { problems: [], notChecked: [] };
+  const record = await readBuildRecord(copy);
+  let files = 0;
+  if (report.execution === rebuild.executionDigest) {
+    const message = `${rebuild.address} has the published ${executionName}, so it is a copy of that build. Pass a directory that you built from the sources.`;
+    findings.problems.push(createProblem("could not check", "--against", message));
+  } else if (copy.site?.path !== rebuild.copy.site?.path) {
+    findings.problems.push(describeOtherLayout(copy, rebuild));
+  } else {
+    files = await compareFiles(copy, rebuild, findings);
+    await compareAddresses(copy, rebuild, findings.problems);
+    await findExtraFiles(copy, rebuild, record, findings);
+  }
+  const own = explain(findings.problems, record, rebuild);
+  const problems = [
+    ...report.problems,
+    ...own.map((each) => ({ ...each, level: "rebuild" as const })),
+  ];
+  const records = buildRecords.map((name) => toPath(name, rebuild));
+  const sentence = `The records of the publisher's build, which differ in every build: ${records.join(", ")} and any signatures in attestations/. What a page shows from them is the publisher's word.`;
+  return {
+    ...report,
+    status: statusOf(problems),
+    problems,
+    notChecked: [
+      ...report.notChecked.filter(({ gap }) => own.length > 0 || !closedGaps.includes(gap)),
+      ...findings.notChecked,
+      { gap: "records", sentence },
+    ],
+    rebuild: { place: rebuild.address, files },
+  };
+}
+
+function describeOtherLayout(copy: PublishedCopy, rebuild: Rebuild): Problem {
+  const locate = ({ site }: PublishedCopy) => (site ? `in ${site.path}/` : "at its top");
+  const message = `The published site has its manifest ${locate(copy)}, and the rebuild ${locate(rebuild.copy)}. Pass the top directories of both.`;
+  return createProblem("changed", siteLinkName, message);
+}
+
+/** Compares each file of the rebuild with the published one, and returns the number of identical files. */
+async function compareFiles(
+  copy: DigestedCopy,
+  rebuild: Rebuild,
+  { problems, notChecked }: Findings,
+): Promise<number> {
+  const changed: string[] = [];
+  const unserved: string[] = [];
+  let identical = 0;
+  await readEach([...rebuild.digests], async ([name, expected]) => {
+    const file = toPath(name, rebuild);
+    const unreadable: Problem[] = [];
+    const actual = await readOrReport({ read: copy.readDigest }, name, { problems: unreadable });
+    if (actual === expected) identical += 1;
+    else if (actual !== undefined) changed.push(name);
+    else if (await isErrorPage(copy, file, expected)) identical += 1;
+    else if (isHostFile(name, copy)) unserved.push(file);
+    else if (unreadable.length > 0) problems.push(...unreadable);
+    else
+      problems.push(
+        createProblem("missing", name, `${file} is in the rebuild, but is not published.`),
+      );
+  });
+  for (const [at, name] of changed.sort().entries()) {
+    const change = at < describedFilesMax ? await describeChange(name, copy, rebuild.copy) : "";
+    const message = `${toPath(name, rebuild)} differs from the rebuild${change}.`;
+    problems.push(createProblem("changed", name, message));
+  }
+  if (unserved.length > 0) {
+    const sentence = `Files of the rebuild that hosts do not serve: ${formatNames(unserved)}.`;
+    notChecked.push({ gap: "kept by the host", sentence });
+  }
+  return identical;
+}
+
+/** Some hosts serve `404.html` only with that status. */
+async function isErrorPage(copy: DigestedCopy, file: string, expected: string): Promise<boolean> {
+  if (file !== "404.html") return false;
+  const response = await copy.readAddress?.(file).catch(() => undefined);
+  return response?.errorDigest === expected;
+}
+
+/** Reports the files that the copy has or lists, and the rebuild lacks. */
+async function findExtraFiles(
+  copy: DigestedCopy,
+  rebuild: Rebuild,
+  record: BuildRecord,
+  { problems, notChecked }: Findings,
+): Promise<void> {
+  const names = new Set([
+    ...((await copy.list?.()) ?? []),
+    ...copy.listFound(),
+    ...record.files.map(({ name }) => name),
+  ]);
+  const extra = [...names].filter(
+    (name) =>
+      !rebuild.digests.has(name) && !buildRecords.includes(name) && !attestations.test(name),
+  );
+  const retained = await findRetainedAssets(extra, record, rebuild);
+  for (const name of extra.filter((each) => !retained.has(each))) {
+    const message = `${toPath(name, rebuild)} is published, but is not in the rebuild.`;
+    problems.push(createProblem("extra", name, message));
+  }
+  if (retained.size > 0) {
+    const sentence = `${formatCount(retained.size, "asset")} retained from earlier deploys, to which no file of the rebuild refers: ${formatNames([...retained])}.`;
+    notChecked.push({ gap: "retained", sentence });
+  }
+}
+
+/** Puts the known causes of a difference first. With one of them, a difference proves nothing. */
+function explain(found: readonly Problem[], record: BuildRecord, rebuild: Rebuild): Problem[] {
+  const problems = found.toSorted((left, right) =>
+    left.name < right.name ? -1 : Number(left.name > right.name),
+  );
+  const causes = [
+    ...(statusOf(problems) === 1 ? listCauses(record, rebuild.record) : []),
+    ...listUnavailable(record, rebuild),
+  ];
+  if (causes.length === 0) return problems;
+  return [
+    ...causes.map((cause) => createProblem("could not check", "--against", cause)),
+    ...problems.map((each) => ({ ...each, kind: "could not check" as const })),
+  ];
+}

@@ -1,0 +1,71 @@
+import { diffArrays } from "diff";
+import type { PublishedCopy } from "../standalone/copy.ts";
+import { isHtml } from "../standalone/find-figures.ts";
+import { getText, tokenizeHtml } from "../standalone/html.ts";
+
+/** A message counts further passages. */
+const passagesMax = 5;
+/** With more changed words, only the first difference is shown. */
+const changedWordsMax = 1000;
+/** A longer passage is cut. */
+const passageLengthMax = 160;
+const contextLength = 30;
+
+/** Returns the differing text of two versions of a file, as the end of a sentence. Empty for a binary file. */
+export async function describeChange(
+  name: string,
+  published: PublishedCopy,
+  rebuilt: PublishedCopy,
+): Promise<string> {
+  const [theirs, ours] = [await readText(published, name), await readText(rebuilt, name)];
+  if (theirs === undefined || ours === undefined || theirs === ours) return "";
+  const passages = isHtml(name) ? listChangedPassages(theirs, ours) : [];
+  if (passages.length === 0) return `: ${formatFirstDifference(theirs, ours)}`;
+  const more = passages.length - passagesMax;
+  return `: ${[...passages.slice(0, passagesMax), ...(more > 0 ? [`and ${more} more`] : [])].join("; ")}`;
+}
+
+async function readText(copy: PublishedCopy, name: string): Promise<string | undefined> {
+  try {
+    const bytes = await copy.read(name);
+    return bytes && new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Compares the visible text of two pages, word by word. */
+function listChangedPassages(theirs: string, ours: string): string[] {
+  const [published = [], rebuilt = []] = [theirs, ours].map(
+    (html) => getText(tokenizeHtml(html), " ").match(/\p{Lo}|[^\s\p{Lo}]+|\s/gu) ?? [],
+  );
+  const changes = diffArrays(rebuilt, published, { maxEditLength: changedWordsMax });
+  if (changes === undefined) return [formatFirstDifference(published.join(""), rebuilt.join(""))];
+  const passages: string[] = [];
+  let [before, added, removed] = ["", "", ""];
+  for (const [at, change] of [...changes, undefined].entries()) {
+    const text = change?.value.join("") ?? "";
+    // A space between two changed words does not end the passage.
+    const isInside = text === " " && added + removed !== "" && at < changes.length - 1;
+    if (change?.added || isInside) added += text;
+    if (change?.removed || isInside) removed += text;
+    if (change?.added || change?.removed || isInside) continue;
+    const after = text.slice(0, contextLength);
+    if (added !== removed)
+      passages.push(formatPair(before + added + after, before + removed + after));
+    [before, added, removed] = [text.slice(-contextLength), "", ""];
+  }
+  return passages;
+}
+
+function formatFirstDifference(theirs: string, ours: string): string {
+  let at = 0;
+  while (at < theirs.length && theirs[at] === ours[at]) at += 1;
+  const cut = (text: string) => text.slice(Math.max(0, at - contextLength), at + contextLength);
+  return formatPair(cut(theirs), cut(ours));
+}
+
+function formatPair(theirs: string, ours: string): string {
+  const quote = (text: string) => JSON.stringify(text.slice(0, passageLengthMax));
+  return `published ${quote(theirs)}, rebuilt ${quote(ours)}`;
+}

@@ -1,0 +1,79 @@
+import { CannotRunError } from "@receipts/command-line/context.ts";
+import { sha256Of } from "../standalone/bytes.ts";
+import { isHostConfiguration } from "../standalone/check-files.ts";
+import { folderPlace, type PublishedCopy } from "../standalone/copy.ts";
+import { isHtml } from "../standalone/find-figures.ts";
+import { manifestRows } from "../standalone/manifest.ts";
+import { executionName, isGeneratorDotfile, manifestName } from "../standalone/names.ts";
+import { openSite } from "../standalone/site.ts";
+import { type BuildRecord, readBuildRecord } from "./build-record.ts";
+
+/** The files beside the manifest that describe one build, and so are not compared. No page or script belongs here. */
+export const buildRecords: readonly string[] = [
+  executionName,
+  "builders.json",
+  "diff.json",
+  "history.json",
+  "ro-crate-metadata.json",
+];
+
+/** A site that the reviewer built from the sources. Unlike the published copy, it is trusted. */
+export type Rebuild = {
+  readonly address: string;
+  readonly copy: PublishedCopy;
+  /** Every file except the records, by its audited name, such as `audit.mjs` or `/index.html`. */
+  readonly digests: ReadonlyMap<string, string>;
+  readonly executionDigest: string;
+  readonly record: BuildRecord;
+  /** The IDs of the recorded runs, which no build executes. */
+  readonly recordedRuns: ReadonlySet<string>;
+};
+
+/** Reads a built site. Throws `CannotRunError` if the directory is not one. */
+export async function openRebuild(directory: string): Promise<Rebuild> {
+  const copy = await openSite(await folderPlace(directory));
+  const [manifest, execution] = [await copy.read(manifestName), await copy.read(executionName)];
+  if (manifest === undefined || execution === undefined) {
+    throw new CannotRunError(
+      `${directory} has no ${manifest ? executionName : manifestName}. Pass --against a directory in which you built and published the site.`,
+    );
+  }
+  const record = await readBuildRecord(copy);
+  if (record.sitePath !== copy.site?.path) {
+    throw new CannotRunError(
+      `${directory} is only a part of a built site. Pass --against the whole site.`,
+    );
+  }
+  const digests = new Map<string, string>();
+  for (const name of (await copy.list?.()) ?? []) {
+    if (buildRecords.includes(name)) continue;
+    const bytes = await copy.read(name);
+    if (bytes === undefined) {
+      throw new CannotRunError(
+        `${name} in ${directory} is a symbolic link to a directory or to nothing. Replace it with a copy.`,
+      );
+    }
+    digests.set(name, await sha256Of(bytes));
+  }
+  return {
+    address: copy.address,
+    copy,
+    digests,
+    executionDigest: await sha256Of(execution),
+    record,
+    recordedRuns: new Set(manifestRows(manifest).flatMap((run) => (run.recorded ? run.id : []))),
+  };
+}
+
+/** Returns the path from the top of the site for an audited name. */
+export function toPath(name: string, { copy: { site } }: Rebuild): string {
+  if (site === undefined) return name;
+  return name.startsWith("/") ? name.slice(1) : `${site.path}/${name}`;
+}
+
+/** Returns whether a file of the rebuild is one that uploads or hosts leave out, such as `_headers`. */
+export function isHostFile(name: string, published: PublishedCopy): boolean {
+  if (isHtml(name)) return false;
+  if (isGeneratorDotfile(name)) return true;
+  return published.list === undefined && isHostConfiguration(name);
+}
