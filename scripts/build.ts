@@ -3,8 +3,6 @@ import path from "node:path";
 import * as core from "@actions/core";
 import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
-import { encodeBuilders } from "@receipts/formats/engine/builders.ts";
-import { encodeDeployDiff } from "@receipts/formats/engine/deploy-diff.ts";
 import { needsPostgres } from "@receipts/formats/site/run-requirements.ts";
 import { mayReuse, ResultMismatchError } from "receipts";
 import { inRoot } from "receipts/project.ts";
@@ -165,8 +163,6 @@ async function build(options: BuildOptions): Promise<number> {
   const packages = await buildAllPackages();
   const downloads = await buildDownloads(rerun, packages);
   await writePageData({
-    "diff.json": encodeDeployDiff(deployChanges.diff),
-    "builders.json": encodeBuilders(builders),
     "reference.json": JSON.stringify(await generateReferencePages(packages)),
     "take-home.json": JSON.stringify(hashDownloads(downloads)),
   });
@@ -305,7 +301,7 @@ async function retainPreviousAssets(
   return retainAssets(directory, previous.copy, { now: new Date(), onWarning });
 }
 
-/** Writes the JSON files that describe this build to build/deploy/, where the pages read them. */
+/** Writes generated JSON files to build/deploy/, where the pages read them. They must depend only on the sources. */
 async function writePageData(texts: Readonly<Record<string, string>>): Promise<void> {
   const directory = inRoot("build", "deploy");
   await mkdir(directory, { recursive: true });

@@ -31,12 +31,13 @@ export function createExecutionReport(
     runs: after.runs.flatMap(({ id }) => {
       const execution = executions.get(id);
       if (execution === undefined) return [];
-      const { exitCode, usage, software } = execution;
+      const { exitCode, usage, sandbox, software } = execution;
       return {
         id,
         exitCode,
         ...usage,
         peakMemoryBytes: usage.peakMemoryBytes ?? null,
+        ...(sandbox && { sandbox }),
         ...(software && { software }),
       };
     }),

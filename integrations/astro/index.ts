@@ -128,5 +128,6 @@ const appendRoundsMax = 10;
 const routes = [
   ["", "./pages/runs.astro"],
   ["/audit", "./pages/audit.astro"],
+  ["/build-record", "./pages/build-record.astro"],
   ["/runs/[...id]", "./pages/run.astro"],
 ] as const;

@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { gzipSync } from "node:zlib";
 import { scriptBudgets } from "@receipts/formats/site/script-budgets.ts";
+// Node's zlib would give sizes that depend on the processor.
+import { gzipSync } from "fflate";
 import { type BuiltPage, listBuiltFiles } from "./built-pages.ts";
 
 /** The size budget of a page, in transferred bytes: gzipped for text, unchanged for fonts. */
@@ -114,7 +115,7 @@ function measurePage(
   return {
     page: url.slice(base.length),
     requests: 1 + styles.length + scripts.length + fonts.length,
-    reading: gzipSync(html).length + files.gzipBytes(styles),
+    reading: gzipSync(Buffer.from(html)).length + files.gzipBytes(styles),
     scripts: files.gzipBytes(scripts),
     fonts: files.bytes(fonts),
     fontFiles: fonts.length,

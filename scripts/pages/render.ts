@@ -1,5 +1,12 @@
 import { spawn } from "node:child_process";
+import { parseRepositoryUrl } from "@receipts/formats/site/repository-url.ts";
 import { inRoot } from "../common/paths.ts";
+
+/** The variables with which Node and git start on this machine. */
+const machineVariables =
+  /^(?:PATH|HOME|USERPROFILE|SystemRoot|TMPDIR|TE?MP|LD_LIBRARY_PATH|XDG_CONFIG_HOME|GIT_\w+|NODE_OPTIONS|NODE_COMPILE_CACHE|NO_COLOR)$/i;
+/** The variables that `execution.json` records as settings. */
+const settingVariables = /^(?:RECEIPTS_SITE|RECEIPTS_BASE|GITHUB_REF)$/;
 
 /** Renders the pages with Astro into `outDirectory`. Returns Astro's exit code. */
 export function renderSite(outDirectory: string): Promise<number> {
@@ -8,15 +15,26 @@ export function renderSite(outDirectory: string): Promise<number> {
   const args = ["--min-semi-space-size=64", astro, "build", "--silent", "--outDir", outDirectory];
   const child = spawn(process.execPath, args, {
     cwd: inRoot(),
-    env: {
-      NODE_COMPILE_CACHE: inRoot("build", "compile-cache"),
-      ...process.env,
-      ASTRO_TELEMETRY_DISABLED: "1",
-    },
+    env: getRenderEnvironment(process.env),
     stdio: ["ignore", "inherit", "inherit"],
   });
   return new Promise((resolve, reject) => {
     child.on("error", reject);
     child.on("close", (code) => resolve(code ?? 1));
   });
+}
+
+/** Returns the renderer's environment. It is an allow-list, so that no page can depend on another variable. */
+export function getRenderEnvironment(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+  const allowed = Object.entries(environment).filter(
+    ([name]) => machineVariables.test(name) || settingVariables.test(name),
+  );
+  return {
+    NODE_COMPILE_CACHE: inRoot("build", "compile-cache"),
+    ...Object.fromEntries(allowed),
+    RECEIPTS_REPOSITORY: parseRepositoryUrl(environment) ?? "",
+    ASTRO_TELEMETRY_DISABLED: "1",
+    TZ: "UTC",
+    LC_ALL: "C.UTF-8",
+  };
 }

@@ -47,7 +47,7 @@ function truncateToFirstSection(page: string): string {
   return end === -1 ? page : page.slice(0, end);
 }
 
-/** Checks whether a page lists file contents. Search indexes only the first section of such a page. */
+/** Checks whether a page lists file contents or run IDs. Search indexes only the first section of such a page. */
 function isFileListing(url: string): boolean {
-  return /^(runs|sources)\//.test(url);
+  return /^(runs|sources|build-record)\//.test(url);
 }

@@ -2,11 +2,6 @@ import { readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { settings } from "virtual:receipts/settings";
 import { discardsStderr, type Run, type RunOutput } from "@receipts/formats/engine/manifest.ts";
-import {
-  decodeSandboxes,
-  decodeSoftware,
-  sandboxesFileName,
-} from "@receipts/formats/engine/sandboxes.ts";
 import { readSchemaName } from "@receipts/formats/json/schema-name.ts";
 import {
   findWithheldInputs,
@@ -64,12 +59,6 @@ export const getPublishedRuns = createRunsReader(readStoredText);
 function readStoredText(name: string): string | undefined {
   const bytes = readStored(name);
   return bytes && decodeText(bytes);
-}
-
-/** Returns the sandbox in which a run was executed, and the programs and libraries that tracing showed. */
-export function getExecution(id: string) {
-  const text = readStoredText(`artifacts/${sandboxesFileName}`);
-  return { sandbox: decodeSandboxes(text).get(id), software: decodeSoftware(text).get(id) };
 }
 
 /** An input of a run. `from` is the ID of the run that writes it. */

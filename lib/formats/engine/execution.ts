@@ -2,7 +2,7 @@ import * as z from "zod";
 import { encodeWith } from "../json/encode-with.ts";
 import { parseKnownFields } from "../json/parse-known-fields.ts";
 import { digestSchema } from "./manifest.ts";
-import { softwareSchema } from "./sandboxes.ts";
+import { sandboxSchema, softwareSchema } from "./sandboxes.ts";
 
 const instant = z.string().regex(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/);
 const count = z.int().nonnegative();
@@ -60,6 +60,7 @@ export const executionSchema = z.strictObject({
       durationMs: count,
       /** The peak memory use, or `null` if the process ended without reporting it. */
       peakMemoryBytes: count.nullable(),
+      sandbox: sandboxSchema.optional(),
       /** The programs and libraries that the run used, if it was traced. */
       software: softwareSchema.optional(),
     }),

@@ -5,8 +5,8 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { gzip } from "node:zlib";
 import type { AstroIntegration } from "astro";
+import { gzipSync } from "fflate";
 import type { Plugin } from "vite";
 import type { DatabaseFile, DatabaseFiles } from "../../islands/database/files.ts";
 import { cached } from "../cache.ts";
@@ -82,15 +82,17 @@ type CompressedFiles = ReadonlyMap<string, Buffer>;
 type BuiltFiles = { readonly files: PublishedDatabaseFiles; readonly contents: CompressedFiles };
 
 /**
- * Builds the files that pages load from `baseUrl`. Each is named after the digest of its uncompressed content, since
- * gzip output may differ between processors. The names do not end in `.gz`, because some hosts serve such files with a
- * content encoding, and browsers then decompress them automatically.
+ * Builds the files that pages load from `baseUrl`. They are not compressed with Node's zlib, whose output depends on the
+ * processor. The names do not end in `.gz`, because some hosts serve such files with a content encoding, and browsers
+ * then decompress them automatically.
  */
 async function buildFiles(eventsPath: string, baseUrl: string): Promise<BuiltFiles> {
   const contents = new Map<string, Buffer>();
   const compressFile = async (kind: string, bytes: Buffer): Promise<DatabaseFile> => {
-    const digest = createHash("sha256").update(bytes).digest("hex");
-    const compressed = await cached(["gzip 7", digest], () => promisify(gzip)(bytes, { level: 7 }));
+    const compressed = await cached(["fflate 7", bytes], () =>
+      gzipSync(bytes, { level: 7, mtime: 0 }),
+    );
+    const digest = createHash("sha256").update(compressed).digest("hex");
     const name = `${kind}-${digest.slice(0, 12)}.packed`;
     contents.set(name, compressed);
     return { address: `${baseUrl}${name}`, bytes: compressed.length, inflated: bytes.length };
