@@ -277,7 +277,7 @@ describe("a newly accepted demo in another checkout", () => {
 
   test("leaves every page that does not list the demo unchanged, except for the run count", () => {
     const listingPages =
-      /^(?:(?:en|ja)\/(?:blog\/.*|demos\/|audit\/|runs\/|search\/)?)?index\.html$/;
+      /^(?:(?:en|ja)\/(?:blog\/.*|demos\/|audit\/|build-record\/|runs\/|search\/)?)?index\.html$/;
     const stripRunCount = (page: Buffer) => page.toString().replace(/<a class="tally .*?<\/a>/, "");
     const pages = listSiteFiles().filter(
       (name) => name.endsWith(".html") && !listingPages.test(name),

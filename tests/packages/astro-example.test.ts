@@ -183,10 +183,18 @@ describe('a site built with --root, an adapter that copies it, a base path and b
     });
   });
 
-  test("names the sandbox on the run's page, but not in the checksum list, which must be reproducible", () => {
-    const page = readFileSync(deployedPath("receipts/runs/pendulum/gravity.html"), "utf8");
-    expect(page).toContain(`<dt>Sandbox</dt><dd>${hasBubblewrap() ? "bubblewrap." : "None."}`);
-    expect(readFileSync(deployedPath("receipts/SHA256SUMS"), "utf8")).not.toContain("sandbox");
+  test("shows the sandbox with a script on the build record, to which the run's page links", async () => {
+    const server = await serveSite(deployedPath("."), "/docs/");
+    onTestFinished(() => server.close());
+    const browser = await openBrowser();
+    onTestFinished(() => browser.close());
+    const page = await browser.newPage();
+    await page.goto(`${server.origin}/docs/receipts/runs/pendulum/gravity.html`);
+    await page.getByRole("link", { name: "Sandbox" }).click();
+    await page.locator(":target + dd div").first().waitFor();
+    expect(await page.locator(":target + dd").textContent()).toContain(
+      `Sandbox: ${hasBubblewrap() ? "bubblewrap." : "None."}`,
+    );
   });
 
   test("formats a table's column, and lists that page on the run's page, which links back to the site", () => {

@@ -15,6 +15,7 @@ const samplePages = [
   ["demos", "en/demos/"],
   ["demo", "en/demos/admission/"],
   ["run", "ja/runs/ledger/rebuild/"],
+  ["build record", "en/build-record/"],
   ["bench", "ja/bench/"],
   ["source", "ja/sources/content/demos/admission/ledger.bosatsu/"],
   ["quick start", "ja/docs/race/"],
@@ -197,13 +198,6 @@ function readRunDetail(language: string, id: string, term: string): string | und
   const html = readSiteFile(`${language}/runs/${id}/index.html`).toString();
   return new RegExp(`<dt[^>]*>${term}</dt>\\s*<dd[^>]*>(.*?)</dd>`, "s").exec(html)?.[1];
 }
-
-test.for([
-  ["en", "Sandbox", /Node’s permission model/],
-  ["ja", "サンドボックス", /Nodeのパーミッションモデル/],
-] as const)("a run's page in %s names its sandbox", ([language, term, sandbox]) => {
-  expect(readRunDetail(language, "admission/escrow", term)).toMatch(sandbox);
-});
 
 test.for([
   ["en", "Permission"],

@@ -15,6 +15,8 @@ export const buildRecords: readonly string[] = [
   "diff.json",
   "history.json",
   "ro-crate-metadata.json",
+  // It depends on the publisher's browser, which a rebuild does not need.
+  "evidence/accessibility.json",
 ];
 
 /** A site that the reviewer built from the sources. Unlike the published copy, it is trusted. */

@@ -1,3 +1,4 @@
+import BuildRecord from "./build-record.astro";
 import CommandLines from "./command-lines.astro";
 import CommandText from "./command-text.astro";
 import Digest from "./digest.astro";
@@ -5,4 +6,4 @@ import Input from "./input.astro";
 import Verdict from "./verdict.astro";
 
 // The parts that this repository's site also uses outside the public components.
-export { CommandLines, CommandText, Digest, Input, Verdict };
+export { BuildRecord, CommandLines, CommandText, Digest, Input, Verdict };
