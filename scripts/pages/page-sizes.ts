@@ -1,16 +1,16 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { scriptBudgets } from "@receipts/formats/site/script-budgets.ts";
-// Node's zlib would give sizes that depend on the processor.
+// Node's zlib would give sizes that depend on the processor. These are up to 4% larger.
 import { gzipSync } from "fflate";
 import { type BuiltPage, listBuiltFiles } from "./built-pages.ts";
 
 /** The size budget of a page, in transferred bytes: gzipped for text, unchanged for fonts. */
 const budget = {
   /** The HTML and style sheets needed to read the page. */
-  reading: 60 * 1024,
+  reading: 62 * 1024,
   /** Scripts that load before any interaction. */
-  scripts: 25 * 1024,
+  scripts: 26 * 1024,
   fonts: 60 * 1024,
   fontFiles: 2,
 };
