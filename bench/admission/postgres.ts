@@ -30,6 +30,7 @@ type Workload = {
 };
 
 type Extra = {
+  readonly setupSql?: string;
   /** Returns the baseline's statement, given its `with` queries and its update of the balances. */
   readonly formatBaseline: (start: string, update: string) => string;
   /** Selects `isComplete`: whether both sides have done all their work. */
@@ -87,6 +88,32 @@ const counterSettings: Pick<Workload, "source" | "extra"> = {
     formatBaseline: (start, update) => `${start}, changed as (${update} returning a.account)
 update plain_counters c set n = n + 1 from changed where c.account = changed.account`,
     checkSql: formatLegCheck("sum(n)", "counters"),
+  },
+};
+
+/** An account may be overdrawn by as much as the others of its family have. */
+const formatSharedLimit = (table: string, row: string): string =>
+  `-(select sum(balance) from ${table} o where o.family = ${row}.family and o.account <> ${row}.account)`;
+
+const sharedSettings: Pick<Workload, "source" | "extra"> = {
+  source: toSource({
+    limits: {
+      family: { atLeast: { sql: formatSharedLimit("accounts", "accounts") }, check: "after" },
+    },
+  }),
+  extra: {
+    setupSql: ["accounts", "plain_accounts"]
+      .map(
+        (
+          table,
+        ) => `alter table ${table} add family int generated always as (substr(account, 2)::int / 4) stored;
+create index on ${table} (family); analyze ${table}`,
+      )
+      .join(";"),
+    // This locks no other row of the family, so it is faster than a statement that is safe under concurrency.
+    formatBaseline: (start, update) =>
+      `${start} ${update} and (a.account <> $1 or balance - $3 >= ${formatSharedLimit("plain_accounts", "a")})`,
+    checkSql: `select (select sum(balance) from accounts) = (select sum(balance) from plain_accounts) as "isComplete"`,
   },
 };
 
@@ -164,6 +191,28 @@ const workloads: readonly Workload[] = [
     inFlight: [100],
     targets: { 100: 1.5 },
   },
+  {
+    ...sharedSettings,
+    name: "shared-hot",
+    hotShare: 0.9,
+    title: {
+      en: "JSON rules with a shared limit, 90% to one account",
+      ja: "共有の限度付きの JSON ルール、90% が1つの口座宛て",
+    },
+    inFlight: [1000],
+    targets: { 1000: 5 },
+  },
+  {
+    ...sharedSettings,
+    name: "shared-uniform",
+    hotShare: 0,
+    title: {
+      en: "JSON rules with a shared limit, uniform accounts",
+      ja: "共有の限度付きの JSON ルール、口座は一様",
+    },
+    inFlight: [100],
+    targets: { 100: 1 },
+  },
 ];
 
 /**
@@ -231,7 +280,7 @@ recorded as (insert into plain_applied values ($4))`;
 
 function measureWorkload(workload: Workload, rounds: number): Promise<Measurements> {
   return withDurableServer(async (pool, database) => {
-    await pool.query(schemaSql);
+    await pool.query(`${schemaSql}; ${workload.extra?.setupSql ?? ""}`);
     const admitter = await openAdmitter({
       sources: [workload.source],
       database,

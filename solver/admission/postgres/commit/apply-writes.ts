@@ -41,7 +41,10 @@ export async function startWrites(
     rowsAfter = rows;
   };
   const isVerified =
-    mustVerify || dependencies.runsUserCode || userWrites !== undefined || created.keys.length > 0;
+    mustVerify ||
+    dependencies.runsUserCode ||
+    dependencies.writePlan.observesBalances ||
+    created.keys.length > 0;
   const watch = watchCallback(transaction);
   const closing = [
     ...(isVerified ? verifyBalances(table, writes, keepRows) : []),

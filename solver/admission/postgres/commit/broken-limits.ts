@@ -37,11 +37,6 @@ export function waiveLaterLimits(target: CommitTarget, rows: QueryRows): QueryRo
   return rows.map((row) => row.map((value, column) => (columns.includes(column) ? "true" : value)));
 }
 
-/** Returns whether a limit is checked only after the writes. */
-export function hasLaterLimit(target: CommitTarget): boolean {
-  return listRowBounds(target).some(({ isAfter }) => isAfter);
-}
-
 /** Returns a limit that a row would break as soon as it is created, unless the limit is only checked before. */
 export function findLimitBrokenByNewRow(
   target: CommitTarget,
@@ -93,7 +88,8 @@ export function judgeLimits(
   };
 }
 
-function listRowBounds({ model, table }: CommitTarget) {
+/** Lists the bounds that depend on the row, and whether each is checked only after the writes. */
+export function listRowBounds({ model, table }: CommitTarget) {
   return (model.program.rules?.bounds ?? []).filter(isRowBound).map((bound, index) => {
     const { check = table.rowExpressions.bounds[index]?.isShared ? "after" : "before" } = bound;
     return { bound, index, isAfter: check === "after" };

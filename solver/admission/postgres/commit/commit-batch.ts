@@ -4,7 +4,7 @@ import { formatSerialNotice } from "../inspect/serial-cause.ts";
 import type { QueryRows, QuerySession } from "../session.ts";
 import { rollBackAndAwaitStandbys } from "../table/statements.ts";
 import { formatRecordedInput, isSameInput } from "./applied-inputs.ts";
-import { lockAndRead } from "./lock-and-read.ts";
+import { type LockedRows, lockAndRead } from "./lock-and-read.ts";
 import type { BatchEntry } from "./model.ts";
 import { transact } from "./retry.ts";
 import { refreshSchema } from "./schema.ts";
@@ -12,7 +12,7 @@ import { computeScope } from "./scope.ts";
 import { runSerially } from "./serial-steps.ts";
 import { type DecidedStep, runTogether } from "./steps.ts";
 import type { CommitTarget } from "./target.ts";
-import type { BatchNeeds } from "./transaction.ts";
+import type { BatchNeeds, Transaction } from "./transaction.ts";
 import { waitForRows } from "./wait-for-rows.ts";
 
 export type CommitOutcome = {
@@ -20,12 +20,20 @@ export type CommitOutcome = {
   readonly alreadyApplied: ReadonlySet<BatchEntry>;
   /** The operations whose ids were applied earlier with different contents, each with an error message. */
   readonly idConflicts: ReadonlyMap<BatchEntry, string>;
-  /** One step with all other operations, or one for each if they were decided one at a time. Never empty. */
+  /** One step with all other operations, or one for each if they were decided one at a time. Empty if `admitAll` admitted them. */
   readonly steps: readonly DecidedStep[];
   readonly isCommitted: boolean;
 };
 
+/** Tries to write operations that would be decided one at a time, and returns whether it has admitted them all. */
+export type AdmitAll = (
+  transaction: Transaction,
+  entries: readonly BatchEntry[],
+  locked: LockedRows,
+) => Promise<boolean>;
+
 type CommitOptions = {
+  readonly admitAll?: AdmitAll | undefined;
   /** Makes all writes, including those of deferred triggers, and then rolls back. */
   readonly isTrial?: boolean;
   /** Called once the rows are locked. Returns those of the operations that are still wanted. */
@@ -43,7 +51,13 @@ type CommitOptions = {
 export function commitBatch(
   target: CommitTarget,
   entries: readonly BatchEntry[],
-  { isTrial = false, selectEntries = () => entries, isInDoubt = false, onStep }: CommitOptions = {},
+  {
+    isTrial = false,
+    selectEntries = () => entries,
+    isInDoubt = false,
+    onStep,
+    admitAll,
+  }: CommitOptions = {},
 ): Promise<CommitOutcome> {
   const { connection, model, inspection, isDryRun } = target;
   const scope = computeScope(model.program, entries);
@@ -71,6 +85,10 @@ export function commitBatch(
       isSerial,
       mustVerify: isTrial || isSerial,
     };
+    if (isSerial && (await admitAll?.(transaction, newEntries, locked))) {
+      await commit();
+      return { ...known, steps: [], isCommitted: true };
+    }
     const newScope =
       newEntries.length === entries.length ? scope : computeScope(model.program, newEntries);
     const steps =

@@ -29,11 +29,12 @@ export async function lockAndRead(
   const storableKeys = [...keys].filter(table.canStore);
   const requestedIds = entries.map(({ request }) => request.id);
   const rereads = !isDryRun && (readsOtherRows || table.rowExpressions.readsClock);
+  const lock = rereads ? sql.lockKeys : sql.lockRows;
   const pendingRead = session(
     isDryRun
       ? sql.beginDryRun(previewsRows(target))
       : sql.begin(entries.length, lockWaitMs, formatLocks(locks)),
-    isDryRun ? sql.readRows(table, storableKeys) : sql.lockRows(table, storableKeys),
+    isDryRun ? sql.readRows(table, storableKeys) : lock(table, storableKeys),
     ...(rereads ? [sql.readRows(table, storableKeys)] : []),
     ...(ids === undefined ? [] : [sql.readIds(ids, requestedIds)]),
   );

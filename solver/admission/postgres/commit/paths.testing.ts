@@ -66,13 +66,13 @@ type ObservedOptions = Partial<Pick<AdmitterOptions, "keyColumn" | "scale">> & {
   readonly intercept?: (session: QuerySession) => QuerySession;
 };
 
-/** Opens a target whose `paths` lists each guarded statement and each transaction that it starts. */
+/** Opens a target whose `paths` lists each guarded statement, transaction and guarded loop that it starts. */
 export async function openObservedTarget(database: string, options: ObservedOptions = {}) {
   const { rules = {}, intercept = (session) => session, ...tableOptions } = options;
   const model = await compileRules(rules, options.scale);
   const opened = await openTarget(model, { ...targetSettings, ...tableOptions, database });
   onTestFinished(opened.connection.disconnect);
-  const paths: ("statement" | "transaction")[] = [];
+  const paths: ("statement" | "transaction" | "loop")[] = [];
   const observers = new WeakMap<QuerySession, QuerySession>();
   const getSession = async (): Promise<QuerySession> => {
     const session = await opened.connection.getSession();
@@ -80,6 +80,7 @@ export async function openObservedTarget(database: string, options: ObservedOpti
       const isGuarded = statements[0]?.name === "guarded";
       if (isGuarded) paths.push("statement");
       if (statements[0]?.text.startsWith("begin")) paths.push("transaction");
+      if (statements[0]?.name === "loop values") paths.push("loop");
       return (isGuarded ? intercept(session) : session)(...statements);
     };
     if (!observers.has(session)) observers.set(session, observer);

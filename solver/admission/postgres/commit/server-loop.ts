@@ -52,10 +52,11 @@ export async function canRunLoop(session: QuerySession, loop: Loop): Promise<boo
 }
 
 function formatBlock({ statements, parameterCount, separator }: Loop): string {
-  const assignments = Array.from(
-    { length: parameterCount },
-    (_, index) =>
-      `yichus_result := set_config('yichus.value${index + 1}', yichus_values[yichus_start + ${index}], true);`,
+  const loopSql = statements.map(formatStatement).join("\n");
+  const assignments = Array.from({ length: parameterCount }, (_, index) =>
+    loopSql.includes(formatLoopParameter(index + 1))
+      ? `yichus_result := set_config('yichus.value${index + 1}', yichus_values[yichus_start + ${index}], true);`
+      : "",
   );
   const body = `
 #variable_conflict use_column
@@ -66,7 +67,8 @@ declare
 begin
   for yichus_start in 1 .. cardinality(yichus_values) by ${parameterCount} loop
     ${separator === undefined ? "" : `if yichus_start > 1 then ${separator}; end if;`}
-    ${[...assignments, ...statements.map(formatStatement)].join("\n")}
+    ${assignments.join(" ")}
+    ${loopSql}
   end loop;
 end`;
   return `do ${quoteWithDollars(body)}`;
@@ -83,7 +85,8 @@ if yichus_result is distinct from ${expected.value} then raise using message = $
     : `${sql};`;
 }
 
-function quoteWithDollars(text: string): string {
+/** Returns the text as a SQL string. */
+export function quoteWithDollars(text: string): string {
   let tag = "$yichus";
   while (text.includes(tag)) tag += "_";
   return `${tag}$${text}${tag}$`;

@@ -10,7 +10,7 @@ import { assertNoPaddedDuplicates } from "../table/padded-keys.ts";
 import type { BalanceTable } from "../table/table.ts";
 import { listAdmittedOperations } from "./admitted-operations.ts";
 import { type StepWrites, startWrites } from "./apply-writes.ts";
-import { findLimitBrokenByNewRow, hasLaterLimit, type LimitWarning } from "./broken-limits.ts";
+import { findLimitBrokenByNewRow, type LimitWarning, listRowBounds } from "./broken-limits.ts";
 import { type DecidedRows, decideRows, type RowSnapshot } from "./decide-rows.ts";
 import type { LockedRows } from "./lock-and-read.ts";
 import type { BatchEntry } from "./model.ts";
@@ -96,7 +96,8 @@ function checkLaterLimits(
   { target, dependencies, needs }: Transaction,
   { problem, decision }: DecidedRows,
 ): void {
-  if (dependencies.watchedTables.length === 0 || !hasLaterLimit(target)) return;
+  if (dependencies.watchedTables.length === 0) return;
+  if (!listRowBounds(target).some(({ isAfter }) => isAfter)) return;
   if (problem.operations.every((_, index) => decision.admitted[index])) return;
   needs.serialCause = "the write callback may move a limit that an operation does not fit";
   throw new TransactionConflict(needs.serialCause);
@@ -124,9 +125,10 @@ export function prepareWrites(
   const writes = { ...writeSet, ids, before: snapshot.rows };
   if (userWrites === undefined) return { ...writes, operations: [], split: () => [] };
   const ordered = getWitnessOrder(decided.decision).flatMap((index) => entries[index] ?? []);
-  const balances = new Map(decided.problem.keys.map(({ key, initial }) => [key, initial]));
-  const operations = listAdmittedOperations(target, ordered, balances);
-  return { ...writes, operations, split: () => splitWriteSet(decided, ordered, snapshot, target) };
+  const keys = decided.problem.keys.filter(({ sumOf }) => sumOf === undefined);
+  const balances = new Map(keys.map(({ key, initial }) => [key, initial]));
+  const operations = listAdmittedOperations(target, ordered, new Map(balances));
+  return { ...writes, operations, split: () => splitWriteSet(balances, ordered, snapshot, target) };
 }
 
 /** Returns whether a limit, an exemption or a condition differs between two results of `readRows`. */

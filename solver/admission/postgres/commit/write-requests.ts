@@ -86,11 +86,7 @@ function repeatStatements(
       ];
     });
   }
-  const values = operations.flatMap((operation, index) => {
-    const own = writeSets?.[index];
-    const lists = own === undefined ? [] : sql.listWriteValues(own.changes, own.applied);
-    return [encodeLegs([operation], 0), ...lists.map(toArrayLiteral)];
-  });
+  const values = operations.flatMap((each, index) => listLoopValues(each, writeSets?.[index]));
   const looped = statements.map(({ format, returnsRows }) => ({
     text: format(formatLoopParameter(1), legCount),
     returnsRows,
@@ -136,8 +132,17 @@ function changeRows(
   };
 }
 
-/** The first value of an iteration has its legs. */
-function changeRowsInLoop(table: BalanceTable, ids: IdsTable): LoopStatement {
+/** Returns the values of an iteration: the operation's legs, and then those that `changeRowsInLoop` reads. */
+export function listLoopValues(
+  operation: EncodedOperation,
+  writeSet: WriteSet | undefined,
+): readonly string[] {
+  const lists =
+    writeSet === undefined ? [] : sql.listWriteValues(writeSet.changes, writeSet.applied);
+  return [encodeLegs([operation], 0), ...lists.map(toArrayLiteral)];
+}
+
+export function changeRowsInLoop(table: BalanceTable, ids: IdsTable): LoopStatement {
   const getParameter = (position: number) => formatLoopParameter(position + 1);
   return {
     text: sql.formatWrite(table, ids, getParameter),

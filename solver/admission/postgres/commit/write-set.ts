@@ -44,14 +44,12 @@ export function buildWriteSet(
 
 /** Returns the changes that each of the admitted operations makes, if they are applied in this order. */
 export function splitWriteSet(
-  { problem }: DecidedRows,
+  initialBalances: ReadonlyMap<string, Int>,
   ordered: readonly BatchEntry[],
-  { scope, rows: existing }: RowSnapshot,
+  { scope, rows: existing }: Pick<RowSnapshot, "scope" | "rows">,
   target: CommitTarget,
 ): readonly WriteSet[] {
-  const balances = new Map<string, Int>();
-  for (const { key, initial, sumOf } of problem.keys)
-    if (sumOf === undefined) balances.set(key, initial);
+  const balances = new Map(initialBalances);
   const known = { scope, rows: new Set(existing.keys()) };
   return ordered.map((entry) => {
     const legs = listLegs(target.model.program, entry.request);

@@ -1,5 +1,4 @@
-import { fromBigInt } from "../../../bosatsu/evaluate/int.ts";
-import { isRowBound, isRowExpression, type RuleBound, type Rules } from "../../rules/rules.ts";
+import type { Rules } from "../../rules/rules.ts";
 import { selectAdmitted } from "../commit/admitted-table.ts";
 import type { Dependencies } from "../commit/dependencies.ts";
 import type { SqlStatement } from "../session.ts";
@@ -10,7 +9,6 @@ import {
   formatFunctionVersions,
   operatorAndCastVersions,
 } from "../table/catalog-version.ts";
-import { canConflateKeys, formatUnits } from "../table/column-types.ts";
 import type { IdsTable } from "../table/ids-table.ts";
 import {
   type AppliedOperations,
@@ -18,7 +16,8 @@ import {
   quoteColumns,
 } from "../table/statements.ts";
 import type { BalanceTable } from "../table/table.ts";
-import type { KeyTotals } from "./key-totals.ts";
+import { formatTotals, type KeyTotals } from "./key-totals.ts";
+import { buildRowTest } from "./row-test.ts";
 
 // The SQL of a guarded write. The rules' own SQL appears only in the first `with` query, where no other query's name
 // can hide a table, and beside columns whose names start with `yichus_`.
@@ -92,7 +91,9 @@ export function prepareGuardedStatement(
 ): (batch: GuardedBatch) => SqlStatement {
   const { table } = tables;
   const { isPreparable, readsClock } = table.rowExpressions;
-  const { rowTest, keyLists } = buildRowTest(tables);
+  const keyLists: (readonly string[])[] = [];
+  const formatKeys = (keys: readonly string[]) => `$${fixedParameterCount + keyLists.push(keys)}`;
+  const rowTest = buildRowTest(tables, { formatKeys });
   const insert = formatInsert(tables, `$${fixedParameterCount + keyLists.length + 1}`);
   const waiting = { name: "guarded", text: formatStatement(tables, rowTest, insert, "") };
   const skipping = {
@@ -100,17 +101,11 @@ export function prepareGuardedStatement(
     text: formatStatement(tables, rowTest, insert, " skip locked"),
   };
   return ({ totals, applied, legs, stamp, expiresAt, skipsLocked }) => {
-    const formatSide = (side: keyof KeyTotals): string => {
-      const amounts: string[] = [];
-      for (const { [side]: units } of totals.values())
-        amounts.push(units === undefined ? "NULL" : formatUnits(units, table.scale));
-      return `{${amounts.join()}}`;
-    };
     const values = [
       stamp,
       [...totals.keys()],
-      formatSide("debits"),
-      formatSide("credits"),
+      formatTotals(totals, "debits", table.scale),
+      formatTotals(totals, "credits", table.scale),
       applied.ids,
       applied.operations,
       applied.inputs,
@@ -194,54 +189,4 @@ written as (
   with admitted as (${admitted} where (select fits from verdict))
   ${blindInsert}
   returning 1)`;
-}
-
-/** Returns the condition under which the transaction would admit every operation on the row `a`. */
-function buildRowTest({ rules, table }: GuardedTables) {
-  const { key, balance } = quoteColumns(table);
-  const keyText = `yichus_key::text collate "C"`;
-  const keyLists: (readonly string[])[] = [];
-  const isAmong = (keys: readonly string[]): string =>
-    `${keyText} = any($${fixedParameterCount + keyLists.push(keys)}::text[])`;
-  const tests = [
-    table.balance.type === "numeric"
-      ? `a.${balance} = round(a.${balance}, ${table.scale}) and abs(a.${balance}) < 'Infinity'`
-      : `a.${balance} is not null`,
-  ];
-  if (table.keyColumns.some(canConflateKeys)) tests.push(`${key.text} collate "C" = ${keyText}`);
-  const rowBounds = rules.bounds.filter(isRowBound);
-  for (const bound of rules.bounds.filter(({ sumOf }) => sumOf === undefined)) {
-    const expressions = table.rowExpressions.bounds[rowBounds.indexOf(bound)];
-    const alternatives = [
-      formatBoundTest(table, bound, expressions?.limit),
-      `${bound.kind === "at_least" ? "yichus_debits" : "yichus_credits"} is null`,
-      ...(expressions === undefined ? [] : [expressions.isExempt]),
-      ...(bound.key === undefined ? [] : [`not ${isAmong([bound.key])}`]),
-      ...(Array.isArray(bound.except) ? [isAmong(bound.except)] : []),
-    ];
-    tests.push(`(${alternatives.join(" or ")})`);
-  }
-  const conditionTests = rules.conditions.map(({ on }, index) => {
-    const total = on === "takes" ? "yichus_debits" : "yichus_credits";
-    const condition = table.rowExpressions.conditions[index];
-    return on === undefined ? condition : `(${condition} or ${total} is null)`;
-  });
-  return { rowTest: [...tests, ...conditionTests].join("\n      and "), keyLists };
-}
-
-/** Formats the escrow test. `rowLimit` is in minor units, and fails the test if it is not a finite number. */
-function formatBoundTest(
-  table: BalanceTable,
-  { kind, limit }: RuleBound,
-  rowLimit: string | undefined,
-): string {
-  const { balance } = quoteColumns(table);
-  const [extreme, comparison] =
-    kind === "at_least"
-      ? [`a.${balance} - yichus_debits`, ">="]
-      : [`a.${balance} + yichus_credits`, "<="];
-  if (!isRowExpression(limit))
-    return `${extreme} ${comparison} ${formatUnits(fromBigInt(limit), table.scale)}`;
-  const finiteLimit = `nullif(nullif(nullif(${rowLimit}, 'NaN'), 'Infinity'), '-Infinity')`;
-  return `(${extreme}) * ${10n ** BigInt(table.scale)} ${comparison} ${finiteLimit}`;
 }

@@ -98,10 +98,7 @@ export async function attemptGuardedWrite(
     skipsLocked: isAbortable,
   });
   const outcome = await sendStatement(writer, current.session, statement);
-  writer.skips =
-    outcome === "committed"
-      ? { remaining: 0, next: 0 }
-      : { remaining: next, next: Math.min(2 * next + 1, skippedBatchesMax) };
+  recordAttempt(writer, outcome === "committed");
   if (outcome === "in doubt") {
     await writer.target.connection.disconnect();
     // The statement may still be on its way, or wait for a lock. Until it expires, it could commit an operation that
@@ -109,6 +106,14 @@ export async function attemptGuardedWrite(
     await setTimeout(Math.max(0, expiry + clockMarginMs - performance.now()));
   }
   return outcome;
+}
+
+/** Skips more batches after each failed attempt in a row. */
+export function recordAttempt(writer: GuardedWriter, isWritten: boolean): void {
+  const { next } = writer.skips;
+  writer.skips = isWritten
+    ? { remaining: 0, next: 0 }
+    : { remaining: next, next: Math.min(2 * next + 1, skippedBatchesMax) };
 }
 
 /**

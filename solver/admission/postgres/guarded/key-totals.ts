@@ -3,6 +3,7 @@ import { listLegs } from "../../program/legs.ts";
 import type { AdmissionProgram } from "../../program/program.ts";
 import { findFailedRequirement, type Leg } from "../../rules/legs.ts";
 import type { BatchEntry } from "../commit/model.ts";
+import { formatUnits } from "../table/column-types.ts";
 
 /**
  * The sums of the operations' net debits and net credits on one key. A side is undefined if its bounds and conditions
@@ -23,6 +24,18 @@ export function sumByKey(
     for (const leg of mergeLegs(listLegs(program, request))) addLeg(totalsByKey, leg);
   }
   return totalsByKey;
+}
+
+/** Returns one side of the totals as an array literal, in the order of the keys. */
+export function formatTotals(
+  totals: ReadonlyMap<string, KeyTotals>,
+  side: keyof KeyTotals,
+  scale: number,
+): string {
+  const amounts: string[] = [];
+  for (const { [side]: units } of totals.values())
+    amounts.push(units === undefined ? "NULL" : formatUnits(units, scale));
+  return `{${amounts.join()}}`;
 }
 
 function addLeg(totalsByKey: Map<string, KeyTotals>, { key, delta }: Leg): void {

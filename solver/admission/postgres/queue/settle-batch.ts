@@ -4,6 +4,7 @@ import { asAdmissionError } from "../commit/solver-errors.ts";
 import type { DecidedStep } from "../commit/steps.ts";
 import type { CommitTarget } from "../commit/target.ts";
 import { AdmissionError, LockTimeoutError } from "../error.ts";
+import { createGuardedLoop } from "../guarded/guarded-loop.ts";
 import { attemptGuardedWrite, type GuardedWriter } from "../guarded/guarded-write.ts";
 import { type FundingWaits, holdFundable } from "./funding-waits.ts";
 import { findRetryable } from "./retry-deferred.ts";
@@ -53,7 +54,12 @@ export async function settleBatch(
     }
     const isInDoubt = attempt === "in doubt";
     for (const submission of batch) submission.mayCommit = isInDoubt;
-    const outcome = await commitBatch(target, listEntries(), { selectEntries, isInDoubt });
+    const admitAll = guardedWriter && createGuardedLoop(guardedWriter);
+    const outcome = await commitBatch(target, listEntries(), {
+      selectEntries,
+      isInDoubt,
+      admitAll,
+    });
     const retried = deliverVerdicts(batch, outcome, target.table.scale, fundingWaits);
     announceWarnings(target, outcome);
     return { retried, timedOut: [] };
@@ -104,6 +110,7 @@ function deliverVerdicts(
     if (alreadyApplied.has(entry)) resolve({ id, verdict: "already applied", reasons: [] });
     else if (conflictMessage !== undefined)
       resolve({ id, verdict: "refused", reasons: [conflictMessage] });
+    else if (steps.length === 0) resolve({ id, verdict: "admitted", reasons: [] });
     else undecided.push(submission);
   }
   return steps.flatMap((step) =>

@@ -51,6 +51,13 @@ export function lockRows(table: BalanceTable, keys: readonly string[]): SqlState
   return { ...read, name: read.name && "lock", text };
 }
 
+/** Locks the rows as `lockRows` does, but evaluates no rule. */
+export function lockKeys(table: BalanceTable, keys: readonly string[]): SqlStatement {
+  const { key, sql } = table;
+  const text = `select null from ${sql} as a where ${key.isAnyOf("$1")} order by ${key.columns} for no key update`;
+  return { name: "lock keys", text, values: [keys] };
+}
+
 /**
  * Selects the id, operation and input of each recorded id. It is not prepared, because a plan that was cached while
  * the table was empty would scan it. The lateral join keeps the planner on the index.
@@ -113,14 +120,14 @@ export function formatWrite(
 ): string {
   const { key, balance, amountArrayType } = quoteColumns(table);
   const lists = ["text[]", "text[]", "text[]", key.arrayType, amountArrayType, amountArrayType].map(
-    (type, index) => `${parameter(index + 1)}::${type}`,
+    (type, index) => `unnest(${parameter(index + 1)}::${type})`,
   );
   return `
 with recorded as (
-  insert into ${ids.sql} (id, operation, input) select * from unnest(${lists.slice(0, 3).join(", ")})),
+  insert into ${ids.sql} (id, operation, input) select ${lists.slice(0, 3).join(", ")}),
 changed as (
   update ${table.sql} as a set ${balance} = a.${balance} + c.delta${formatVersionIncrement(table)}
-  from unnest(${lists.slice(3).join(", ")}) as c (key, delta, balance)
+  from (select ${lists.slice(3).join(", ")}) as c (key, delta, balance)
   where ${key.equals("c.key")} returning a.${balance} = c.balance as is_intended)
 select count(*)::text from changed where is_intended`;
 }
