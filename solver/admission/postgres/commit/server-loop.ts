@@ -11,7 +11,7 @@ export type LoopStatement = {
   readonly expected?: { readonly value: string; readonly message: string };
 };
 
-export type Loop = {
+type Loop = {
   readonly statements: readonly LoopStatement[];
   /** The number of values for each iteration. */
   readonly parameterCount: number;

@@ -19,7 +19,7 @@ export function addReturning(sql: string): string {
 }
 
 /** The parts of `update TARGET set COLUMN = VALUE, … from SOURCES where CONDITION`. Each ends with a line break. */
-export type UpdateClauses = {
+type UpdateClauses = {
   readonly target: string;
   /** The name by which the statement refers to its table. */
   readonly alias: string;
