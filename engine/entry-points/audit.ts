@@ -9,4 +9,5 @@ export {
   readPublished,
   writeInto,
 } from "../audit/published-copy.ts";
+export { retainableName } from "../audit/rebuild/retained-assets.ts";
 export { audit } from "../commands/audit.ts";

@@ -125,7 +125,7 @@ export function runGit(cwd: string, args: readonly string[], input: string | Buf
 }
 
 /** Returns a runner that applies the rule files of a working tree through an empty repository, until the next call. */
-function openEmptyRepository(top: string): GitRunner {
+export function openEmptyRepository(top: string): GitRunner {
   if (emptyRepository === undefined || !existsSync(path.join(emptyRepository, "HEAD"))) {
     emptyRepository = createTemporaryDirectory(path.join(os.tmpdir(), "receipts-rules-"));
     createGitRunner(emptyRepository)(["init", "--quiet", "--bare", "--template="]);

@@ -15,19 +15,15 @@ type OldPassage = {
   readonly isCertain: boolean;
 };
 
-/** `text` is the words with a space on both sides of each. */
-type Page = {
-  readonly file: string;
-  readonly route: string;
-  readonly text: string;
-  readonly time: number;
-};
+type Page = { readonly file: string; readonly route: string; readonly words: readonly string[] };
 
-/** The index keeps the comparison of a long page from scanning it once per line. */
-type IndexedPage = Page & {
+/** The words of one or more pages in a row. The index keeps a search from scanning them once per passage. */
+type WordIndex = {
   readonly words: readonly string[];
   readonly positions: ReadonlyMap<string, readonly number[]>;
-  /** The passages, without their figures, that the page is known to lack. */
+  /** The page of each word. */
+  readonly files: readonly string[];
+  /** The passages, without their figures, that the pages are known to lack. */
   readonly absentPatterns: Set<string>;
 };
 
@@ -39,11 +35,12 @@ type SourceText = {
   readonly isOutput?: boolean;
 };
 
-/** `own` are the pages that appear to be built from the source. */
+/** `index` has the source's own page, at `ownFile`, or else the whole site. `isOlder` compares that with the source. */
 type Source = {
   readonly name: string;
-  readonly time: number;
-  readonly own: readonly IndexedPage[];
+  readonly index: WordIndex;
+  readonly ownFile: string | undefined;
+  readonly isOlder: boolean;
 };
 
 /** With fewer words around its figures, a passage could match other text by chance. */
@@ -52,7 +49,10 @@ const contextWordsMin = 3;
 /** A page with the name of a source counts as built from it if it has this share of the source's words. */
 const sharedWordsMin = 0.6;
 
-/** Finds the marked passages of some sources that the pages of the site at `top` do not show as they are now. */
+/**
+ * Finds the marked passages of some sources that the pages of the site at `top` do not show as they are now. A finding is
+ * certain only on the source's own page: any other may repeat a sentence with its own figure, as last year's post does.
+ */
 export function findOldPassages(
   top: string,
   files: readonly string[],
@@ -60,17 +60,27 @@ export function findOldPassages(
 ): readonly OldPassage[] {
   const marked = sources.filter(({ passages }) => passages.length > 0);
   const pages = marked.length === 0 ? [] : files.flatMap((file) => readPage(top, file) ?? []);
+  const pagesByRoute = Map.groupBy(pages, ({ route }) => route);
+  const builtAt = pages.reduce((latest, { file }) => Math.max(latest, getTime(file)), 0);
+  let siteIndex: WordIndex | undefined;
+  const getSiteIndex = () => {
+    siteIndex ??= indexPages(pages);
+    return siteIndex;
+  };
   return marked.flatMap(({ name, text, passages, isOutput }) => {
-    const own = findOwnPages(name, text, pages);
-    if (isOutput && own.length === 0) return [];
-    const source = { name, own, time: statSync(inRoot(name)).mtimeMs };
-    const found = passages.flatMap(
-      (passage) => checkPassage(passage, source, own.length > 0 ? own : pages) ?? [],
-    );
+    const own = findOwnPage(name, text, pagesByRoute);
+    if (isOutput && own === undefined) return [];
+    const isOlder = (own ? getTime(own.file) : builtAt) < getTime(inRoot(name));
+    const source = { name, index: own?.index ?? getSiteIndex(), ownFile: own?.file, isOlder };
+    const found = passages.flatMap((passage) => checkPassage(passage, source) ?? []);
     const certain = found.filter(({ isCertain }) => isCertain);
     if (certain.length === 0) return found.slice(0, 1);
     return isOutput ? certain.slice(0, 1) : certain;
   });
+}
+
+function getTime(file: string): number {
+  return statSync(file).mtimeMs;
 }
 
 /** Returns undefined for a page of a frozen version, which has the same sentences with earlier figures. */
@@ -84,8 +94,7 @@ function readPage(top: string, file: string): Page | undefined {
     file,
     // Once a version is frozen, Docusaurus serves the current one below /next.
     route: version === undefined ? route : route.replace(/\/next(?=\/|$)/, ""),
-    text: ` ${words.join(" ")} `,
-    time: statSync(file).mtimeMs,
+    words,
   };
 }
 
@@ -101,79 +110,72 @@ function toRoute(name: string): string {
   return `/${name}`.toLowerCase().replace(/(?:\/(?:_?index|readme))?\.\w+$/, "");
 }
 
-function findOwnPages(
+/** Finds the page whose route is the longest end of the source's path, among those that have most of its words. */
+function findOwnPage(
   name: string,
   source: string,
-  pages: readonly Page[],
-): readonly IndexedPage[] {
+  pagesByRoute: ReadonlyMap<string, readonly Page[]>,
+): { readonly file: string; readonly index: WordIndex } | undefined {
   const words = splitSource(source.replaceAll(/\{\/\*.*?\*\/\}/g, " "));
-  const isIndex = /^(?:_?index|readme)\./i.test(path.basename(name));
-  return pages
-    .filter(({ route }) => (route === "" ? isIndex : toRoute(name).endsWith(route)))
-    .map(indexPage)
-    .filter((page) => hasMostWords(page, words))
-    .toSorted((one, other) => other.route.length - one.route.length)
-    .slice(0, 1);
-}
-
-function indexPage(page: Page): IndexedPage {
-  const words = page.text.trim().split(" ");
-  const positions = new Map<string, number[]>();
-  for (const [at, word] of words.entries()) {
-    const list = positions.get(word) ?? [];
-    positions.set(word, list);
-    list.push(at);
+  const route = toRoute(name);
+  const routes = [...route.matchAll(/\//g)].map(({ index }) => route.slice(index));
+  if (/^(?:_?index|readme)\./i.test(path.basename(name))) routes.push("");
+  for (const page of routes.flatMap((each) => pagesByRoute.get(each) ?? [])) {
+    const index = indexPages([page]);
+    if (hasMostWords(index, words)) return { file: page.file, index };
   }
-  return { ...page, words, positions, absentPatterns: new Set() };
+  return undefined;
 }
 
-function hasMostWords({ positions }: IndexedPage, all: readonly string[]): boolean {
+function indexPages(pages: readonly Page[]): WordIndex {
+  const [words, files]: [string[], string[]] = [[], []];
+  const positions = new Map<string, number[]>();
+  for (const page of pages) {
+    for (const word of page.words) {
+      const list = positions.get(word) ?? [];
+      if (list.length === 0) positions.set(word, list);
+      list.push(words.length);
+      words.push(word);
+      files.push(page.file);
+    }
+  }
+  return { words, positions, files, absentPatterns: new Set() };
+}
+
+function hasMostWords({ positions }: WordIndex, all: readonly string[]): boolean {
   const words = all.filter((word) => !isNumber(word));
   return words.filter((word) => positions.has(word)).length >= words.length * sharedWordsMin;
 }
 
-function checkPassage(
-  passage: Passage,
-  source: Source,
-  pages: readonly Page[],
-): OldPassage | undefined {
-  const { marker, words } = passage;
-  const context = words.filter((word) => word.marker === undefined);
-  const searched = context.length < contextWordsMin ? [] : selectPages(context, source, pages);
-  const isShown = searched.some(
-    (page) => findPassage(words, page, { isExact: true }) !== undefined,
-  );
+function checkPassage({ marker, words }: Passage, source: Source): OldPassage | undefined {
+  const { name, index, ownFile, isOlder } = source;
+  const isSearchable = words.filter((word) => word.marker === undefined).length >= contextWordsMin;
+  const isShown = isSearchable && findPassage(words, index, { isExact: true }) !== undefined;
   // A block that lost its last rows is still part of the old one.
   if (isShown && marker.pointer !== undefined) return undefined;
-  const changed = isShown ? undefined : findChangedWord(passage, source, searched);
-  if (changed !== undefined) return changed;
-  const isOlder = pages.every(({ time }) => time < source.time);
-  const page = source.own.find((each) =>
+  const changed = isSearchable && !isShown ? findChangedWord(words, index) : undefined;
+  if (changed !== undefined) {
+    const { text, origin, file, shown } = changed;
+    const message = `${describeWord(text, origin, name)}; the page says ${shown}`;
+    // A newer page that has the figure elsewhere may show the passage in another form.
+    const isCertain = ownFile !== undefined && (isOlder || !index.positions.has(text));
+    return { id: origin.id, file, message, isCertain };
+  }
+  const absent = words.find((word) => word.marker !== undefined && !index.positions.has(word.text));
+  if (
+    ownFile !== undefined &&
+    absent?.marker !== undefined &&
     hasMostWords(
-      each,
+      index,
       words.map(({ text }) => text),
-    ),
-  );
-  const absent = words.find((word) => word.marker !== undefined && !page?.positions.has(word.text));
-  if (page !== undefined && absent?.marker !== undefined) {
-    const message = `${describeWord(absent.text, absent.marker, source)}; the page ${isOlder ? "is older and " : ""}lacks it`;
-    return { id: absent.marker.id, file: page.file, message, isCertain: isOlder };
+    )
+  ) {
+    const message = `${describeWord(absent.text, absent.marker, name)}; the page ${isOlder ? "is older and " : ""}lacks it`;
+    return { id: absent.marker.id, file: ownFile, message, isCertain: isOlder };
   }
   if (!isOlder) return undefined;
   const message = "this file changed after the site was built, so a page may show an old figure";
-  return { id: marker.id, file: inRoot(source.name), message, isCertain: false };
-}
-
-/** Returns the pages that may have a passage with these words. */
-function selectPages(
-  context: Passage["words"],
-  { own }: Source,
-  pages: readonly Page[],
-): readonly IndexedPage[] {
-  if (own.length > 0) return own;
-  return pages
-    .filter(({ text }) => context.every((word) => text.includes(` ${word.text} `)))
-    .map(indexPage);
+  return { id: marker.id, file: inRoot(name), message, isCertain: false };
 }
 
 /**
@@ -182,10 +184,11 @@ function selectPages(
  */
 function findPassage(
   words: Passage["words"],
-  page: IndexedPage,
+  page: WordIndex,
   { isExact }: { readonly isExact: boolean },
 ): number | undefined {
   const fitsAt = (start: number) =>
+    page.files[start] === page.files[start + words.length - 1] &&
     words.every(({ text, marker }, at) => {
       const other = page.words[start + at];
       if (isExact || other === undefined || marker === undefined) return other === text;
@@ -203,34 +206,22 @@ function findPassage(
   return undefined;
 }
 
-/** Finds a page that has the passage with another figure. */
-function findChangedWord(
-  { words }: Passage,
-  source: Source,
-  pages: readonly IndexedPage[],
-): OldPassage | undefined {
+/** Finds the passage with another figure, and returns that figure. */
+function findChangedWord(words: Passage["words"], index: WordIndex) {
   const pattern = words
     .map(({ text, marker }) => (marker ? `<${isNumber(text)}>` : text))
     .join(" ");
-  for (const page of pages.filter(({ absentPatterns }) => !absentPatterns.has(pattern))) {
-    const { file, time, words: shown } = page;
-    const start = findPassage(words, page, { isExact: false });
-    if (start === undefined) {
-      page.absentPatterns.add(pattern);
-      continue;
-    }
-    const at = words.findIndex((word, offset) => word.text !== shown[start + offset]);
-    const word = words[at];
-    if (word?.marker === undefined) continue;
-    const message = `${describeWord(word.text, word.marker, source)}; the page says ${shown[start + at]}`;
-    // A newer page may have the same sentence from another source, if this one is a draft.
-    const isCertain =
-      time < source.time || (source.own.length > 0 && !page.positions.has(word.text));
-    return { id: word.marker.id, file, message, isCertain };
+  if (index.absentPatterns.has(pattern)) return undefined;
+  const start = findPassage(words, index, { isExact: false });
+  if (start === undefined) {
+    index.absentPatterns.add(pattern);
+    return undefined;
   }
-  return undefined;
+  const at = words.findIndex((word, offset) => word.text !== index.words[start + offset]);
+  const { text = "", marker: origin } = words[at] ?? {};
+  return origin && { text, origin, file: index.files[start] ?? "", shown: index.words[start + at] };
 }
 
-function describeWord(text: string, { id, file, pointer, line }: Origin, { name }: Source): string {
+function describeWord(text: string, { id, file, pointer, line }: Origin, name: string): string {
   return `${id} ${file}${pointer === undefined ? "" : ` ${pointer}`} has ${text} (${name}:${line})`;
 }

@@ -32,6 +32,7 @@ import type { Published } from "./published.ts";
 import { formatRoCrate } from "./ro-crate.ts";
 import { renderEngineSchemas } from "./schemas.ts";
 import { listSiteFiles } from "./site-files.ts";
+import { listUnservedFiles } from "./unserved-files.ts";
 import { checkWithheldCopies } from "./withheld-copies.ts";
 
 /** The part of a rerun that is published. */
@@ -126,12 +127,14 @@ export async function publish(
     });
   }
   const checksummedBytes = [...reproducible.values()].reduce((sum, { length }) => sum + length, 0);
+  const unserved = listUnservedFiles(top, copyPath, warn).filter((name) => name !== publishRecord);
   const text = Buffer.from(
     encodeExecution({
       ...execution,
       settings,
       checksummedBytes,
       checkedMarkers: true,
+      ...(unserved.length > 0 && { unserved }),
       ...splitFiles(listed, copyPath),
     }),
   );

@@ -5,6 +5,7 @@ import { openProject, publishInto, type Rerun, refresh } from "receipts";
 import { watchAndRerun } from "./integration/development.ts";
 import { finishPages } from "./integration/finish-pages.ts";
 import { chooseLayout } from "./integration/layout.ts";
+import { keepMdxMarkers } from "./integration/mdx-markers.ts";
 import { formatOnDemandWarning } from "./integration/on-demand-pages.ts";
 import type { Options } from "./integration/options.ts";
 import { servePublishedFiles } from "./integration/published-files.ts";
@@ -69,7 +70,11 @@ export default function receipts(options: Options = {}): AstroIntegration {
         updateConfig({
           integrations: [appendLast([publishIntegration, ...copySteps])],
           vite: {
-            plugins: [createVirtualModules(resolved, layout), servePublishedFiles(resolved)],
+            plugins: [
+              createVirtualModules(resolved, layout),
+              servePublishedFiles(resolved),
+              keepMdxMarkers(),
+            ],
             ssr: { noExternal: ["@receipts/astro"] },
           },
         });

@@ -2,15 +2,11 @@ import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { decodeExecution, type ExecutionReport } from "@receipts/formats/engine/execution.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
+import { retainableName } from "receipts/audit/index.ts";
 import type { PublishedCopy } from "receipts/audit/standalone/index.ts";
 import { sha256 } from "receipts/runs/index.ts";
 import { listBuiltFiles } from "./built-pages.ts";
 
-/**
- * Matches the files that have a content hash in their name. A page that is still open in a browser requests the
- * versions that it was built with.
- */
-const contentHashedName = /^(?:_astro|database)\/[\w@-][\w.@-]*$/;
 const retentionDaysMax = 30;
 const retainedBytesMax = 40 * 1024 * 1024;
 
@@ -71,7 +67,7 @@ function groupByDeploy(
   builtFiles: ReadonlySet<string>,
 ): readonly (readonly [string, readonly ListedFile[]])[] {
   const obsolete = files.filter(
-    ({ name }) => contentHashedName.test(name) && !builtFiles.has(name),
+    ({ name }) => retainableName.test(name) && !builtFiles.has(name),
   );
   const deploys = Map.groupBy(obsolete, ({ keptFrom = finishedOn }) => keptFrom);
   return [...deploys].sort(([left], [right]) => (left < right ? 1 : -1));

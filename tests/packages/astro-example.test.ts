@@ -17,6 +17,7 @@ import path from "node:path";
 import { promisify } from "node:util";
 import semver from "semver";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { findFigures } from "../../engine/audit/standalone/find-figures.ts";
 import { hasBubblewrap } from "../../engine/runs/execution/sandbox/bubblewrap.ts";
 import { inRoot } from "../../scripts/common/paths.ts";
 import { decodeEntities } from "../../site/build/entities.ts";
@@ -121,6 +122,17 @@ import { Picture, Table } from "@receipts/astro/components";
 <Table run="pendulum/gravity" format={{ "gravity in m/s²": { minimumFractionDigits: 5 } }}><em>All values</em></Table>
 `;
 
+const markersPage = `# Markers
+
+Half is {/* receipts steps/second stdout.txt /0 */}{/* /receipts */}, and \`{/* receipts a/b c.txt */}\` is code.
+
+| Value |
+|---|
+| {/* receipts steps/second stdout.txt /0 */}{/* /receipts */} |
+
+{/* receipts steps/second stdout.txt */}{/* /receipts */}
+`;
+
 describe('a site built with --root, an adapter that copies it, a base path and build.format "preserve"', () => {
   const deployedPath = (name: string) => path.join(directory, "deployed", name);
   let withheldBuild: ReturnType<typeof build> | undefined;
@@ -128,6 +140,8 @@ describe('a site built with --root, an adapter that copies it, a base path and b
     writeFileSync(path.join(directory, "varied.config.mjs"), adapterConfig);
     const page = path.join(directory, "src/pages/captions.mdx");
     writeFileSync(page, captionsPage);
+    const markers = path.join(directory, "src/pages/markers.mdx");
+    writeFileSync(markers, markersPage);
     // The test server needs these two files.
     mkdirSync(path.join(directory, "public"), { recursive: true });
     for (const name of ["404.html", "_headers"])
@@ -147,6 +161,7 @@ describe('a site built with --root, an adapter that copies it, a base path and b
     writeFileSync(page, `${captionsPage}\n<Table run="steps/private" />\n`);
     withheldBuild = build();
     rmSync(page);
+    rmSync(markers);
     runReceipts("remove", "steps/private", "steps/first", "steps/second");
     expect(status, output).toBe(0);
   });
@@ -161,6 +176,15 @@ describe('a site built with --root, an adapter that copies it, a base path and b
     expect(links.filter((link) => !existsSync(deployedPath(link)))).toEqual([]);
     const audit = [deployedPath("receipts/audit.mjs"), deployedPath("receipts")];
     expect(spawnSync(process.execPath, audit).status).toBe(0);
+  });
+
+  test("has the markers of an MDX page as figures, and lists that page on the run's page", () => {
+    const figures = findFigures(readFileSync(deployedPath("markers.html"), "utf8"));
+    const figure = { kind: "marker", target: { id: "steps/second" }, text: "0.5" };
+    expect(figures).toMatchObject([figure, figure, figure]);
+    expect(readFileSync(deployedPath("receipts/runs/steps/second.html"), "utf8")).toContain(
+      '<a href="/docs/markers.html">',
+    );
   });
 
   test("marks a run with a tolerance as not compared byte for byte, and names the run that produced an input", () => {

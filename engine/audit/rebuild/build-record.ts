@@ -21,13 +21,17 @@ export type BuildRecord = {
   /** The directory of the copy in its site, such as `receipts`. */
   readonly sitePath: string | undefined;
   readonly notRun: readonly string[];
+  /** The files that `.assetsignore` excludes. */
+  readonly unserved: ReadonlySet<unknown>;
   readonly files: readonly { readonly name: string; readonly isRetained: boolean }[];
 };
 
 /** Reads the record of a build. The check of the files reports one that is missing or damaged. */
 export async function readBuildRecord(copy: PublishedCopy): Promise<BuildRecord> {
   const bytes = await copy.read(executionName).catch(() => undefined);
-  const { commit, settings, tools, site, notRun, files } = Object(bytes && parseObject(bytes));
+  const { commit, settings, tools, site, notRun, files, unserved } = Object(
+    bytes && parseObject(bytes),
+  );
   const { sha, clean } = Object(commit);
   const { repository, branch, address, basePath, node } = Object(settings);
   const listFiles = (list: unknown, prefix: string) =>
@@ -47,6 +51,7 @@ export async function readBuildRecord(copy: PublishedCopy): Promise<BuildRecord>
     },
     sitePath: toText(Object(site).path),
     notRun: toObjectList(notRun).flatMap(({ id }) => toText(id) ?? []),
+    unserved: new Set([unserved].flat()),
     files: [...listFiles(files, ""), ...listFiles(Object(site).files, "/")],
   };
 }

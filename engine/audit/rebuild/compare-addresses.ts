@@ -40,7 +40,9 @@ export async function compareAddresses(
     fallback: (await readAddress(unknownAddress).catch(() => undefined))?.digest,
     read: (address) => readOrReport({ read: readAddress }, address, { problems }),
   };
-  const pages = [...files.keys()].filter((file) => isHtml(file) && !errorPage.test(file));
+  const pages = [...files.keys()].filter(
+    (file) => isHtml(file) && !errorPage.test(file) && !rebuild.record.unserved.has(toName(file)),
+  );
   const addresses = new Set([
     ...pages.map((file) => file.replace(/(?<=^|\/)index\.html$|\.html$/, "")),
     ...host.links,

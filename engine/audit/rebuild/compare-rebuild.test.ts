@@ -189,6 +189,16 @@ test.for([
   },
 );
 
+test("a copy cannot exempt a script by saying that the host does not serve it", async () => {
+  await publishBoth();
+  editRecord("live", (record) => Object.assign(record, { unserved: ["_astro/page.1.js"] }));
+  fs.rmSync(inRoot("live/_astro/page.1.js"));
+  expect(await compare(await serve())).toMatchObject({
+    status: 1,
+    found: ["missing _astro/page.1.js"],
+  });
+});
+
 test("a copy that moves its manifest to another directory fails", async () => {
   await publishBoth();
   fs.rmSync(inRoot("live"), { recursive: true });

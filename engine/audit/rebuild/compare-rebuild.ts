@@ -4,6 +4,7 @@ import { attestations } from "../standalone/check-files.ts";
 import { type PublishedCopy, readEach, readOrReport } from "../standalone/copy.ts";
 import { type AuditReport, type Gap, type Problem, statusOf } from "../standalone/index.ts";
 import { executionName, formatNames, siteLinkName } from "../standalone/names.ts";
+import { isTopChecksums } from "../standalone/saved-checksums.ts";
 import { type BuildRecord, listCauses, listUnavailable, readBuildRecord } from "./build-record.ts";
 import { compareAddresses } from "./compare-addresses.ts";
 import { describeChange } from "./describe-change.ts";
@@ -83,7 +84,7 @@ async function compareFiles(
     if (actual === expected) identical += 1;
     else if (actual !== undefined) changed.push(name);
     else if (await isErrorPage(copy, file, expected)) identical += 1;
-    else if (isHostFile(name, copy)) unserved.push(file);
+    else if (isHostFile(name, copy, rebuild)) unserved.push(file);
     else if (unreadable.length > 0) problems.push(...unreadable);
     else
       problems.push(
@@ -126,7 +127,8 @@ async function findExtraFiles(
       !rebuild.digests.has(name) && !buildRecords.includes(name) && !attestations.test(name),
   );
   const retained = await findRetainedAssets(extra, record, rebuild);
-  for (const name of extra.filter((each) => !retained.has(each))) {
+  for (const name of extra) {
+    if (retained.has(name) || (await isTopChecksums(copy, name))) continue;
     const message = `${toPath(name, rebuild)} is published, but is not in the rebuild.`;
     problems.push(createProblem("extra", name, message));
   }

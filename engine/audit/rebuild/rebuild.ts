@@ -74,7 +74,8 @@ export function toPath(name: string, { copy: { site } }: Rebuild): string {
 }
 
 /** Returns whether a file of the rebuild is one that uploads or hosts leave out, such as `_headers`. */
-export function isHostFile(name: string, published: PublishedCopy): boolean {
+export function isHostFile(name: string, published: PublishedCopy, rebuild: Rebuild): boolean {
+  if (rebuild.record.unserved.has(name)) return true;
   if (isHtml(name)) return false;
   if (isGeneratorDotfile(name)) return true;
   return published.list === undefined && isHostConfiguration(name);

@@ -1,9 +1,12 @@
 import type { BuildRecord } from "./build-record.ts";
 import type { Rebuild } from "./rebuild.ts";
 
-/** Files in the directories with content hashes, of the types that a browser never opens as a page. SVG is not one. */
-const assetName =
-  /^(?:_astro|database)\/([\w@-][\w.@-]*\.(?:js|css|woff2?|png|jpe?g|webp|avif|wasm|packed))$/;
+/**
+ * The files that a deploy may retain: those in the directories with content hashes, of a type that a browser never opens
+ * as a page. SVG is not such a type.
+ */
+export const retainableName =
+  /^(?:_astro|database)\/[\w@-][\w.@-]*\.(?:js|css|woff2?|png|jpe?g|webp|avif|wasm|packed)$/;
 
 /**
  * Returns the files among `extra` that may be left from an earlier deploy. The copy's word is not enough: such a file
@@ -15,7 +18,7 @@ export async function findRetainedAssets(
   rebuild: Rebuild,
 ): Promise<ReadonlySet<string>> {
   const claimed = new Set(files.flatMap(({ name, isRetained }) => (isRetained ? name : [])));
-  const retained = new Set(extra.filter((name) => claimed.has(name) && assetName.test(name)));
+  const retained = new Set(extra.filter((name) => claimed.has(name) && retainableName.test(name)));
   if (retained.size === 0) return retained;
   for (const file of rebuild.digests.keys()) {
     const text = Buffer.from((await rebuild.copy.read(file)) ?? []).toString("latin1");

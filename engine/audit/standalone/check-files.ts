@@ -3,6 +3,7 @@ import type { Claim, Claims } from "./claims.ts";
 import { isInside, type PublishedCopy, readOrReport } from "./copy.ts";
 import { executionName, isGeneratorDotfile, sumsName } from "./names.ts";
 import { type AuditReport, addProblem } from "./report.ts";
+import { isTopChecksums } from "./saved-checksums.ts";
 
 /** Directories in which every file must be listed. */
 export const ownDirectories = /^(artifacts|sources|schemas)\//;
@@ -64,6 +65,9 @@ function reportAbsent(
 ): void {
   if (copy.list === undefined && isHostConfiguration(name)) {
     const message = `${name}: this host does not serve it. Audit a directory to check it.`;
+    report.notChecked.push({ gap: "kept by the host", sentence: message });
+  } else if (claims.every(({ isUnserved }) => isUnserved)) {
+    const message = `${name}: this file is absent, because the site's .assetsignore excludes it.`;
     report.notChecked.push({ gap: "kept by the host", sentence: message });
   } else if (isGeneratorDotfile(name)) {
     const message = `${name}: this file of the site generator is absent. Uploads often leave out dotfiles.`;
@@ -135,6 +139,7 @@ export async function findExtraFiles(
   for (const name of await copy.list()) {
     if (claims.has(name) || name === executionName || name === sumsName) continue;
     if (attestations.test(name) || (!pagesListed && !ownDirectories.test(name))) continue;
+    if (await isTopChecksums(copy, name)) continue;
     addProblem(report, "extra", name, `${name} is not in any published file list.`);
   }
 }

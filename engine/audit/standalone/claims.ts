@@ -5,6 +5,8 @@ export type Claim = {
   sha256?: string;
   bytes?: number;
   schema?: string;
+  /** The host is configured not to serve the file. */
+  isUnserved?: boolean;
 };
 
 /** The claims about each file, by its path. */

@@ -1,8 +1,7 @@
 import type { Bytes } from "./bytes.ts";
+import { type Download, download } from "./download.ts";
 import type { AuditReport } from "./report.ts";
 
-/** A file that takes longer to arrive is reported as not checked. */
-const secondsMax = 60;
 /** A host may answer a burst of requests with HTTP 429. */
 const readsAtOnce = 8;
 
@@ -75,12 +74,7 @@ export function addressPlace(
   query = "",
 ): PublishedCopy {
   const base = address.endsWith("/") ? address : `${address}/`;
-  const request = (name: string) => {
-    const path = name.split("/").map(encodeURIComponent).join("/");
-    const timeout = AbortSignal.timeout(secondsMax * 1000);
-    const signal = abortSignal === undefined ? timeout : AbortSignal.any([abortSignal, timeout]);
-    return fetch(new URL(path + query, base), { cache: "no-store", signal });
-  };
+  const request = (path: string) => download(new URL(`./${path}${query}`, base), abortSignal);
   return {
     address: base,
     openAbove(path) {
@@ -89,28 +83,54 @@ export function addressPlace(
         ? addressPlace(top, abortSignal, query)
         : undefined;
     },
-    read: async (name) => readBody(await request(name)),
+    async read(name) {
+      const [usual, ...others] = listSpellings(name);
+      const response = await request(usual);
+      for (const path of [403, 404].includes(response.status) ? others : []) {
+        const other = await request(path);
+        // A redirect leads to a page of that name, or to an error page.
+        if (other.status === 200 && !other.redirected) return other.bytes;
+      }
+      return getBody(response);
+    },
     async readPage(name) {
-      const response = await request(name);
-      const asked = new URL(`./${name}`, base).pathname;
+      const [path] = listSpellings(name);
+      const response = await request(path);
+      const { status } = response;
+      const asked = new URL(`./${path}`, base).pathname;
       // A host may drop the final slash. If it adds one, it serves a directory of the same name.
       const isElsewhere =
         response.redirected &&
         ![asked, asked.replace(/\/$/, "")].includes(new URL(response.url).pathname);
-      const isRefused = response.status === 403 || (isElsewhere && !response.ok);
-      const bytes = isRefused ? undefined : await readBody(response);
+      const isRefused = status === 403 || (isElsewhere && status >= 300);
+      const bytes = isRefused ? undefined : getBody(response);
       if (isElsewhere) return { ...(bytes && { bytes }), obstacle: "redirects elsewhere" };
       if (bytes) return { bytes };
-      const errorPage = response.status === 404 && new Uint8Array(await response.arrayBuffer());
-      return { ...(errorPage && { errorPage }), obstacle: `returns HTTP ${response.status}` };
+      return {
+        ...(status === 404 && { errorPage: response.bytes }),
+        obstacle: `returns HTTP ${status}`,
+      };
     },
   };
 }
 
-async function readBody(response: Response): Promise<Bytes | undefined> {
-  if (response.status === 404 || response.status === 410) return undefined;
-  if (!response.ok) throw new Error(`the server returned HTTP ${response.status}`);
-  return new Uint8Array(await response.arrayBuffer());
+/**
+ * Returns the paths under which hosts serve a file. The first is a browser's, which leaves `logo@2x.png` as it is. Amazon
+ * S3 needs `+` escaped, and a host that adds a slash to every page wants one after a name such as `SHA256SUMS` too.
+ */
+function listSpellings(name: string): [string, ...string[]] {
+  const usual = name.replaceAll(/[%?#\\\s\p{Cc}]/gu, encodeURIComponent);
+  return [
+    usual,
+    ...(name.includes("+") ? [usual.replaceAll("+", "%2B")] : []),
+    ...(/(?:^|\/)[^./]+$/.test(name) ? [`${usual}/`] : []),
+  ];
+}
+
+function getBody({ status, bytes }: Download): Bytes | undefined {
+  if (status === 404 || status === 410) return undefined;
+  if (status >= 300) throw new Error(`the server returned HTTP ${status}`);
+  return bytes;
 }
 
 /** Opens the directory or URL that the user typed. */

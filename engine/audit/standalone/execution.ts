@@ -52,8 +52,9 @@ export async function addExecutionClaims(
     );
     return undefined;
   }
+  const unserved = new Set([execution["unserved"]].flat());
   for (const { name, ...stated } of [...files, ...siteFiles])
-    addClaim(claims, name, { from, where: from, ...stated });
+    addClaim(claims, name, { from, where: from, ...stated, isUnserved: unserved.has(name) });
   return execution;
 }
 

@@ -1,6 +1,7 @@
 // biome-ignore-all lint/performance/noBarrelFile: audit.mjs is both a program and a module.
-import { saveWhileReading } from "./copy.ts";
+import { folderPlace, saveWhileReading } from "./copy.ts";
 import { audit, auditText, placeOf, trustedDigests } from "./index.ts";
+import { saveTopChecksums } from "./saved-checksums.ts";
 import { openSite } from "./site.ts";
 
 export * from "./index.ts";
@@ -44,6 +45,7 @@ async function main(): Promise<number> {
     save === undefined ? copy : await saveWhileReading(copy.site?.top ?? copy, save),
     digests,
   );
+  if (save !== undefined) await saveTopChecksums(await openSite(await folderPlace(save)));
   process.stdout.write(json ? `${JSON.stringify(report, null, 2)}\n` : auditText(report));
   return report.status;
 }

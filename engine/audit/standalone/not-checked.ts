@@ -49,7 +49,7 @@ export function listGaps(
   } else if (report.trusted !== "every file") {
     all.push({
       gap: "pages not held",
-      sentence: `Whether the pages are the published ones: only ${executionName} has their digests. Only a rebuild, --execution or a signature covers text outside marked figures, and a mark that was removed or repointed. Compare the sha256 ${report.execution} with a digest that you trust, or pass that digest with --execution.`,
+      sentence: `Whether the pages are the published ones: only ${executionName} has their digests. Only a rebuild, --execution or a signature covers all of their text. Compare the sha256 ${report.execution} with a digest that you trust, or pass that digest with --execution.`,
     });
   }
   return report.trusted === "nothing" ? all : all.filter(({ gap }) => gap !== "origin");

@@ -17,7 +17,12 @@ function finish(pages: Readonly<Record<string, string>>): string {
     mkdirSync(path.dirname(path.join(directory, name)), { recursive: true });
     writeFileSync(path.join(directory, name), html);
   }
-  finishPages(directory, { base: "/b/", pageSuffix: "/" });
+  finishPages(directory, {
+    base: "/b/",
+    pageSuffix: "/",
+    path: "receipts",
+    languages: [{ code: "en", prefix: "" }],
+  });
   return readFileSync(path.join(directory, "run.html"), "utf8");
 }
 
@@ -37,6 +42,11 @@ test.each([
   expect(finish({ "run.html": placeholder, [name]: start + figure + figure })).toBe(
     `<dt>Shown on</dt><dd class="receipts-pages">${link}</dd>`,
   );
+});
+
+test("a run's page lists a page that shows the run with a marker", () => {
+  const marker = "<!-- receipts rides total.json /all -->7<!-- /receipts -->";
+  expect(finish({ "run.html": placeholder, "a.html": marker })).toContain('href="/b/a.html"');
 });
 
 test.each([

@@ -4,7 +4,7 @@ import type { Settings } from "./settings.ts";
 
 // The patterns here read HTML as Astro writes it, before any minifier has run.
 
-type SiteSettings = Pick<Settings, "base" | "pageSuffix">;
+type SiteSettings = Pick<Settings, "base" | "pageSuffix" | "path" | "languages">;
 
 const placeholderPattern = /<template data-receipts-shown-on="([^"]*)">([^<]*)<\/template>/g;
 const ownTitlePattern = /<h1 class="receipts-title">([^<]*)<\/h1>/;
@@ -27,7 +27,7 @@ export function finishPages(directory: string, settings: SiteSettings): void {
     else if (!unlistedPattern.test(html)) {
       const link = renderLink(getPageUrl(name, settings), html);
       const content = html.replaceAll(/<nav\b.*?<\/nav>/gs, "");
-      for (const [, url = ""] of content.matchAll(/ href="([^"#]*\/runs\/[^"#]*)/g))
+      for (const url of listRunUrls(name, content, settings))
         linksByRunUrl.set(url, (linksByRunUrl.get(url) ?? new Set<string>()).add(link));
     }
   }
@@ -39,6 +39,23 @@ export function finishPages(directory: string, settings: SiteSettings): void {
     const html = removeRepeatedTitle(readFileSync(file, "utf8"));
     writeFileSync(file, html.replaceAll(placeholderPattern, renderList));
   }
+}
+
+/** Returns the URLs of the runs that a page links to or has a marker of, in the page's language. */
+function listRunUrls(name: string, content: string, settings: SiteSettings): readonly string[] {
+  const { base, languages, pageSuffix } = settings;
+  const page = name.split(path.sep).join("/");
+  const { prefix } =
+    languages.find((it) => it.prefix !== "" && page.startsWith(it.prefix)) ?? languages[0];
+  const toUrl = (id: string) =>
+    base +
+    prefix +
+    `${settings.path}/runs/${id}`.split("/").map(encodeURIComponent).join("/") +
+    pageSuffix;
+  return [
+    ...[...content.matchAll(/ href="([^"#]*\/runs\/[^"#]*)/g)].map(([, url = ""]) => url),
+    ...[...content.matchAll(/<!--\s*receipts\s+(\S+)/g)].map(([, id = ""]) => toUrl(id)),
+  ];
 }
 
 function getPageUrl(name: string, { base, pageSuffix }: SiteSettings): string {

@@ -92,6 +92,8 @@ export const executionSchema = z.strictObject({
       files: z.array(z.strictObject({ name: z.string(), digest: digestSchema, bytes: count })),
     })
     .optional(),
+  /** The files that the site's `.assetsignore` keeps off the host. A path from the top of a larger site starts with a slash. */
+  unserved: z.array(z.string()).optional(),
   /** Whether the Markdown markers in the pages were compared with the outputs. An audit then compares them too. */
   checkedMarkers: z.boolean().optional(),
 });

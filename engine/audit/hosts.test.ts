@@ -1,0 +1,186 @@
+import { spawnSync } from "node:child_process";
+import { once } from "node:events";
+import fs from "node:fs";
+import { createServer, type RequestListener, type ServerResponse } from "node:http";
+import { brotliCompressSync, gzipSync } from "node:zlib";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { runReceipts } from "../command-line.testing.ts";
+import { publishInto, type Rerun, refresh } from "../index.ts";
+import { inRoot } from "../project.ts";
+import {
+  acceptAll,
+  added,
+  newProject,
+  read,
+  shareProject,
+  write,
+} from "../runs/discovery/project.testing.ts";
+import { addressPlace, audit, folderPlace } from "./standalone/index.ts";
+
+let rerun: Rerun;
+const prepare = shareProject(async () => {
+  newProject({});
+  await added("a/b", "echo 42");
+  await acceptAll();
+  rerun = await refresh({});
+});
+
+async function publish(
+  files: Readonly<Record<string, string | Buffer>>,
+  options: { path?: string } = {},
+) {
+  await prepare();
+  write(`site/index.html`, "<p>Home");
+  for (const [name, content] of Object.entries(files)) {
+    write(`site/${name}`, "");
+    fs.writeFileSync(inRoot("site", name), content);
+  }
+  await publishInto("site", rerun, { startedOn: new Date(), ...options });
+}
+
+async function listen(listener: RequestListener): Promise<string> {
+  const server = createServer(listener);
+  onTestFinished(() => void server.close().closeAllConnections());
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  return `http://127.0.0.1:${Object(server.address()).port}/`;
+}
+
+function send(response: ServerResponse, path: string, encode = (bytes: Buffer) => bytes): void {
+  fs.readFile(inRoot(`site${path === "/" ? "/index.html" : path}`), (error, bytes) =>
+    error ? response.writeHead(404).end(encode(Buffer.of())) : response.end(encode(bytes)),
+  );
+}
+
+const files = {
+  "logo@2x.png": "a",
+  "a+b, c&d=e;f:g$.txt": "b",
+  "100% #1?.txt": "c",
+  "日本語.txt": "d",
+  "trips.csv.gz": gzipSync("n\n1\n"),
+  "trips.csv.br": brotliCompressSync("n\n1\n"),
+};
+
+/** Returns a host that fails the first request for one file. */
+function failOnce(fail: (response: ServerResponse) => unknown): () => RequestListener {
+  return () => {
+    let hasFailed = false;
+    return ({ url = "" }, response) => {
+      if (hasFailed || !url.includes("logo")) return send(response, decodeURIComponent(url));
+      hasFailed = true;
+      return void fail(response);
+    };
+  };
+}
+
+const hosts: Readonly<Record<string, () => RequestListener>> = {
+  "does not decode reserved characters":
+    () =>
+    ({ url = "" }, response) =>
+      send(response, url.includes("%23") ? decodeURIComponent(url) : decodeURI(url)),
+  "reads a plus sign as a space":
+    () =>
+    ({ url = "" }, response) =>
+      send(response, decodeURIComponent(url.replaceAll("+", " "))),
+  "wants a slash after every name without an extension":
+    () =>
+    ({ url = "" }, response) =>
+      send(
+        response,
+        /\.|\/$/.test(url) ? decodeURIComponent(url).replace(/(?<=.)\/$/, "") : "/none",
+      ),
+  "sends compressed files with their Content-Encoding":
+    () =>
+    ({ url = "" }, response) => {
+      if (/\.(?:gz|br)$/.test(url))
+        response.setHeader("content-encoding", url.endsWith("gz") ? "gzip" : "br");
+      send(response, decodeURIComponent(url));
+    },
+  "compresses every response":
+    () =>
+    ({ url = "" }, response) =>
+      send(response.setHeader("content-encoding", "gzip"), decodeURIComponent(url), gzipSync),
+  "answers once with HTTP 503": failOnce((response) => response.writeHead(503).end()),
+  "answers once with HTTP 429": failOnce((response) =>
+    response.writeHead(429, { "retry-after": "0" }).end(),
+  ),
+  "drops a connection in a download": failOnce((response) =>
+    response.writeHead(200, { "content-length": 9 }).write("a", () => response.destroy()),
+  ),
+};
+
+test.for(Object.entries(hosts))(
+  "on a host that %s, an intact site passes and a changed file fails",
+  async ([, createHost]) => {
+    await publish(files);
+    const copy = addressPlace(await listen(createHost()));
+    expect(await audit(copy)).toMatchObject({ status: 0, problems: [] });
+    fs.writeFileSync(inRoot("site/trips.csv.gz"), gzipSync("n\n2\n"));
+    expect((await audit(copy)).problems).toMatchObject([{ kind: "changed", name: "trips.csv.gz" }]);
+  },
+);
+
+test.for([
+  [50, "abc"],
+  [61, "the host sent nothing for 60 s"],
+] as const)("a download with pauses of %i s gives %j", async ([seconds, outcome]) => {
+  const { promise, resolve } = Promise.withResolvers<ServerResponse>();
+  const copy = addressPlace(await listen((_, response) => resolve(response)));
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const result = copy.read("a.txt").then(
+    (bytes) => new TextDecoder().decode(bytes),
+    ({ message }) => message,
+  );
+  const response = await promise;
+  for (const letter of "abc") {
+    await new Promise((written) => response.write(letter, written));
+    // The client reads from its socket in the following turns of the event loop.
+    for (let turn = 0; turn < 100; turn += 1) await new Promise(setImmediate);
+    vi.advanceTimersByTime(seconds * 1000);
+    if (seconds > 60) break;
+  }
+  response.end();
+  expect(await result).toBe(outcome);
+});
+
+describe.for([{}, { path: "receipts" }])("a site published with %j", (options) => {
+  const excluded = {
+    ".assetsignore": "wrangler.json\n*.map\n!kept.map\n",
+    "wrangler.json": "{}",
+    "a/b.map": "",
+    "kept.map": "",
+  };
+
+  test("may lack the files that .assetsignore excludes, and no others", async () => {
+    await publish(excluded, options);
+    for (const [name, text] of Object.entries({ ...excluded, "index.html": "<p>Home" }))
+      write(`rebuilt/${name}`, text);
+    await publishInto("rebuilt", rerun, { startedOn: new Date(0), ...options });
+    for (const name of [".assetsignore", "wrangler.json", "a/b.map"])
+      fs.rmSync(inRoot("site", name));
+    const url = await listen(({ url = "" }, response) => send(response, url));
+    expect(await runReceipts(".", ["audit", url, "--against", "rebuilt"])).toMatchObject({
+      status: 0,
+      output: expect.stringContaining("wrangler.json: this file is absent"),
+    });
+    fs.rmSync(inRoot("site/kept.map"));
+    expect((await audit(addressPlace(url))).problems).toMatchObject([{ kind: "missing" }]);
+  });
+});
+
+test("after --save of a site with its copy in receipts/, SHA256SUMS works in both directories", async () => {
+  await publish({}, { path: "receipts" });
+  const run = (cwd: string, program: string, ...args: string[]) =>
+    spawnSync(program, args, { cwd: inRoot(cwd) }).status;
+  expect(
+    run(".", process.execPath, "site/receipts/audit.mjs", "site/receipts", "--save", "saved"),
+  ).toBe(0);
+  for (const directory of ["saved", "saved/receipts"]) {
+    expect(run(directory, "sha256sum", "--check", "SHA256SUMS"), directory).toBe(0);
+    expect((await audit(await folderPlace(inRoot(directory)))).problems).toEqual([]);
+  }
+  write("saved/SHA256SUMS", read("saved/SHA256SUMS").replace(/.*\n/, ""));
+  expect((await audit(await folderPlace(inRoot("saved")))).problems).toMatchObject([
+    { kind: "extra", name: "/SHA256SUMS" },
+  ]);
+});

@@ -1,0 +1,45 @@
+import { hasMarkerComment } from "receipts/markdown/marker-syntax.ts";
+import type { Plugin } from "vite";
+
+/** Returns a plugin that keeps the markers of MDX pages in the HTML, where the audit compares them with the outputs. */
+export function keepMdxMarkers(): Plugin {
+  return {
+    name: "receipts-mdx-markers",
+    enforce: "pre",
+    transform: {
+      order: "pre",
+      handler: async (text, id) =>
+        id.endsWith(".mdx") && hasMarkerComment(text)
+          ? { code: await toHtmlMarkers(text), map: null }
+          : undefined,
+    },
+  };
+}
+
+/** Replaces each marker's MDX comments, which render as nothing, with elements that render as HTML comments. */
+export async function toHtmlMarkers(text: string): Promise<string> {
+  // The Markdown parser is slow to load, and many sites have no markers.
+  const { findMarkers } = await import("receipts/markdown/find-markers.ts");
+  const frontMatterEnd = /^\uFEFF?\s*(---|\+\+\+)\r?\n.*?\n\1/s.exec(text)?.[0].length ?? 0;
+  const parts: string[] = [];
+  let copied = 0;
+  for (const marker of findMarkers(text, { isMdx: true }).markers) {
+    const { id, file, pointer, isMarkdown, outer, start, end } = marker;
+    if (outer.start < frontMatterEnd) continue;
+    const target = [id, file, isMarkdown ? "as markdown" : pointer].filter(Boolean).join(" ");
+    parts.push(
+      text.slice(copied, outer.start),
+      formatComment(`receipts ${target}`),
+      text.slice(start, end),
+      formatComment("/receipts"),
+    );
+    copied = outer.end;
+  }
+  return parts.join("") + text.slice(copied);
+}
+
+/** In an attribute, character references keep a name from ending the string or a table cell. */
+function formatComment(content: string): string {
+  const escaped = content.replaceAll(/["&|\\]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+  return `<Fragment set:html="<!-- ${escaped} -->" />`;
+}
