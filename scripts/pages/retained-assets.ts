@@ -66,9 +66,7 @@ function groupByDeploy(
   { files, finishedOn }: ExecutionReport,
   builtFiles: ReadonlySet<string>,
 ): readonly (readonly [string, readonly ListedFile[]])[] {
-  const obsolete = files.filter(
-    ({ name }) => retainableName.test(name) && !builtFiles.has(name),
-  );
+  const obsolete = files.filter(({ name }) => retainableName.test(name) && !builtFiles.has(name));
   const deploys = Map.groupBy(obsolete, ({ keptFrom = finishedOn }) => keptFrom);
   return [...deploys].sort(([left], [right]) => (left < right ? 1 : -1));
 }

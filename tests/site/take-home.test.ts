@@ -152,6 +152,22 @@ test("the audit page's command reruns the published runs", async () => {
   expect(status, output).toBe(skippedCount === 0 ? 0 : 2);
 });
 
+test.for(["en/audit", "ja/audit"])(
+  "%s has three steps, each with one block of commands",
+  (page) => {
+    const steps = readPage(page)
+      .split(/<h[23] id="/)
+      .filter((part) => /^(?:files|reruns|rebuild)"/.test(part));
+    expect(
+      steps.map((step) =>
+        step
+          .match(/<pre\b.*?<\/pre>/gs)
+          ?.map((block) => /--(?:save|rerun|rebuild)\b/.exec(block)?.[0]),
+      ),
+    ).toEqual([["--save"], ["--rerun"], ["--rebuild"]]);
+  },
+);
+
 test("the audit page's commands download the site and check it", async () => {
   const html = readPage("en/audit");
   const commands = [/curl -fLO [^<]+/, /python3 [^<]+/].map(

@@ -108,13 +108,18 @@ export const englishMessages = {
   everything: "run details",
   audit: "Check it yourself",
   auditLede:
-    "You do not have to trust these pages. One script checks every file published here against its digest, and needs only Node 20.",
+    "You do not have to trust these pages. Check them in three steps: the first needs only Node 20, and the others need the receipts package.",
   auditRead: "Read the script before you run it: {name}.",
+  auditFilesTitle: "1. Files",
   auditFigures:
-    "The audit also compares each figure and table with its run’s output, which a mark in the HTML names. Only --execution with a digest that you trust, or a signature, covers other text, or a mark that was removed or pointed at another value.",
+    "Every file matches the site’s own digests, and each figure and table matches its run’s output.",
   auditSums: "You can also use any SHA-256 tool in a copy of {directory}:",
+  auditRerunsTitle: "2. Reruns",
   auditRerun:
-    "Matching digests do not prove that a program is correct. Its inputs are published too: download them, run the command and compare the output.",
+    "The published commands produce the published outputs on your machine. They are the publisher’s code, so read them first.",
+  auditRebuildTitle: "3. Rebuild",
+  auditRebuild:
+    "Every word, number, script and picture is the one that the sources produce. First build them into dist, with the commit, settings and Node version in the build record.",
   auditWithheld: "These inputs are withheld, so you cannot repeat the runs that read them: {names}",
   buildRecord: "Build record",
   buildRecordLede:

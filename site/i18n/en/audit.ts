@@ -101,7 +101,8 @@ const messages = {
   notChecked: "Not checked",
   // What the audit did not check. The keys are the codes that the audit program reports.
   uncheckedAspects: {
-    recorded: () => "Recorded results. Their files were checked, but they are the publisher’s word.",
+    recorded: () =>
+      "Recorded results. Their files were checked, but they are the publisher’s word.",
     origin: (manifest: string) =>
       `Whether this manifest matches the repository. An attacker who controls the host can recompute every digest. This manifest has SHA-256 ${manifest}; enter the digest from a checkout under “Audit options” to compare them.`,
     signature: () => "The publisher: no signature was verified.",
@@ -113,7 +114,7 @@ const messages = {
       "Timings, memory, machine and tool versions in execution.json, which have no expected values.",
     unlisted: () => "Unlisted files on the host: a browser cannot list directories.",
     "pages not held": (_: string, execution: string) =>
-      `Whether the pages are the ones that were published. The manifest does not cover pages, and anyone who changes one can also rewrite execution.json. Marked figures are compared with their outputs, but only a trusted digest or a signature covers other text, or a mark that was removed or repointed. The SHA-256 of execution.json is ${execution}; enter a digest that you trust under “Audit options” to compare them.`,
+      `Whether the pages are the ones that were published. The manifest does not cover pages, and anyone who changes one can also rewrite execution.json. Marked figures are compared with their outputs, but only a rebuild, a trusted digest or a signature covers other text. The SHA-256 of execution.json is ${execution}; enter a digest that you trust under “Audit options” to compare them.`,
     "kept by the host": () =>
       "_headers or 404.html: like many hosts, this one does not serve the file, so it cannot be compared.",
     pages: () => "Pages, scripts and styles: their digest list is missing.",

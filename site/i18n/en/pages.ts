@@ -37,8 +37,6 @@ const messages = {
       ["unavailable", "the run needs something that a browser lacks, such as a PostgreSQL server"],
       ["edited", "you edited an input, so there is no verdict"],
     ] satisfies readonly (readonly [Verdict, string])[],
-    otherVerdictNames:
-      "“Reproduced” is “good” in the JSON report and in the output of receipts rerun.",
     browserNeedsScript:
       "The in-browser audit requires JavaScript. The commands below run the same checks without it.",
     tableTitle: (runs: number) => `The ${runs} runs behind this site`,
@@ -48,28 +46,27 @@ const messages = {
     tableCaption: "Runs, in manifest order",
     outputs: "Outputs",
     checkTitle: "Audit from the command line",
-    checkFiles:
-      "The checksum list covers every output, every input and the manifest. These commands download the site into a new directory, site, and check the list:",
-    checkStandalone:
-      "The audit program, audit.mjs, also covers the pages. It reports changed, missing and unexpected files, and lists what it did not check. It is a single file that needs only Node. Pass it the downloaded directory or the site’s URL:",
-    checkSecondOpinion:
-      "The download includes second_opinion.py, which shares no code with the programs. It checks every admission decision and recomputes the ledgers’ balances, using only Python’s standard library:",
-    checkRerun: (all: number) =>
-      `So far, no program has been rerun. To confirm that the programs really produce the files, run this command. It downloads this site’s programs, reruns the ${all} runs that are not recorded on the published inputs, compares every output and verifies the certificates inside the results. It needs Node 20.12 or newer, and no clone.`,
+    filesTitle: "1. Files",
+    filesProve:
+      "Every file matches the site’s own digests, and the figures that link to a run match its outputs.",
+    rerunsTitle: "2. Reruns",
+    rerunsProve:
+      "The published programs produce the published outputs on your machine, and the certificates inside them are valid.",
     checkRerunNeeds: ({ all, recorded, postgres, bubblewrap }: RerunCounts) =>
-      `The report should say “${all - recorded} of ${all} runs reproduced${recorded > 0 ? ` (${recorded} recorded)` : ""}”. PostgreSQL 15 or newer must be installed for ${postgres} of the runs, and Linux with bubblewrap for ${bubblewrap}. Without them, the audit lists the runs that it skipped and exits with code 2, unless you add --allow-partial.`,
+      `The report should say “${all - recorded} of ${all} runs reproduced${recorded > 0 ? ` (${recorded} recorded)` : ""}”. The command needs Node 20.12 or newer, and no clone. PostgreSQL 15 or newer must be installed for ${postgres} of the runs, and Linux with bubblewrap for ${bubblewrap}. Without them, the audit lists the runs that it skipped and exits with code 2, unless you add --allow-partial.`,
     checkRerunUnpublished: (ids: readonly string[]) =>
       `The count is lower if the audit skips ${ids.join(", ")}, whose libraries or secrets are not published.`,
-    checkOne: "To rerun a single command, see the run’s own page.",
-    checkSigned:
-      "None of these checks identifies the publisher. The project’s workflow signs each deploy with Sigstore. Name the repository that you trust, and these commands reject any other signer. In a clone, npm run audit verifies every file. Alternatively, gh verifies execution.json, which lists the page digests, and audit.mjs checks every file against the digest of execution.json.",
+    rebuildTitle: "3. Rebuild",
+    rebuildProves:
+      "Every word, number, script and picture is the one that the sources produce, even if the server forged its digests.",
+    rebuildNeeds: "Use the commit and the Node version of the published build:",
     limitsTitle: "What a passing audit does not prove",
-    limits: [
-      "It shows that a program is reproducible, not that it is correct. Read the source and its tests.",
-      "It covers the results of the runs. The prose around them is not computed, and a digest can’t detect a wrong sentence.",
-      "The checksum list comes from the same server as the files. It proves consistency, not authorship.",
-    ],
+    limitProgram:
+      "It shows that a program is reproducible, not that the program or the prose is correct. After step 1, a script that shares no code with the programs can check every admission decision and ledger balance:",
+    limitPublisher:
+      "It does not identify the publisher. In the clone, this command accepts only a Sigstore signature from the repository that you name:",
     limitsPerformance: "It does not cover time or memory, which are measured separately:",
+    manual: "All options are in the audit manual",
     showRuns: "Show every run with its command and digests",
   },
 };
