@@ -17,7 +17,7 @@ export function keepMdxMarkers(): Plugin {
 }
 
 /** Replaces each marker's MDX comments, which render as nothing, with elements that render as HTML comments. */
-export async function toHtmlMarkers(text: string): Promise<string> {
+async function toHtmlMarkers(text: string): Promise<string> {
   // The Markdown parser is slow to load, and many sites have no markers.
   const { findMarkers } = await import("receipts/markdown/find-markers.ts");
   const frontMatterEnd = /^\uFEFF?\s*(---|\+\+\+)\r?\n.*?\n\1/s.exec(text)?.[0].length ?? 0;
