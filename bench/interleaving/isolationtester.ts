@@ -2,8 +2,8 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { findInstallation } from "@receipts/postgres/installations.ts";
-import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
 import { startServer } from "../../race/database/start-server.ts";
+import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
 import {
   type BenchmarkDefinition,
   type Measurements,

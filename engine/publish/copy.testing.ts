@@ -1,6 +1,6 @@
 import { documentSchemas } from "@receipts/formats/documents.ts";
-import { renderJsonSchemas } from "@receipts/formats/json/published-schema.ts";
 import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
+import { renderJsonSchemas } from "@receipts/formats/json/published-schema.ts";
 import type { Execution } from "../runs/execution/execution.ts";
 import { describeThisBuilder } from "./builders.ts";
 import type { ProjectFiles } from "./index.ts";
