@@ -42,6 +42,42 @@ jobs:
         env:
           LIVE: ${{ steps.pages.outputs.base_url }}/
 
+  # Compares every file of the live site with a build of its published commit, on that commit's Node.
+  rebuild:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    permissions:
+      contents: read
+      pages: read
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - id: pages
+        uses: actions/configure-pages@45bfe0192ca1faeb007ade9deae92b16b8254a0d # v6.0.0
+      # The site under audit names the commit, so only one in this branch's history may run. A local stand-in is a directory.
+      - run: |
+          if [ -d "$LIVE" ]; then cp "${LIVE}execution.json" "$RUNNER_TEMP/execution.json"
+          else curl -fsSL --retry 3 -o "$RUNNER_TEMP/execution.json" "${LIVE}execution.json"; fi
+          commit=$(node -p 'JSON.parse(fs.readFileSync(0)).commit?.sha' < "$RUNNER_TEMP/execution.json")
+          if ! [[ $commit =~ ^[0-9a-f]{40}$ ]] || ! git merge-base --is-ancestor "$commit" HEAD; then
+            echo "The live site names a commit that is not in this branch's history. Deploy again." >&2
+            exit 1
+          fi
+          git checkout --quiet --detach "$commit"
+        env:
+          LIVE: ${{ steps.pages.outputs.base_url }}/
+      - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
+        with:
+          node-version-file: .node-version
+          package-manager-cache: false
+      - run: npm ci --cache "$RUNNER_TEMP/npm"
+      - run: .github/install-bubblewrap.sh
+      - run: npm run audit -- "$LIVE" --rebuild
+        env:
+          LIVE: ${{ steps.pages.outputs.base_url }}/
+
   ledger:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -191,14 +227,14 @@ jobs:
 
   # This job may write issues, so it runs no code from the repository.
   report:
-    needs: [live, ledger, newest-node, oldest-node, postgres, simulation, mutation]
+    needs: [live, rebuild, ledger, newest-node, oldest-node, postgres, simulation, mutation]
     # A job that times out counts as cancelled, not failed. A manually cancelled run is not reported.
     if: >-
       !cancelled() &&
       (needs.live.result != 'success' || needs.ledger.result != 'success' ||
       needs.newest-node.result != 'success' || needs.simulation.result != 'success' ||
       needs.oldest-node.result != 'success' || needs.postgres.result != 'success' ||
-      needs.mutation.result != 'success')
+      needs.mutation.result != 'success' || needs.rebuild.result != 'success')
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     permissions:
@@ -206,7 +242,7 @@ jobs:
     steps:
       - run: |
           title="The nightly check is not good"
-          body="Audit of the live site: $AUDITED. Ledger scenarios: $VERIFIED. Newest Node: $NEWEST. Oldest Node: $OLDEST. PostgreSQL versions: $POSTGRES. Simulation: $SIMULATED. Mutation: $MUTATED. $LOG"
+          body="Audit of the live site: $AUDITED. Rebuild: $REBUILT. Ledger scenarios: $VERIFIED. Newest Node: $NEWEST. Oldest Node: $OLDEST. PostgreSQL versions: $POSTGRES. Simulation: $SIMULATED. Mutation: $MUTATED. $LOG"
           open=$(gh issue list --state open --search "in:title \"$title\"" --json number --jq '.[0].number // empty')
           if [ -n "$open" ]; then gh issue comment "$open" --body "$body"
           else gh issue create --title "$title" --body "$body"; fi
@@ -214,6 +250,7 @@ jobs:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
           AUDITED: ${{ needs.live.result }}
+          REBUILT: ${{ needs.rebuild.result }}
           VERIFIED: ${{ needs.ledger.result }}
           NEWEST: ${{ needs.newest-node.result }}
           OLDEST: ${{ needs.oldest-node.result }}

@@ -5,6 +5,7 @@
 export { provenanceType, testResultType } from "../attest/statements.ts";
 export { writeAttestInputs } from "../attest/write-inputs.ts";
 export { describeThisBuilder, findDisagreements, withOtherBuilders } from "./builders.ts";
+export { getCommit } from "./commit.ts";
 export { getWorkflowLogUrl } from "./execution-report.ts";
 export {
   compareWithPreviousDeploy,

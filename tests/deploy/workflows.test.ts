@@ -49,6 +49,7 @@ const permissions: Readonly<Record<string, Readonly<Record<string, string>>>> = 
   "pull-request.yml/results": { contents: "read" },
   "pull-request.yml/comment": { "pull-requests": "write" },
   "nightly.yml/live": { contents: "read", pages: "read" },
+  "nightly.yml/rebuild": { contents: "read", pages: "read" },
   "nightly.yml/ledger": { contents: "read" },
   "nightly.yml/newest-node": { contents: "read" },
   "nightly.yml/oldest-node": { contents: "read", pages: "read" },
@@ -471,6 +472,31 @@ describe("the committed scripts of workflow steps", () => {
   });
 
   test.for([
+    ["an earlier commit of the branch", "HEAD~", true],
+    ["a commit of another branch", "other", false],
+  ] as const)("the nightly rebuild of a site that names %s", ([, revision, isCheckedOut]) => {
+    const directory = mkdtempSync(path.join(scratch, "rebuild-"));
+    const run = (script: string) =>
+      spawnSync("bash", ["-ec", script], {
+        cwd: directory,
+        encoding: "utf8",
+        env: { PATH: process.env["PATH"], LIVE: `${directory}/`, RUNNER_TEMP: scratch },
+      });
+    const commit =
+      "git -c user.name=Test -c user.email=test@example.org commit -q --allow-empty -m";
+    const history = `git init -q; ${commit} a; ${commit} b; git branch other; git reset -q HEAD~; ${commit} c`;
+    const sha = run(`${history}; git rev-parse ${revision}`).stdout.trim();
+    writeFileSync(path.join(directory, "execution.json"), JSON.stringify({ commit: { sha } }));
+    const { status } = run(findStep("nightly.yml", "rebuild", "git checkout")?.run ?? "");
+    expect(status).toBe(isCheckedOut ? 0 : 1);
+    expect(run("git rev-parse HEAD").stdout.trim() === sha).toBe(isCheckedOut);
+    const audit = findStep("nightly.yml", "rebuild", "npm run audit");
+    expect(runAndRecord(audit, root, liveSiteEnv).calls).toEqual([
+      `npm run audit -- ${liveSiteEnv.LIVE} --rebuild`,
+    ]);
+  });
+
+  test.for([
     ["updates an existing comment", "31\n32\n", "false", ["--method PATCH", "/comments/31 "]],
     ["posts a first comment", "", "true", ["issues/7/comments "]],
     ["posts nothing when there is nothing to report", "", "false", []],
@@ -526,7 +552,7 @@ describe("the committed scripts of workflow steps", () => {
     },
   );
 
-  test.for([["check.yml", 2], ["deploy.yml", 4], ...nightly(["nightly.yml", 10])] as const)(
+  test.for([["check.yml", 2], ["deploy.yml", 4], ...nightly(["nightly.yml", 11])] as const)(
     "every npm script that a step of %s runs accepts the step's arguments",
     ([file, count]) => {
       const scripts = JSON.parse(readFileSync(path.join(root, "package.json"), "utf8")).scripts;

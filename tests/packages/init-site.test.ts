@@ -9,6 +9,7 @@ import { findActionlint, lintWorkflows } from "../../scripts/install/actionlint.
 import { readWorkflow } from "../../scripts/workflow/workflow-file.ts";
 import { openBrowser } from "../site/support/browser.ts";
 import { serveSite } from "../site/support/static-server.ts";
+import { type Forgery, forgeFile } from "../support/forge-site.ts";
 import { getPackage } from "./packed.ts";
 import { type Host, runScript, runWorkflow, userEnvironment } from "./pages-runner.ts";
 
@@ -95,6 +96,38 @@ test("the starter's workflow deploys a fresh clone under a base path, with worki
     for (const link of links) expect((await fetch(new URL(link, host.url))).status, link).toBe(200);
   }
   expect(await page.locator("main").textContent()).toContain("https://owner.invalid/my-site/");
+});
+
+test("the deployed starter equals a rebuild elsewhere, which exposes forgeries with matching digests", async () => {
+  const host = await startHost();
+  const addAssets = `mkdir -p public; echo 'let total = 5;' > public/total.js; echo '<svg width="5"/>' > public/bar.svg
+printf '\\nAll 5 trials agree.\\n' >> src/pages/index.mdx`;
+  await runScript(starter, `${addAssets}; git init --quiet; ${commit}`);
+  await runWorkflow(starter, "receipts-pages.yml", host);
+  const execution = readFileSync(path.join(host.served, "receipts/execution.json"), "utf8");
+  const { address, basePath } = JSON.parse(execution).settings;
+  expect([address, basePath]).toEqual(["https://owner.invalid", "/my-site/"]);
+
+  const clone = path.join(scratch, "a reviewer");
+  const rebuild = `git clone --quiet starter "$clone"; cd "$clone"; npm ci
+npm run build -- --site "$address" --base "$basePath"`;
+  await runScript(scratch, rebuild, { clone, address, basePath, TZ: "Pacific/Chatham" });
+  const audit = (options: string) =>
+    runScript(clone, `npx --no -- receipts audit ${host.url} ${options} 2>&1 || echo "exit $?"`);
+  expect(await audit("--against dist")).not.toMatch(/^exit \d$/m);
+
+  const forgeries: readonly Forgery[] = [
+    ["word", "index.html", "trials agree", "trials differ"],
+    ["number", "index.html", "All 5 trials", "All 8 trials"],
+    ["script", "total.js", "5", "8"],
+    ["picture", "bar.svg", "5", "8"],
+  ];
+  for (const forgery of forgeries) {
+    const undo = forgeFile(host.served, forgery, "receipts");
+    expect(await audit(""), forgery[0]).not.toMatch(/^exit \d$/m);
+    expect(await audit("--against dist")).toMatch(new RegExp(`${forgery[1]}.*^exit 1$`, "ms"));
+    undo();
+  }
 });
 
 test("the starter's pull request check passes in a fresh clone", async () => {
