@@ -3,11 +3,12 @@ import { CannotRunError } from "@receipts/command-line/context.ts";
 import { audit } from "receipts/audit/index.ts";
 import { auditEntry } from "receipts/command-line.ts";
 import { createCertificateCheck } from "./audit/certificates.ts";
+import { rebuildSite } from "./audit/rebuild.ts";
 import { runAsScript } from "./common/run-command.ts";
 import { runtimeProvider } from "./programs/provider.ts";
 
 // The `npm run audit` script. It runs `receipts audit`, and also verifies the certificates inside this site's results
-// and the signatures of its deploy workflow.
+// and the signatures of its deploy workflow, and can rebuild the site to compare it.
 
 /** The workflow that deploys and signs the site. Signature verification matches this path, so do not rename the file. */
 const deployWorkflow = { workflow: ".github/workflows/deploy.yml", ref: "refs/heads/main" };
@@ -18,6 +19,10 @@ await runAsScript(
     description: `${auditEntry.description}, and verify the certificates inside its results`,
     flags: {
       ...auditEntry.flags,
+      rebuild: {
+        description:
+          "build this checkout into build/rebuild with the site's settings, and compare every file with it",
+      },
       repository: {
         valueName: "owner/name",
         description: "require a signature from this repository's deploy workflow",
@@ -34,9 +39,12 @@ await runAsScript(
       },
       json: { description: "print the report as JSON" },
     },
-    run: ({ place: copyLocation, repository, bundle: bundles, trustedRoot, ...options }) => {
+    run: async ({ place: copyLocation, repository, bundle: bundles, trustedRoot, ...options }) => {
       if (repository === undefined && bundles.length > 0) {
         throw new CannotRunError("--bundle needs --repository OWNER/NAME, to identify the signer.");
+      }
+      if (options.rebuild && options.against !== undefined) {
+        throw new CannotRunError("--rebuild and --against both provide the rebuild. Pass only one.");
       }
       const signatures =
         repository === undefined
@@ -44,6 +52,7 @@ await runAsScript(
           : { signer: { repository, ...deployWorkflow }, bundles, trustedRoot };
       return audit(copyLocation, {
         ...options,
+        against: options.rebuild ? await rebuildSite(copyLocation) : options.against,
         signatures,
         checks: [createCertificateCheck(runtimeProvider)],
         annotate: true,
