@@ -44,7 +44,9 @@ await runAsScript(
         throw new CannotRunError("--bundle needs --repository OWNER/NAME, to identify the signer.");
       }
       if (options.rebuild && options.against !== undefined) {
-        throw new CannotRunError("--rebuild and --against both provide the rebuild. Pass only one.");
+        throw new CannotRunError(
+          "--rebuild and --against both provide the rebuild. Pass only one.",
+        );
       }
       const signatures =
         repository === undefined
