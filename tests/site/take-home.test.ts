@@ -132,7 +132,9 @@ test("the audit page's command reruns the published runs", async () => {
     expect(readNpxCommand(page)).toBe(readNpxCommand("en/audit"));
   }
   // Audit a copy with a few runs, because the whole site would take as long as a build.
-  const candidates = runs.filter(({ id }) => includesNightly || id === auditedRunId);
+  const candidates = runs.filter(
+    (run) => !run.recorded && (includesNightly || run.id === auditedRunId),
+  );
   const runsByKind = new Map(candidates.map((run) => [`${run.command[0]} ${run.requires}`, run]));
   expect(candidates.map(({ id }) => id)).toContain(auditedRunId);
   const copy = path.join(scratch, "sample");

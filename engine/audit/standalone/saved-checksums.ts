@@ -5,7 +5,7 @@ import { sumsName } from "./names.ts";
 // download, so that `sha256sum --check SHA256SUMS` works there.
 
 /** Returns the copy's `SHA256SUMS` with paths from the top of its site, or undefined if the copy is at the top. */
-export async function formatTopChecksums(copy: PublishedCopy): Promise<string | undefined> {
+async function formatTopChecksums(copy: PublishedCopy): Promise<string | undefined> {
   const { site } = copy;
   const bytes = site && (await copy.read(sumsName).catch(() => undefined));
   if (site === undefined || bytes === undefined) return undefined;
