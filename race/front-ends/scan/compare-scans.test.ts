@@ -143,3 +143,17 @@ test("a request that version 0.5.0 left out under a route with an id is still ex
   const isNew = (route: string) => isIncomplete(create(route), create("PUT /groups/14.xml"));
   expect(["PUT /groups/:id.xml", "PUT /groups/:id.json"].map(isNew)).toEqual([false, true]);
 });
+
+test.for([
+  ["undecided", false],
+  ["differs", false],
+  ["broken", true],
+] as const)(
+  "if a route that version 0.6.0 left out is now %s, it is %s that a strict comparison fails",
+  ([verdict, fails]) => {
+    const leftOut = [{ number: 3, route: "b", reason: "not reproduced", mayHaveWritten: true }];
+    const earlier = { ...createScan("good a 0.6.0", 1), leftOut };
+    const differences = compareScans(earlier, createScan(`good a, ${verdict} b`, 7), true);
+    expect(differences.map((difference) => difference.fails)).toEqual([fails]);
+  },
+);

@@ -30,7 +30,8 @@ export function compareScans(
     const select = (races: readonly ScanEntry[]) =>
       omitRepeats(races.filter((race) => toKey(race) === key)).toSorted(compareSeverity);
     const [expected, raced] = [select(earlier.races), select(current.races)];
-    const added = earlier.counts.routePairs === undefined ? listAddedPairs(expected, raced) : [];
+    const added =
+      earlier.counts.routePairs === undefined ? listAddedRaces(expected, raced, earlier) : [];
     const found = raced.filter((race) => !added.includes(race));
     const renamed = [...new Set(expected.map(toSavedKey))].filter((saved) => saved !== key);
     const differences = [
@@ -50,10 +51,12 @@ export function compareScans(
 type Races = readonly ScanEntry[];
 
 /**
- * Lists the races of different requests that a version before 0.7.0 did not run, apart from broken ones. They must not
- * fail the comparison with its result.
+ * Lists the races that a version before 0.7.0 did not run, apart from broken ones: those of different requests, and those
+ * of a route that it left out, as it did with a forced login. They must not fail the comparison with its result.
  */
-function listAddedPairs(expected: Races, raced: Races): Races {
+function listAddedRaces(expected: Races, raced: Races, { leftOut }: Scan): Races {
+  const wasLeftOut = (route: string) =>
+    leftOut.some((other) => [other.route, toRoute(other.route)].includes(route));
   const recorded = raced.filter(({ pairedByTable }) => !pairedByTable);
   // A race that is paired by table may stand for an expected one whose requests no longer share a row.
   const surplus = raced
@@ -61,7 +64,7 @@ function listAddedPairs(expected: Races, raced: Races): Races {
     .slice(Math.max(0, expected.length - recorded.length));
   return (expected.length === 0 ? raced : surplus).filter(
     ({ requests: [first, second], verdict }) =>
-      first.number !== second.number && verdict !== "broken",
+      (first.number !== second.number || wasLeftOut(first.route)) && verdict !== "broken",
   );
 }
 

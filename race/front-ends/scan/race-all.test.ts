@@ -144,3 +144,15 @@ test("the count of remaining races skips those that a finding has made unnecessa
   expect((await choose("abab")).remaining).toEqual([4, 3, 2, 1]);
   expect((await choose("abab", { 1: "broken" })).remaining).toEqual([4, 3, 1]);
 });
+
+test("the estimate counts a pair by table even if a recorded pair of its routes may replace it", async () => {
+  const requests = ["a", "b"].map((kind, index) => ({
+    ...{ number: index + 1, kind, route: kind, shownRoute: kind, path: kind, status: 200 },
+    ...{ headers: [], body: "", hasWritten: true, changes: toChanges("row"), ownTables: ["t"] },
+    ...{ references: [], indirectTables: [], statements: [], before: {} },
+  })) as unknown as RequestPair;
+  const countRemaining = await createRaceCountdown(requests, [
+    { table: "t", attempts: [requests] },
+  ]);
+  expect([countRemaining(requests), countRemaining(requests, true)]).toEqual([2, 1]);
+});

@@ -1,7 +1,7 @@
 import type { ScannedRequest } from "./choose-races.ts";
 import { raceAll } from "./race-all.ts";
 import type { RequestPair } from "./race-requests.ts";
-import { formatNumbers } from "./scan-result.ts";
+import { formatNumbers, type ScannedRace } from "./scan-result.ts";
 import type { TablePair } from "./table-pairs.ts";
 
 /**
@@ -11,7 +11,7 @@ import type { TablePair } from "./table-pairs.ts";
 export async function createRaceCountdown(
   requests: readonly ScannedRequest[],
   tablePairs: readonly TablePair[] = [],
-): Promise<(pair: RequestPair) => number> {
+): Promise<(pair: RequestPair, isByTable?: boolean) => number> {
   const passed = {
     verdict: "good",
     reason: undefined,
@@ -19,18 +19,32 @@ export async function createRaceCountdown(
     result: undefined,
     notes: [],
   } as const;
-  const { races } = await raceAll(
-    requests,
-    async (pair, task, earlier) =>
-      task === "confirmRejection"
-        ? undefined
-        : (earlier ?? { ...passed, requests: pair, state: pair[0].before }),
-    { tablePairs },
-  );
-  const planned = races.map((race) => formatNumbers(race.requests));
+  const plan = async (hasRecordedPairs: boolean) => {
+    const { races } = await raceAll(
+      requests,
+      async (pair, task, earlier) => {
+        const isByTable = typeof task !== "string";
+        const isRecordedPair = !isByTable && pair[0].number !== pair[1].number;
+        if (task === "confirmRejection" || (isRecordedPair && !hasRecordedPairs)) return undefined;
+        return earlier ?? { ...passed, requests: pair, state: pair[0].before };
+      },
+      { tablePairs: hasRecordedPairs ? [] : tablePairs },
+    );
+    return races.map((race) => race.requests);
+  };
+  // A recorded pair that is raced replaces a pair by table, but those of separate tests are all skipped.
+  const byTable = (await plan(false)).filter(([first, second]) => first.number !== second.number);
+  const planned = [
+    ...(await plan(true)).map((pair) => toKey(pair, false)),
+    ...byTable.map((pair) => toKey(pair, true)),
+  ];
   let position = 0;
-  return (pair) => {
-    position = Math.max(position, planned.indexOf(formatNumbers(pair), position));
+  return (pair, isByTable = false) => {
+    position = Math.max(position, planned.indexOf(toKey(pair, isByTable), position));
     return planned.length - position;
   };
+}
+
+function toKey(pair: ScannedRace["requests"], isByTable: boolean): string {
+  return `${isByTable} ${formatNumbers(pair)}`;
 }

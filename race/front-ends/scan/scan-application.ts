@@ -140,7 +140,7 @@ async function raceRecording(
   const countRemaining = await createRaceCountdown(requests, tablePairs);
   let [raceCount, nextMilestone] = [0, 0];
   const run = (pair: RequestPair, task: PairTask, earlier?: ScannedRace) => {
-    const remaining = countRemaining(pair);
+    const remaining = countRemaining(pair, typeof task !== "string");
     if (raceCount >= nextMilestone) {
       options.onMilestone?.(`${formatCount(raceCount, "race")} run, about ${remaining} left`);
       nextMilestone += milestoneIntervals.races;
