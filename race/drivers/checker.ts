@@ -59,8 +59,8 @@ function createDefaultCheck(options: CheckOptions): RuleCheck {
   const unlisted = new Set(schema.timeAndUuidColumns);
   const isHidden = (key: string) => unlisted.has(key) && options.varying.columns.has(key);
   const erratic = new Set<string>();
-  const observations = { erratic, hasHiddenDifference: false };
-  const check = createSerialCheck(options, observations);
+  const doubtfulTables = new Set<number>();
+  const check = createSerialCheck(options, { erratic, doubtfulTables });
   const overwritten = new Set<string>();
   const ignoredKeys = new Set(
     schema.tables.filter(({ oid }) => options.ignoredOids.has(oid)).flatMap(getColumnKeys),
@@ -72,7 +72,6 @@ function createDefaultCheck(options: CheckOptions): RuleCheck {
     for (const text of texts) (harm === "tolerated" ? toleratedNotes : hints).add(text);
     if (doubt || (harm !== "reads" && harm !== "tolerated")) return false;
     hasStaleReads ||= harm === "reads";
-    observations.hasHiddenDifference = true;
     return !options.isStrict;
   };
   return {
@@ -101,7 +100,7 @@ function createDefaultCheck(options: CheckOptions): RuleCheck {
       unchecked: getMaskedColumnsNote(schema, options.varying, {
         unlisted: notes?.listsTimeColumns ? new Set() : unlisted,
         unnamed: new Set([...unlisted, ...ignoredKeys]),
-        hasHiddenDifference: observations.hasHiddenDifference,
+        doubtfulTables,
       }),
     }),
   };

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { createNondeterminismReason } from "../common/undecided.ts";
 import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
 import type { RuleCheck } from "./backend.ts";
-import { mayHideDifference } from "./hidden-differences.ts";
+import { listDoubtfulTables } from "./hidden-differences.ts";
 import { roundingMs } from "./masked-times.ts";
 import { judgeRun, type SerialFinding } from "./serial.ts";
 import type { Comparison } from "./serial-comparison.ts";
@@ -23,8 +23,8 @@ type SerialCheck = SerialRunner & { readonly options: SerialOptions; baseline: B
 /** What the check of one isolation level has seen besides its findings. */
 type SerialObservations = {
   readonly erratic: Set<string>;
-  /** Whether a masked value may hide a difference in an interleaving that passed. */
-  hasHiddenDifference: boolean;
+  /** The oids of the tables in which a masked value may hide a difference. */
+  readonly doubtfulTables: Set<number>;
 };
 
 /** Creates the check of the default rules. It confirms the first finding of each sort, and fills `observations`. */
@@ -42,17 +42,21 @@ export function createSerialCheck(
     }
     const finished = await check.finish(executed);
     const found = await judge(check, finished, check.baseline);
-    if (found === undefined) {
-      const comparison = toComparison(check, check.baseline);
-      observations.hasHiddenDifference ||= await mayHideDifference(finished, comparison);
-      return [];
+    let finding = found;
+    if (found !== undefined && executed.repeat !== undefined && !knownKeys.has(toKey(found))) {
+      finding = await confirm(check, finished, found, executed.repeat);
+      if (finding !== undefined) knownKeys.add(toKey(finding));
     }
-    if (executed.repeat === undefined || knownKeys.has(toKey(found))) return [found];
-    const finding = await confirm(check, finished, found, executed.repeat);
-    if (finding === undefined) return [];
-    knownKeys.add(toKey(finding));
-    return [finding];
+    if (mayPass(finding)) {
+      for (const oid of await listDoubtfulTables(finished, toComparison(check, check.baseline)))
+        observations.doubtfulTables.add(oid);
+    }
+    return finding === undefined ? [] : [finding];
   };
+}
+
+function mayPass(finding: SerialFinding | undefined): boolean {
+  return finding === undefined || ["reads", "tolerated"].includes(finding.violation.harm);
 }
 
 function judge(check: SerialCheck, run: FinishedRun, baseline: Baseline) {

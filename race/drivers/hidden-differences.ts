@@ -1,6 +1,7 @@
 // A masked value can be wrong only if it was computed from a stale read. Such a race passes, and its verdict names the column.
 
 import type { TableSnapshot } from "../scheduler/database-state.ts";
+import { changesTable } from "../scheduler/executed-step.ts";
 import { isEqualUpToRenaming } from "../search/renaming.ts";
 import { listIncludedCalls } from "./call-failures.ts";
 import { type Comparison, getReads } from "./serial-comparison.ts";
@@ -8,13 +9,16 @@ import type { FinishedRun, SerialRun } from "./serial-runs.ts";
 
 const valuesByState = new WeakMap<TableSnapshot, ReadonlySet<string | null>>();
 
-/** Returns whether an interleaving that matches a serial order has masked values, and the query results of no such order. */
-export async function mayHideDifference(
+/**
+ * Returns the oids of the tables in which a masked value may hide a difference, if an interleaving has the query results of
+ * no serial order: those written by the calls whose results differ from the closest orders.
+ */
+export async function listDoubtfulTables(
   finished: FinishedRun,
   comparison: Comparison,
-): Promise<boolean> {
-  if (comparison.masked.columns.size === 0) return false;
-  const { initial } = comparison.dbState;
+): Promise<readonly number[]> {
+  if (comparison.masked.columns.size === 0) return [];
+  const { initial, schema } = comparison.dbState;
   const initialValues = valuesByState.get(initial) ?? new Set(initial.flat(2));
   valuesByState.set(initial, initialValues);
   const included = listIncludedCalls(finished.executed);
@@ -36,5 +40,15 @@ export async function mayHideDifference(
       getReads(serial, call, serial, withReads),
     );
   const serialRuns = await comparison.baseline.run(included);
-  return !serialRuns.some((serial) => included.every((call) => hasSameReads(serial, call)));
+  const staleByOrder = serialRuns.map((serial) =>
+    included.filter((call) => !hasSameReads(serial, call)),
+  );
+  const fewest = Math.min(...staleByOrder.map(({ length }) => length));
+  const staleCalls = staleByOrder.filter(({ length }) => length === fewest).flat();
+  const steps = [finished, ...serialRuns]
+    .flatMap(({ executed }) => executed.steps)
+    .filter(({ responses }) => responses.some(([call]) => staleCalls.includes(call)));
+  return schema.tables.flatMap(({ oid }, index) =>
+    steps.some((step) => changesTable(step, index)) ? oid : [],
+  );
 }

@@ -238,3 +238,17 @@ test.for<[string, string, string, () => unknown, RegExp]>([
     expect(await judge(schema, reseal)).toMatch(expected);
   },
 );
+
+test("a stale read does not put the masked column of another call into the verdict", async () => {
+  const calls: RaceOptions["calls"] = {
+    ana: async (pool) => {
+      await pool.query("update counters set n = n + 1");
+      await pool.query("update counters set n = n + 1");
+      await pool.query("insert into tickets (text) values (md5(random()::text))");
+      return "issued";
+    },
+    ben: (pool) => pool.query("table counters").then(() => "seen"),
+  };
+  const report = await judge(tickets, async () => undefined, { calls });
+  expect(report).toMatch(/^passes(?!.*not comparing).*serial orders: tickets.text/s);
+});

@@ -8,28 +8,30 @@ type MaskedColumnOptions = {
   readonly unlisted: ReadonlySet<string>;
   /** The columns to leave out of the verdict. */
   readonly unnamed: ReadonlySet<string>;
-  /** Whether a masked value may hide a difference. Only then are columns named in the verdict, or listed in part. */
-  readonly hasHiddenDifference: boolean;
+  /** The tables in which a masked value may hide a difference. Only their columns are named in the verdict, or listed in part. */
+  readonly doubtfulTables: ReadonlySet<number>;
 };
 
 /** Returns a note that lists the columns which the default rule ignores because their values vary, apart from serial ids. */
 export function getMaskedColumnsNote(
   { tables, serialColumns }: RaceSchema,
   { columns }: VaryingValues,
-  { unlisted, unnamed, hasHiddenDifference }: MaskedColumnOptions,
+  { unlisted, unnamed, doubtfulTables }: MaskedColumnOptions,
 ): readonly Note[] {
-  const listNames = (omitted: ReadonlySet<string>) =>
-    tables.flatMap(({ name, oid, numbers, columns: columnNames }) =>
+  const listNames = (listed: typeof tables, omitted: ReadonlySet<string>) =>
+    listed.flatMap(({ name, oid, numbers, columns: columnNames }) =>
       columnNames.flatMap((column, index) => {
         const key = toColumnKey(oid, numbers[index] ?? 0);
         if (serialColumns.has(key) || omitted.has(key)) return [];
         if (columns.has(key)) return `${name}.${column}`;
-        return hasHiddenDifference && isMasked(columns, key) ? `parts of ${name}.${column}` : [];
+        return doubtfulTables.has(oid) && isMasked(columns, key)
+          ? `parts of ${name}.${column}`
+          : [];
       }),
     );
-  const names = listNames(unlisted);
+  const names = listNames(tables, unlisted);
   if (names.length === 0) return [];
   const message = `These columns differ between runs, and were not compared with serial orders: ${names.join(", ")}.`;
-  if (!hasHiddenDifference) return [message];
-  return [{ code: "masked_columns", message, columns: listNames(unnamed) }];
+  const doubtful = tables.filter(({ oid }) => doubtfulTables.has(oid));
+  return [{ code: "masked_columns", message, columns: listNames(doubtful, unnamed) }];
 }
