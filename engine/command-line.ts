@@ -215,6 +215,7 @@ versions, and resolves merge conflicts in the manifest.`,
       choices: ["update", "ignore"],
     },
     record: { description: "execute the named recorded runs again" },
+    discard: { description: "delete the previews of the named recorded runs" },
     as: {
       valueName: "kind",
       description: "convert the named runs, and keep their accepted results without executing them",

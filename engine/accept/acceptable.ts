@@ -24,6 +24,8 @@ export type AcceptSettings = FileChoices & {
   readonly trackedOutputs?: Run["trackedOutputs"];
   /** Executes the named recorded runs again. */
   readonly record?: boolean;
+  /** Deletes the previews of the named recorded runs, instead of accepting anything. */
+  readonly discard?: boolean;
   /** Converts the named runs, instead of accepting anything. */
   readonly as?: RunKind | undefined;
 };

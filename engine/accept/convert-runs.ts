@@ -9,10 +9,10 @@ import { type ManifestFile, saveManifest } from "../runs/manifest/manifest-file.
 import { openPipeline, type Pipeline } from "../runs/pipeline.ts";
 import type { RunProvider } from "../runs/programs/provider.ts";
 import { checkRecordedRun } from "../runs/recorded/check-recorded.ts";
-import { findCommit } from "../runs/recorded/provenance.ts";
 import { withSeal } from "../runs/recorded/seal.ts";
 import { writeVerdicts } from "../runs/report/artifacts.ts";
 import { formatFindings } from "../runs/report/report.ts";
+import { checkMarkedFiles } from "./marked-files.ts";
 
 export type RunKind = "recorded" | "historical" | "rerun";
 
@@ -43,7 +43,10 @@ export async function convertRuns(
     for (const { name } of materials.filter((input) => !kept?.includes(input.name)))
       printLine(`  ${name} is no longer an input, so that libraries can be upgraded.`);
   }
-  printLine(`Commit ${manifestPath}.`);
+  const results = { after, executions: new Map(), unavailable: new Map() };
+  const { stale, errors, warnings } = await checkMarkedFiles(results, { write: true });
+  for (const message of [...stale, ...warnings, ...errors]) printLine(message);
+  printLine(`Commit ${manifestPath}${stale.length > 0 ? ", with the changed pages" : ""}.`);
 }
 
 function convertRun(entry: Run, kind: RunKind, pipeline: Pipeline, manifestText: string): Run {
@@ -57,7 +60,8 @@ function convertRun(entry: Run, kind: RunKind, pipeline: Pipeline, manifestText:
     throw refuse(
       "has every file as an input, so any edit would fail it. Add it again with --reads.",
     );
-  const sealed = entry.recorded ? entry : withSeal(withoutPackageFiles(entry), findCommit(entry));
+  // Nothing shows which commit had the tools and libraries that gave the result, so none is named.
+  const sealed = entry.recorded ? entry : withSeal(withoutPackageFiles(entry), {});
   const { historical: _, ...strict } = sealed.recorded ?? {};
   const aging = { ...sealed, recorded: { ...strict, historical: true as const } };
   // A result that is recorded already may age after its inputs have changed.

@@ -1,6 +1,7 @@
 import { isUtf8 } from "node:buffer";
 import { readFileSync } from "node:fs";
 import { discardsStderr } from "@receipts/formats/engine/manifest.ts";
+import { mapRecordedSources } from "@receipts/formats/engine/recorded-sources.ts";
 import { findFrozenDirectory } from "../markdown/frozen-pages.ts";
 import { listMarkdownFiles } from "../markdown/markdown-files.ts";
 import { getPageFormat, hasMarkerComment, mayBeProse } from "../markdown/marker-syntax.ts";
@@ -70,11 +71,15 @@ async function checkFile(file: string, rerun: Results, write: boolean): Promise<
     const errors = withLocations(unfilled.filter(isFigure));
     return { stale: [], errors, warnings: withLocations(examples, "warning: ") };
   }
-  const { text, stale, errors } = await fillMarkers(
-    before,
-    async (id) => getOutputs(id, rerun),
-    format,
-  );
+  const { addRecordedLabels } = await import("../markdown/recorded-labels.ts");
+  const recorded = mapRecordedSources(rerun.after.runs);
+  const labelled = recorded.size > 0 ? addRecordedLabels(before, recorded, format) : undefined;
+  // A label at the start of a line changes how the figure after it is escaped, so labels come first.
+  const source = write && labelled ? labelled.text : before;
+  const filled = await fillMarkers(source, async (id) => getOutputs(id, rerun), format);
+  const { errors } = filled;
+  const text = errors.length > 0 ? before : filled.text;
+  const stale = [...(labelled?.missing ?? []), ...filled.stale];
   if (write && text !== before) saveUserFile(file, text);
   const isMdx = format === "mdx";
   const broken = format === "rest" ? [] : findMarkerWarnings(write ? text : before, { isMdx });
@@ -86,7 +91,7 @@ async function checkFile(file: string, rerun: Results, write: boolean): Promise<
   return {
     stale: withLocations(write ? updates : stale),
     errors: withLocations(errors),
-    warnings: withLocations([...examples, ...broken], "warning: "),
+    warnings: withLocations([...examples, ...broken, ...(labelled?.warnings ?? [])], "warning: "),
   };
 }
 

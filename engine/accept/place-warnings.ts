@@ -1,4 +1,4 @@
-import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { getOutputPath } from "../paths/outputs.ts";
 import { formatAcceptCommand } from "../privacy/accept-command.ts";
@@ -48,6 +48,7 @@ export function formatAbsentOutputNotes(
     const files = run.products.flatMap((output) => {
       const file = getOutputPath(run, output);
       const place = places?.get(file);
+      if (run.recorded && isWithheld(output)) return [];
       if (!place || place.state === "sparse" || isShared(place) || findWriteBan(run, output, place))
         return [];
       return getKindOnDisk(file) === undefined && isReported(run, place) ? [file] : [];
@@ -56,7 +57,9 @@ export function formatAbsentOutputNotes(
     return [
       `warning: the project lacks ${files.join(", ")}, which ${run.id} writes, so a site that was built from it does too.`,
       `  To write it before you build: ${formatAcceptCommand(run.id)}`,
-      `  In CI, run the command itself: ${formatCommand(run)}`,
+      run.recorded
+        ? "  For CI, commit the file."
+        : `  In CI, run the command itself: ${formatCommand(run)}`,
     ].join("\n");
   });
 }

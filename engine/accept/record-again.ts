@@ -6,13 +6,19 @@ import { proposeRun } from "../add/propose-run.ts";
 import { bareSettings } from "../add/record-run.ts";
 import { findFailures } from "../runs/comparison/compare.ts";
 import { createExecutor } from "../runs/execution/executor.ts";
-import { createRunGraph } from "../runs/inputs/run-graph.ts";
+import {
+  createRunGraph,
+  type RunGraph,
+  runInDependencyOrder,
+  withProducers,
+} from "../runs/inputs/run-graph.ts";
 import { loadPrograms, type RunProvider } from "../runs/programs/provider.ts";
 import { describeRecording } from "../runs/recorded/provenance.ts";
 import { saveRecording } from "../runs/recorded/recordings.ts";
 import { formatFinding } from "../runs/report/report.ts";
+import { rerunAll } from "../runs/rerun-all.ts";
 
-/** Executes recorded runs one at a time, and stores the results for `accept`. Throws `CannotRunError`. */
+/** Executes recorded runs one at a time, each after those that it reads from, and stores the results for `accept`. Throws `CannotRunError`. */
 export async function recordAgain(
   named: readonly Run[],
   runs: readonly Run[],
@@ -24,22 +30,62 @@ export async function recordAgain(
       `accept: ${other.id} is not a recorded run. Leave out --record, or add it again with --recorded.`,
     );
   }
-  for (const entry of named) {
+  const graph = createRunGraph(runs);
+  const ids = named.map(({ id }) => id);
+  const listUpstream = (id: string) =>
+    withProducers(graph.getProducers(id), graph).map((run) => run.id);
+  const record = async (entry: Run) => {
+    await checkUpstream(entry, listUpstream(entry.id), ids, provider);
     printLine(`recording ${entry.id}`);
-    const { run, execution } = await execute(entry, runs, provider).catch((error: unknown) => {
+    const { run, execution } = await execute(entry, graph, provider).catch((error: unknown) => {
       throw new CannotRunError(
         `accept: ${entry.id}: ${getErrorMessage(error)}\nNothing was accepted.`,
       );
     });
     saveRecording(entry, describeRecording(run, execution), execution);
-  }
+    graph.setOutputs(run, execution.products);
+  };
+  await runInDependencyOrder(named, { getProducers: listUpstream }, record, 1);
 }
 
-async function execute(entry: Run, runs: readonly Run[], provider: RunProvider) {
-  const graph = createRunGraph(runs);
+/** Throws `CannotRunError` if a recording would read an output that is about to change. */
+async function checkUpstream(
+  { id }: Run,
+  upstream: readonly string[],
+  named: readonly string[],
+  provider: RunProvider,
+): Promise<void> {
+  if (upstream.every((each) => named.includes(each))) return;
+  const only = (each: string) => upstream.includes(each);
+  const { comparisons } = await rerunAll({ provider, only, named, reuse: true });
+  const changed = comparisons
+    .filter(({ verdict }) => verdict === "bad" || verdict === "fail" || verdict === "unknown")
+    .map(({ run }) => run);
+  const blocking = changed.filter((run) => !named.includes(run.id));
+  if (blocking.length === 0) return;
+  const join = (runs: readonly Run[]) => runs.map((run) => run.id).join(" ");
+  const recorded = blocking.filter((run) => run.recorded);
+  const fix =
+    recorded.length > 0
+      ? `Record them together: npx --no -- receipts accept ${join(recorded)} ${named.join(" ")} --record`
+      : `First run: npx --no -- receipts accept ${join(changed)}`;
+  throw new CannotRunError(
+    `accept: ${id} reads from ${blocking.map((run) => run.id).join(", ")}, whose result is not the accepted one. ${fix}\nNothing was accepted.`,
+  );
+}
+
+async function execute(entry: Run, graph: RunGraph, provider: RunProvider) {
+  const { runs } = graph;
   const run = graph.getCurrent(entry);
   if (run.observed)
-    return proposeRun(run, { runs, provider, chosen: [], warn: printError, input: undefined });
+    return proposeRun(run, {
+      runs,
+      graph,
+      provider,
+      chosen: [],
+      warn: printError,
+      input: undefined,
+    });
   const programs = await loadPrograms([run], provider);
   const requirements = provider.requirements();
   try {

@@ -20,15 +20,18 @@ import { createFootprint } from "../runs/execution/tracing/footprint.ts";
 import { hasAssumedInputs } from "../runs/inputs/assumed-inputs.ts";
 import { withCurrentInputs, withInputs } from "../runs/inputs/current-inputs.ts";
 import { isInHome } from "../runs/inputs/dependencies.ts";
-import { createRunGraph } from "../runs/inputs/run-graph.ts";
+import { createRunGraph, type RunGraph } from "../runs/inputs/run-graph.ts";
 import { loadPrograms, type RunProvider } from "../runs/programs/provider.ts";
 import { findFilesOutsideProject, findLikelyCause, timesCause } from "./likely-cause.ts";
 import { createProjectGuard } from "./project-guard.ts";
 import { recordObserved } from "./record-run.ts";
+import { variablesNote } from "./recording-notes.ts";
 import { mayReadStandardInput, type StandardInput } from "./standard-input.ts";
 
 export type ProposalContext = {
   readonly runs: readonly Run[];
+  /** Provides outputs that are newer than the accepted ones. */
+  readonly graph?: RunGraph;
   readonly provider: RunProvider;
   /** The files of `--publish` and `--withhold`. Each is an input, unless the command writes it. */
   readonly chosen: readonly string[];
@@ -50,10 +53,9 @@ export type Proposal = {
  */
 export async function proposeRun(
   requested: Run,
-  { runs, provider, chosen, warn, input }: ProposalContext,
+  { runs, graph = createRunGraph(runs), provider, chosen, warn, input }: ProposalContext,
 ): Promise<Proposal> {
   const programs = await loadPrograms([requested], provider);
-  const graph = createRunGraph(runs);
   const requirements = provider.requirements();
   const project = createProjectGuard(requested, warn);
   try {
@@ -176,8 +178,9 @@ function checkObserved(requested: Run, observation: Observation): void {
   }
   if (observation.exitCode !== requested.exitCode) {
     const output = `${observation.stderr}${observation.stdout}`.trim();
+    const note = requested.recorded?.network ? `\n${variablesNote}` : "";
     throw new CannotRecordError(
-      `exited with code ${observation.exitCode}, expected ${requested.exitCode}${output === "" ? "." : `:\n${output}`}\nFix the command, or pass --exit ${observation.exitCode} to expect this code.`,
+      `exited with code ${observation.exitCode}, expected ${requested.exitCode}${output === "" ? "." : `:\n${output}`}\nFix the command, or pass --exit ${observation.exitCode} to expect this code.${note}`,
     );
   }
   const { copy, written, stdout } = observation;

@@ -2,7 +2,7 @@ import { statSync } from "node:fs";
 import { discardsStderr, type Run } from "@receipts/formats/engine/manifest.ts";
 import { getOutputPath } from "../paths/outputs.ts";
 import { inRoot, root } from "../project.ts";
-import { withUntracedPaths, withUsedFiles } from "../runs/discovery/declare.ts";
+import { withEntries, withUntracedPaths, withUsedFiles } from "../runs/discovery/declare.ts";
 import { CannotRecordError, type Observation } from "../runs/discovery/observe.ts";
 import { indent } from "../runs/discovery/results.ts";
 import { withoutGitAccesses } from "../runs/discovery/unread-inputs.ts";
@@ -15,6 +15,8 @@ import { withCurrentInputs } from "../runs/inputs/current-inputs.ts";
 import { readInputs } from "../runs/inputs/read-inputs.ts";
 import { normalizeOutput } from "../runs/variation.ts";
 import { createProjectGuard } from "./project-guard.ts";
+import { checkReach, splitListings } from "./recorded-reach.ts";
+import { formatRecordingNotes } from "./recording-notes.ts";
 
 type Recording = { readonly run: Run; readonly execution: Execution };
 
@@ -30,14 +32,29 @@ export async function recordObserved(
   executor: Executor,
   context: RecordingContext,
 ): Promise<Recording> {
-  // No comparison of outputs can show that a file is not needed, so every file that was used is an input.
+  checkReach(observed, observation);
+  // No comparison of outputs can show that a file is not needed, so every file that was used or listed is an input.
   const used = withUsedFiles(
     withUntracedPaths(observed, observation),
     withoutGitAccesses(observed, observation),
     executor,
   );
-  const run = withCurrentInputs(used, executor.view, executor.runs);
-  if (run.recorded?.network) return keepObservation(run, observation, executor);
+  const listed = withEntries(used, splitListings(used, observation).listed, observation, executor);
+  const run = withCurrentInputs(listed, executor.view, executor.runs);
+  const kept = run.recorded?.network
+    ? keepObservation(run, observation, executor)
+    : await executeBare(run, observation, executor, context);
+  for (const line of formatRecordingNotes(kept.run, observation, kept.execution))
+    context.warn(line);
+  return kept;
+}
+
+async function executeBare(
+  run: Run,
+  observation: Observation,
+  executor: Executor,
+  context: RecordingContext,
+): Promise<Recording> {
   await checkWithoutNetwork(run, observation, executor);
   const project = createProjectGuard(run, context.warn, true);
   try {

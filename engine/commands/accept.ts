@@ -4,7 +4,7 @@ import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { type AcceptSettings, splitAcceptable, withSettings } from "../accept/acceptable.ts";
 import { collectChanges } from "../accept/changes.ts";
-import { convertRuns, type RunKind } from "../accept/convert-runs.ts";
+import { convertRuns } from "../accept/convert-runs.ts";
 import { applyCopyPlan, planCopies } from "../accept/copy-updates.ts";
 import { formatFilesToCommit } from "../accept/files-to-commit.ts";
 import { checkNotFiltered } from "../accept/filtered-files.ts";
@@ -12,6 +12,7 @@ import { checkNotIgnored } from "../accept/ignored-files.ts";
 import { formatChangesMarkdown } from "../accept/markdown.ts";
 import { checkMarkedFiles } from "../accept/marked-files.ts";
 import { renderChangesPage } from "../accept/page.ts";
+import { discardPreviews, formatPreviewNote, hasPreview } from "../accept/previews.ts";
 import { recordAgain } from "../accept/record-again.ts";
 import { formatOutputWarnings } from "../accept/warnings.ts";
 import { resolveManifest } from "../merge/resolve-manifest.ts";
@@ -66,20 +67,23 @@ export async function acceptProject(
 
 /** Executes the named runs, or all, accepts their results and reports the changes. Returns the exit code. */
 export function accept(ids: readonly string[], options: Options): Promise<number> {
-  const kind = options.settings?.as;
-  return withManifestLock(() => (kind ? convert(ids, kind, options) : acceptRuns(ids, options)));
+  const { as, discard } = options.settings ?? noSettings;
+  return withManifestLock(() => (as || discard ? convertOrDiscard : acceptRuns)(ids, options));
 }
 
-async function convert(
+async function convertOrDiscard(
   ids: readonly string[],
-  kind: RunKind,
   { provider, previewOnly, settings = noSettings }: Options,
 ): Promise<number> {
-  const { record, trackedOutputs, publish, withhold } = settings;
-  if (previewOnly || record || trackedOutputs || publish.length + withhold.length > 0)
-    throw new CannotRunError("accept: --as takes no other flag. Run two commands.");
+  const { as: kind, discard, record, trackedOutputs, publish, withhold } = settings;
+  const flag = kind ? "--as" : "--discard";
+  const hasOthers = previewOnly || record || trackedOutputs || (kind && discard);
+  if (hasOthers || publish.length + withhold.length > 0)
+    throw new CannotRunError(`accept: ${flag} takes no other flag. Run two commands.`);
   const file = await readProjectManifest();
-  await convertRuns(selectNamed(ids, file.manifest.runs, "--as"), kind, file, provider);
+  const named = selectNamed(ids, file.manifest.runs, flag);
+  if (kind) await convertRuns(named, kind, file, provider);
+  else discardPreviews(named);
   return 0;
 }
 
@@ -94,6 +98,7 @@ async function acceptRuns(
   }
   const rerun = await rerunAll({
     isAccepting: true,
+    named: ids,
     provider,
     only: (id) => ids.length === 0 || ids.includes(id),
     twice: true,
@@ -109,6 +114,10 @@ async function acceptRuns(
   const { comparisons, executions, before, after } = accepted;
   const changes = collectChanges(comparisons, executions, before.runs);
   writeAcceptReports(renderChangesPage(changes), formatChangesMarkdown(changes));
+  const previewed = before.runs.filter(
+    (run) => (ids.length === 0 || (previewOnly && ids.includes(run.id))) && hasPreview(run),
+  );
+  for (const run of previewed) printLine(formatPreviewNote(run));
   if (previewOnly) {
     printLine(`\nNothing was accepted. See ${pagePath} for the changes.`);
     return reportRejected(rejected);
@@ -124,7 +133,7 @@ async function acceptRuns(
   checkUnedited();
   saveResults(accepted);
   for (const { run } of measured.comparisons.filter((each) => executions.has(each.run.id)))
-    finishRun(run);
+    if (!previewed.some(({ id }) => id === run.id)) finishRun(run);
   const { stale, errors, warnings } = await checkMarkedFiles(accepted, { write: true });
   for (const message of [...stale, ...warnings]) printLine(message);
 

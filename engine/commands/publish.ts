@@ -8,6 +8,7 @@ import { formatFileLists } from "../privacy/notices.ts";
 import { toRerunResult } from "../publish/to-rerun-result.ts";
 import { readProjectManifest } from "../runs/manifest/manifest-file.ts";
 import { formatUnavailableError } from "../runs/report/report.ts";
+import type { RerunResult } from "../runs/report/rerun-result.ts";
 
 /** Executes every run, and writes outputs, inputs and the audit program into a directory. Returns the exit code. */
 export async function publish(
@@ -24,8 +25,9 @@ export async function publish(
     const skipped = allowUnavailable ? undefined : formatUnavailableError(rerun.runs);
     if (skipped !== undefined) throw new ResultMismatchError(skipped);
     const { files, bytes } = await publishInto(top, rerun, { startedOn, warn: printLine });
-    const { runs } = toRerunResult(rerun).after;
-    for (const line of formatFileLists(runs)) printLine(line);
+    const result = toRerunResult(rerun);
+    const { runs } = result.after;
+    for (const line of formatFileLists(runs, listAgedInputs(result))) printLine(line);
     // `refresh` has reported the untracked ones.
     const absent = formatAbsentOutputNotes(runs, (_, { state }) => state !== "untracked");
     for (const line of absent) printLine(line);
@@ -40,4 +42,19 @@ export async function publish(
     printError(`${error.message}\n\npublish: nothing was written to ${directory}.`);
     return 1;
   }
+}
+
+/** Returns the inputs that only recorded runs read, and that none of them has in its current version. */
+function listAgedInputs({
+  after,
+  unavailable,
+}: Pick<RerunResult, "after" | "unavailable">): readonly string[] {
+  const inputs = after.runs.flatMap(({ id, recorded, materials }) =>
+    materials.map(({ name }) => ({
+      name,
+      isCurrent: !recorded || unavailable.get(id)?.materials.has(name),
+    })),
+  );
+  const current = new Set(inputs.filter(({ isCurrent }) => isCurrent).map(({ name }) => name));
+  return [...new Set(inputs.map(({ name }) => name))].filter((name) => !current.has(name));
 }

@@ -10,8 +10,11 @@ import { findWithheldFiles, findWithheldSource, type Withholding } from "./withh
 /** `add` names at most this many withheld inputs. */
 const shownMax = 20;
 
-/** Returns the lists that `publish` prints. */
-export function formatFileLists(runs: readonly Run[]): readonly string[] {
+/** Returns the lists that `publish` prints. `aged` are the inputs of which only recorded runs have an earlier version. */
+export function formatFileLists(
+  runs: readonly Run[],
+  aged: readonly string[] = [],
+): readonly string[] {
   const { inputs, outputs, exposed } = findWithheldFiles(runs, root);
   const names = new Set(runs.flatMap(({ materials }) => materials.map(({ name }) => name)));
   const formatList = (heading: string, files: readonly string[]) =>
@@ -28,7 +31,11 @@ export function formatFileLists(runs: readonly Run[]): readonly string[] {
   return [
     ...formatList(
       "Public inputs, in sources/:",
-      [...names].filter((name) => !inputs.has(name)),
+      [...names].filter((name) => !inputs.has(name) && !aged.includes(name)),
+    ),
+    ...formatList(
+      "Inputs that have changed since their recording (only their digests are public):",
+      aged.filter((name) => !inputs.has(name)),
     ),
     ...formatList(
       "Withheld inputs:",

@@ -22,6 +22,8 @@ export type RerunOptions = Pick<ExecutionContext, "twice" | "elsewhere" | "mayLa
   readonly known?: readonly [Run, Execution];
   /** Whether `accept` is to save the results. */
   readonly isAccepting?: boolean;
+  /** The recorded runs whose previews replace their accepted results. */
+  readonly named?: readonly string[];
   readonly onStarted?: (id: string) => void;
   readonly onCompared?: (comparison: RunComparison) => void;
 };

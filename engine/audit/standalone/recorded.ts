@@ -1,3 +1,4 @@
+import { isPackageFileName } from "@receipts/formats/engine/package-files.ts";
 import { mapRecordedSources } from "@receipts/formats/engine/recorded-sources.ts";
 import { type PublishedCopy, readOrReport } from "./copy.ts";
 import type { ManifestRun } from "./manifest.ts";
@@ -5,22 +6,23 @@ import { formatNames, sumsName } from "./names.ts";
 import type { NotChecked } from "./report.ts";
 
 /**
- * Returns the runs without the inputs that have changed since a historical run read them: those that `SHA256SUMS` does
- * not list with the recorded digest. A file of that name must then belong to another run.
+ * Returns the runs without the package files of recorded runs, and inputs of historical ones, that have changed since:
+ * those that `SHA256SUMS` does not list with the recorded digest. A file of that name must then belong to another run.
  */
 export async function withoutChangedInputs(
   copy: PublishedCopy,
   runs: readonly ManifestRun[],
 ): Promise<readonly ManifestRun[]> {
-  if (!runs.some(({ recorded }) => recorded?.historical)) return runs;
+  if (!runs.some(({ recorded }) => recorded)) return runs;
   // The check of the list reports a problem with reading it.
   const bytes = await readOrReport(copy, sumsName, { problems: [] });
   const lines = new Set(new TextDecoder().decode(bytes).split(/\r?\n/));
   return runs.map((run) => {
-    if (!run.recorded?.historical) return run;
+    if (!run.recorded) return run;
+    const mayChange = (name: string) => run.recorded?.historical || isPackageFileName(name);
     const isListed = ({ name, sha256 }: ManifestRun["materials"][number]) =>
       lines.has(`${sha256}  sources/${name}`) || lines.has(`${sha256} *sources/${name}`);
-    return { ...run, materials: run.materials.filter(isListed) };
+    return { ...run, materials: run.materials.filter((it) => isListed(it) || !mayChange(it.name)) };
   });
 }
 

@@ -1,4 +1,4 @@
-import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { withoutCarriageReturns } from "../../audit/standalone/index.ts";
@@ -65,6 +65,12 @@ export function isRefreshable({ state, file, bytes }: DifferingCopy): boolean {
   return state === "ignored" && bytes !== undefined && wasPlaced(file, bytes);
 }
 
+/** Returns whether a copy is an ignored, public output of a recorded run, which a clone can get only from `accepted/`. */
+function isRestorable({ recorded, products }: Run, { name, state, bytes }: DifferingCopy): boolean {
+  const isPublic = products.some((output) => output.name === name && !isWithheld(output));
+  return recorded !== undefined && isPublic && state === "ignored" && bytes === undefined;
+}
+
 /** Turns a passing verdict into `bad` if a copy is stale, unless it can be refreshed. */
 export function checkCopies(
   comparison: RunComparison,
@@ -73,10 +79,12 @@ export function checkCopies(
 ): RunComparison {
   const { run, verdict } = comparison;
   if (outputs === undefined || !isPassing(verdict)) return comparison;
-  const stale = findDifferingCopies(run, outputs.products, getPlaces).filter(isStale);
+  const copies = findDifferingCopies(run, outputs.products, getPlaces);
+  const stale = copies.filter(isStale);
+  const restorable = copies.filter((copy) => isRestorable(run, copy));
   // A placeholder of `normalize` would show on the page, or break the file.
   const written = run.normalize ? outputs.rawProducts : outputs.products;
-  const updates = stale.filter(isRefreshable).flatMap((copy) => {
+  const updates = [...stale.filter(isRefreshable), ...restorable].flatMap((copy) => {
     const bytes = written?.get(copy.name);
     return bytes === undefined ? [] : [{ ...copy, bytes }];
   });

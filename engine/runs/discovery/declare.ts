@@ -110,6 +110,32 @@ export function withListings(run: Run, observation: Observation, project: Projec
   return withUnreadInputs(extended, run, observation);
 }
 
+/** Returns the run with every entry of these directories, and with globs that notice new files in them. */
+export function withEntries(
+  run: Run,
+  listed: readonly string[],
+  observation: Observation,
+  project: Project,
+): Run {
+  const { copy, written } = observation;
+  const entries = listed
+    .flatMap(project.view.listEntries)
+    .filter((name) => !isNeverInput(name) && !isCovered(name, run.temporary ?? []));
+  const directories = entries.filter((name) => copy.directories.includes(name));
+  // A command that has listed a whole tree may also list a new directory in it.
+  const unlisted = directories.filter((name) => !listed.includes(name));
+  const isWalked = (top: string) => top !== "." && !unlisted.some((name) => isWithin(name, top));
+  const globs = listed
+    .filter((name) => !isGlob(name))
+    .filter((name) => !listParents(name).some((it) => listed.includes(it) && isWalked(it)))
+    .map((name) => path.posix.join(name, isWalked(name) ? "**" : "*"));
+  const files = entries.filter(
+    (name) => project.view.getKind(name) === "file" && !written.has(name),
+  );
+  const extended = withInputs(withLists(run, { globs, directories }), files, project);
+  return withUnreadInputs(extended, run, observation);
+}
+
 /** Returns an untraced run with the libraries in the home directory, any of which the command may have used. */
 export function withHomeLibraries(run: Run, { accesses, copy }: Observation): Run {
   const isInstalled = (name: string) => isInHome(name) && existsSync(getDependencyPath(name));

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Environment } from "../requirements.ts";
 import { getSystemLocale } from "./locales.ts";
 import type { ExecutionSettings } from "./settings.ts";
@@ -27,6 +28,17 @@ export function getFixedVariables(
     UV_USE_IO_URING: "0",
     npm_config_update_notifier: "false",
   };
+}
+
+const networkVariable =
+  /^(?:(?:https?|ftp|all|no)_proxy|SSL_CERT_(?:FILE|DIR)|(?:CURL|REQUESTS|AWS)_CA_BUNDLE|GIT_SSL_CAINFO|NODE_(?:EXTRA_CA_CERTS|USE_ENV_PROXY|USE_SYSTEM_CA))$/i;
+
+/** Returns the caller's proxy and certificate variables for a run that may use the network. */
+export function getNetworkVariables({ recorded }: Run): Environment {
+  const variables = Object.entries(recorded?.network ? process.env : {});
+  return Object.fromEntries(
+    variables.flatMap(([name, value = ""]) => (networkVariable.test(name) ? [[name, value]] : [])),
+  );
 }
 
 /**

@@ -3,7 +3,7 @@ import path from "node:path";
 import type { Sandbox } from "@receipts/formats/engine/sandboxes.ts";
 import { getVariableValues } from "../inputs/variables.ts";
 import { listProgramFiles, splitSearchPath } from "../programs/program.ts";
-import { getFixedVariables } from "./fixed-settings.ts";
+import { getFixedVariables, getNetworkVariables } from "./fixed-settings.ts";
 import { getSystemLocale } from "./locales.ts";
 import type { Command } from "./process.ts";
 import {
@@ -63,8 +63,10 @@ function getEnvironment(workspace: Workspace, isRestricted: boolean): Command["e
   const { run, options, settings, visible } = workspace;
   const system = { PATH: process.env["PATH"] ?? "/usr/bin:/bin", HOME: visible.home };
   if (options.isTraced) {
+    // The observation of a download is published, so it gets an allow-list too.
+    const inherited = run.recorded?.network ? getNetworkVariables(run) : process.env;
     return {
-      ...(settings.asUser ? process.env : {}),
+      ...(settings.asUser ? inherited : {}),
       ...system,
       ...settings.environment,
       ...getFixedVariables(settings, path.join(visible.scratch, scratchNames.matplotlibrc)),

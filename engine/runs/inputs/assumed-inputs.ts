@@ -1,4 +1,5 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { isPackageFileName } from "@receipts/formats/engine/package-files.ts";
 import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { everyFile, matchesGlob } from "../../paths/globs.ts";
 
@@ -6,15 +7,12 @@ import { everyFile, matchesGlob } from "../../paths/globs.ts";
 // to execute the run, but only its outputs decide the verdict. The same holds for Node's package files, which change
 // with every version and dependency.
 
-const packageFile =
-  /(?:^|\/)(?:package(?:-lock)?\.json|npm-shrinkwrap\.json|pnpm-lock\.yaml|yarn\.lock|bun\.lockb?)$/;
-
 /** Returns whether an input of an observed run is a `package.json` or a lock file that no run writes. */
 export function isPackageFile(
   { observed }: Run,
   { name, from }: Run["materials"][number],
 ): boolean {
-  return observed === true && from === undefined && packageFile.test(name);
+  return observed === true && from === undefined && isPackageFileName(name);
 }
 
 /** Returns whether a run's inputs are all files of the project, most of which it never reads. */

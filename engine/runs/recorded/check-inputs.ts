@@ -3,7 +3,8 @@ import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { isWithin } from "../../paths/globs.ts";
 import { getOutputPath } from "../../paths/outputs.ts";
 import { isSecret } from "../../privacy/credentials.ts";
-import { inRoot } from "../../project.ts";
+import { findGitIgnored } from "../../privacy/git-ignored.ts";
+import { inRoot, root } from "../../project.ts";
 import { createFinding, findChangedInputs } from "../comparison/compare.ts";
 import { findEntryChanges } from "../comparison/entry-changes.ts";
 import { getContentDigest, type InputContent, readContent } from "../inputs/content.ts";
@@ -29,8 +30,11 @@ export function checkInputs(run: Run, graph: RunGraph): CheckedInputs {
   for (const input of run.materials) {
     const content = readInput(input, graph);
     if (content !== undefined) contents.set(input.name, content);
-    else if (mayBeAbsent(input, graph)) absent.add(input.name);
-    else missing.push(createFinding("material", input.name, "is missing"));
+    else {
+      const problem = describeAbsence(input, run, graph);
+      if (problem === undefined) absent.add(input.name);
+      else missing.push(createFinding("material", input.name, problem));
+    }
   }
   const present = run.materials.filter(({ name }) => contents.has(name));
   const excused = new Set([
@@ -63,9 +67,32 @@ export function findWithholdingRecording({ name, from }: Input, { runs }: RunGra
   return producer && withholdsOutput(producer, name) ? producer : undefined;
 }
 
-function mayBeAbsent(input: Input, { runs }: RunGraph): boolean {
-  if (input.from === undefined) return isWithheld(input) && getKindOnDisk(input.name) === undefined;
-  return runs.some((run) => run.id === input.from && withholdsOutput(run, input.name));
+/** Returns the problem with an input that this machine does not have, or undefined if a deploy may lack it. */
+function describeAbsence(input: Input, run: Run, { runs }: RunGraph): string | undefined {
+  const { name, from, digest } = input;
+  if (from === undefined) {
+    if (!isWithheld(input) || getKindOnDisk(name) !== undefined) return "is missing";
+    const other = findPresentCompanion(name, run);
+    return other && `is missing, although the withheld ${other} is present`;
+  }
+  const producer = runs.find(({ id }) => id === from);
+  const output = producer?.products.find((it) => getOutputPath(producer, it) === name);
+  if (output === undefined || !isWithheld(output)) return "is missing";
+  const isSame = digest !== undefined && digest.sha256 === output.digest?.sha256;
+  return isSame ? undefined : `differs from the accepted output of ${from}`;
+}
+
+/**
+ * A machine has all of a run's private data or none, so an absent file beside a present one was deleted. The files
+ * that git ignores count apart, because a clone has only the others.
+ */
+function findPresentCompanion(absent: string, { materials }: Run): string | undefined {
+  const present = materials
+    .filter((input) => isWithheld(input) && input.from === undefined && getKindOnDisk(input.name))
+    .map(({ name }) => name);
+  if (present.length === 0) return undefined;
+  const ignored = findGitIgnored([absent, ...present], root);
+  return present.find((name) => ignored.has(name) === ignored.has(absent));
 }
 
 function withholdsOutput(run: Run, name: string): boolean {

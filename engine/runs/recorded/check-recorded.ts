@@ -14,6 +14,7 @@ import {
 import type { RunResult } from "../comparison/compare-run.ts";
 import { readCopy } from "../comparison/output-copies.ts";
 import type { Execution, RunOutputs } from "../execution/execution.ts";
+import { isPackageFile } from "../inputs/assumed-inputs.ts";
 import type { RunGraph } from "../inputs/run-graph.ts";
 import { normalizeOutput } from "../variation.ts";
 import { checkInputs } from "./check-inputs.ts";
@@ -25,17 +26,20 @@ export type RecordedContext = {
   readonly manifestText: string;
   /** Whether `accept` is to save the results. It then gets a recorded one as an execution. */
   readonly isAccepting?: boolean;
+  /** The runs that the author named to `accept`. No other run's preview replaces its accepted result. */
+  readonly named?: readonly string[];
 };
 
 const reason = "it is a recorded run, which executes only when its author asks";
 
 /**
  * Gives a recorded run its verdict, which no other function does. Executes nothing, and needs none of the run's tools.
- * The findings of the verdict `recorded` are the inputs of a historical run that have changed since.
+ * The findings of the verdict `recorded` are the inputs that may change, and have.
  */
 export function checkRecordedRun(entry: Run, context: RecordedContext): RunResult {
   const isAccepted = isSealed(entry) && !isUnaccepted(entry);
-  const pending = context.isAccepting || !isAccepted ? findPendingRun(entry) : undefined;
+  const pending =
+    context.named?.includes(entry.id) || !isAccepted ? findPendingRun(entry) : undefined;
   if (pending !== undefined) return checkPending(entry, pending, context);
   if (isAccepted) return checkAccepted(entry, context);
   const message = entry.recorded?.seal
@@ -48,7 +52,7 @@ export function checkRecordedRun(entry: Run, context: RecordedContext): RunResul
 function checkAccepted(run: Run, context: RecordedContext): RunResult {
   const { materials, changes } = checkInputs(run, context.graph);
   const { outputs, problems, isComplete } = readOutputs(run, context);
-  const findings = [...(run.recorded?.historical ? [] : changes), ...problems];
+  const findings = [...changes.filter(({ name }) => !mayChange(run, name)), ...problems];
   const accepted = { ...outputs, materials, reason };
   if (findings.length > 0) {
     return {
@@ -63,6 +67,16 @@ function checkAccepted(run: Run, context: RecordedContext): RunResult {
   return context.isAccepting && isComplete
     ? { comparison, execution: toExecution(run, outputs, materials) }
     : { comparison, accepted };
+}
+
+/**
+ * An edit of a package file alone fails no run that is rerun, and so it only ages a recorded one. A command that starts
+ * a package script is the exception, because the file then defines the command.
+ */
+function mayChange(run: Run, name: string): boolean {
+  if (run.recorded?.historical) return true;
+  if (/\b(?:npm|pnpm|yarn|bun)\b|\s--run\b/.test(run.command.join(" "))) return false;
+  return run.materials.some((input) => input.name === name && isPackageFile(run, input));
 }
 
 /** A recording that is not accepted yet never passes. */

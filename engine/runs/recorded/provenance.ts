@@ -26,7 +26,7 @@ export function describeRecording(run: Run, execution: Execution): Run {
 }
 
 /** Returns the checked-out commit, and whether it has the run's inputs as they are. Returns nothing without git. */
-export function findCommit({ materials }: Run): Pick<Recorded, "commit"> {
+function findCommit({ materials }: Run): Pick<Recorded, "commit"> {
   try {
     const list = (...args: string[]) =>
       git(...args)

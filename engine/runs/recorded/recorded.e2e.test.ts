@@ -18,6 +18,8 @@ import { formatResults } from "../../workflow/text.ts";
 import {
   acceptAll,
   added,
+  addOutput,
+  listNames,
   newProject,
   printed,
   read,
@@ -73,7 +75,7 @@ function remove(...names: string[]): void {
 test("a recorded run keeps an execution without tracer or sandbox, on disk, with only its inputs", async () => {
   newProject({ "work.txt": "one\n", "other.txt": "" });
   const script =
-    'cat work.txt; grep TracerPid /proc/self/status; readlink /proc/self/ns/mnt; stat -f -c %T . "$TMPDIR"; echo *';
+    'cat work.txt; grep TracerPid /proc/self/status; readlink /proc/self/ns/mnt; stat -f -c %T . "$TMPDIR"; grep -q "TracerPid:.0" /proc/self/status && echo *; true';
   await added("bench", script, recorded);
   await acceptAll();
   const output = read("accepted/bench/stdout.txt");
@@ -94,7 +96,7 @@ test("accept keeps the reviewed recording, and executes it again only for a name
   const previewed = read(".receipts/artifacts/bench/time.txt");
   expect(previewed).not.toBe(reviewed);
   expect(read("accepted/bench/time.txt")).toBe(reviewed);
-  await acceptAll();
+  await acceptWith(["bench"], {});
   expect([read("accepted/bench/time.txt"), read("time.txt")]).toEqual([previewed, previewed]);
 });
 
@@ -292,4 +294,178 @@ test("add refuses varying output with the line beyond the tolerance, and names -
     /\+ peak[\s\S]*--recorded/,
   );
   expect(decodeManifest(read(manifestPath)).runs).toEqual([]);
+});
+
+test.each([
+  ["a tree", "find photos -type f | wc -l", "photos/new/4.jpg"],
+  ["the top directory", "ls | grep -c txt", "d.txt"],
+])(
+  "a recorded run that only lists %s has its files, and fails on a new one",
+  async (_, script, name) => {
+    const names = ["photos/1.jpg", "photos/.2.jpg", "photos/old/3.jpg", "a.txt", "b.txt", "c.txt"];
+    newProject(Object.fromEntries(names.map((each) => [each, each])));
+    await added("count", `${script}; date +%N`, recorded);
+    await acceptAll();
+    expect(read("accepted/count/stdout.txt")).toMatch(/^3\n/);
+    expect(await rerunReport()).toMatch(/^recorded count/);
+    write(name, "new");
+    expect(await rerunReport()).toMatch(/^bad count/);
+  },
+);
+
+test("Python's search for modules makes no inputs, and add names what the kept execution lacked", async () => {
+  const script = 'import os, random\nprint(os.environ.get("SIZE"), random.random())\n';
+  newProject({ "bench.py": script, "notes.txt": "" });
+  vi.stubEnv("SIZE", "5");
+  expect(await addOutput("bench", ["python3", "bench.py"], recorded)).toMatch(
+    /none of your environment variables[\s\S]*mentions SIZE,[\s\S]*lists the directory \./,
+  );
+  expect(listNames(runNamed("bench").materials)).toEqual(["bench.py"]);
+});
+
+test.each([recorded, { ...recorded, network: true }])(
+  "add refuses git's history and files outside the project with %o, and its advice works",
+  async (options) => {
+    newProject({ "../home/staff.csv": "private\n", "work.txt": "" });
+    git("init", "-q");
+    commit();
+    vi.stubEnv("HOME", inRoot("../home"));
+    await expect(added("log", "git log | wc -l", options)).rejects.toThrow("git's history");
+    for (const script of [`cat ${inRoot("../home/staff.csv")}`, "cat ~/staff.csv | wc -l"])
+      await expect(added("staff", script, options)).rejects.toThrow(/outside the project.*staff/);
+    await added("settings", "cat ~/staff.csv | wc -l", { ...options, env: ["HOME=/nonexistent"] });
+  },
+);
+
+test("a run with --network gets proxy variables and declared ones, and no others", async () => {
+  newProject({});
+  vi.stubEnv("API_TOKEN", "made-up-token");
+  vi.stubEnv("no_proxy", "example.org");
+  vi.stubEnv("CITY", "Kyoto");
+  const options = { ...recorded, network: true, env: ["CITY"] };
+  await added("data", 'echo "$API_TOKEN,$no_proxy,$CITY"', options);
+  expect(read(".receipts/artifacts/data/stdout.txt")).toBe(",example.org,Kyoto\n");
+});
+
+test("a deploy fails if a recorded run read an earlier version of a withheld output", async () => {
+  newProject({ "staff.csv": "1\n", ".gitignore": ".receipts\nstaff.csv\nclean.csv\n" });
+  git("init", "-q");
+  await added("clean", "sort staff.csv > clean.csv", recorded);
+  await added("count", "wc -l < clean.csv", recorded);
+  await acceptAll();
+  write("staff.csv", "1\n2\n");
+  await acceptWith(["clean"], { record: true });
+  remove("staff.csv", "clean.csv", ".receipts");
+  expect(await rerunReport()).toMatch(/bad count[\s\S]*differs from the accepted output of clean/);
+});
+
+test("a recorded run fails if only some of its private inputs are absent, and the advice repairs it", async () => {
+  const files = { "data/a.csv": "1\n", "data/b.csv": "2\n", "rates.txt": "3\n" };
+  newProject({ ...files, ".gitignore": ".receipts\ndata\n" });
+  git("init", "-q");
+  commit();
+  const add = () =>
+    added("sum", "cat rates.txt data/*.csv | wc -l", { ...recorded, withhold: ["rates.txt"] });
+  await add();
+  await acceptAll();
+  remove("data/b.csv");
+  expect(await rerunReport()).toMatch(/^bad sum[\s\S]*data\/b.csv is missing/);
+  await expect(acceptWith(["sum"], { record: true })).rejects.toThrow("add sum --recorded -- ");
+  await add();
+  await acceptAll();
+  expect(read("accepted/sum/stdout.txt")).toBe("2\n");
+  remove("data");
+  expect(await rerunReport()).toMatch(/^recorded sum/);
+});
+
+test("a converted run names no commit", async () => {
+  await createBenchmark();
+  await acceptWith(["digits"], { as: "historical" });
+  expect(Object.keys(runNamed("digits").recorded ?? {})).toEqual(["historical", "seal"]);
+});
+
+test("--record names a changed upstream run, and records in dependency order", async () => {
+  newProject({ "source.txt": "1\n" });
+  await added("first", "cat source.txt > a.txt");
+  await added("second", "cat a.txt > b.txt", recorded);
+  await added("third", "cat b.txt > c.txt", recorded);
+  await acceptAll();
+  write("source.txt", "2\n");
+  expect(await rerunReport({ only: "second" })).toContain("a.txt comes from first");
+  await expect(acceptWith(["second"], { record: true })).rejects.toThrow("receipts accept first\n");
+  await acceptWith(["first"], {});
+  await expect(acceptWith(["third"], { record: true })).rejects.toThrow("second third --record");
+  expect((await acceptWith(["third", "second"], { record: true })).result).toBe(0);
+  expect(read("accepted/third/c.txt")).toBe("2\n");
+});
+
+test("a preview is accepted only by name, and can be discarded", async () => {
+  await createBenchmark();
+  const accepted = read("time.txt");
+  await acceptWith(["bench"], { record: true }, true);
+  await acceptWith(["digits"], {});
+  expect((await acceptWith([], {})).output).toContain("accept bench --discard");
+  expect(read("time.txt")).toBe(accepted);
+  await acceptWith(["bench"], { discard: true });
+  await acceptWith(["bench"], {});
+  expect(read("time.txt")).toBe(accepted);
+  await expect(acceptWith(["bench"], { discard: true })).rejects.toThrow("has no preview");
+});
+
+test("an edit of package.json is reported and passes, unless the command starts a package script", async () => {
+  const writePackage = (bench: string) =>
+    write("package.json", JSON.stringify({ type: "module", scripts: { bench } }));
+  newProject({ "bench.js": "console.log(performance.now());" });
+  writePackage("node bench.js");
+  await added("bench", ["node", "bench.js"], recorded);
+  await acceptAll();
+  writePackage("echo 1");
+  expect(await rerunReport()).toMatch(/^recorded bench[\s\S]*package.json has changed since/);
+  await deploy();
+  expect(await auditSite()).toMatchObject({
+    result: 0,
+    output: expect.stringContaining("changed since: package.json"),
+  });
+  await added("script", ["node", "--run", "bench"], recorded);
+  await acceptAll();
+  writePackage("echo 2");
+  expect(await rerunReport({ only: "script" })).toMatch(/^bad script/);
+});
+
+test("a rerun restores an ignored public output of a recorded run from accepted/", async () => {
+  newProject({ ".gitignore": ".receipts\n/data/\n" });
+  git("init", "-q");
+  await added("get", "mkdir -p data; date +%N > data/a.csv", recorded);
+  await acceptAll();
+  remove("data", ".receipts");
+  await rerunReport();
+  expect(read("data/a.csv")).toBe(read("accepted/get/data/a.csv"));
+});
+
+test("publish does not list a changed input of a historical run as public", async () => {
+  await createBenchmark({ historical: true });
+  write("work.txt", "two\n");
+  const { output } = await printed(() => publish("site", { allowUnavailable: false }));
+  expect(output).toMatch(/sources\/:\n {2}time.txt\nInputs that have changed.*\n {2}work.txt\n/);
+});
+
+test("accept labels the markers that rest on a recorded run, and a page without the label fails", async () => {
+  const marker = (target: string, value: string) =>
+    `<!-- receipts ${target} -->${value}<!-- /receipts -->`;
+  const [time, sum, fixed] = ["bench time.csv", "sum stdout.txt /0", "fixed stdout.txt /0"];
+  newProject({
+    "post.md": `${marker(time, "\n")}\n\nIt is ${marker(sum, "")} s, not ${marker(fixed, "")}.\n`,
+  });
+  await added("bench", "printf 'ms\\n3\\n' > time.csv", recorded);
+  await added("sum", "tail -1 time.csv");
+  await added("fixed", "echo 7");
+  await acceptAll();
+  await acceptAll();
+  const page = `(recorded)\n\n${marker(time, "\n\n| ms |\n| --- |\n| 3 |\n\n")}\n\nIt is (recorded) ${marker(sum, "3")} s, not ${marker(fixed, "7")}.\n`;
+  expect(read("post.md")).toBe(page);
+  write("site/post.html", `<p>It is (recorded) ${marker(sum, "3")} s</p>`);
+  await deploy();
+  expect((await auditSite()).result).toBe(0);
+  write("post.md", page.replace("is (recorded)", "is"));
+  await expect(deploy()).rejects.toThrow("has no label");
 });

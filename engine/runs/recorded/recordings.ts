@@ -25,7 +25,9 @@ export function saveRecording(entry: Run, run: Run, outputs: RunOutputs): void {
   const files = [...getOutputFiles(outputs).values()].map((it) => [sha256(it), it] as const);
   const pending = Buffer.from(JSON.stringify({ replaces: identifyEntry(entry), run }));
   const write = new Map([...files, [pendingName, pending]]);
-  changeFiles(getStore(entry), { write, remove: () => true });
+  // The new recording may be discarded, and a withheld output of the accepted one exists nowhere else.
+  const accepted = new Set(listRunOutputs(entry).map(({ digest }) => digest?.sha256));
+  changeFiles(getStore(entry), { write, remove: (name) => !accepted.has(name) });
 }
 
 /** Returns the entry that accepting the latest recording would write, if it was made for this entry and is intact. */
@@ -43,10 +45,11 @@ export function readRecordedFile(run: Run, digest: { readonly sha256: string } |
   return bytes && sha256(bytes) === digest?.sha256 ? bytes : undefined;
 }
 
-/** Marks a run's latest recording as accepted. */
+/** Deletes all of a run's recordings but the outputs that its entry lists. */
 export function settleRecording(run: Run): void {
+  const kept = new Set(listRunOutputs(run).map(({ digest }) => digest?.sha256));
   if (existsSync(getStore(run).base))
-    changeFiles(getStore(run), { remove: (name) => name === pendingName });
+    changeFiles(getStore(run), { remove: (name) => !kept.has(name) });
 }
 
 export function deleteRecording(run: Run): void {

@@ -88,6 +88,10 @@ export function formatExplanation(comparison: RunComparison): string {
   const isOutdated = findings.some(({ part }) => part === "material" || part === "process");
   if (run.recorded && (verdict === "bad" || verdict === "fail") && !needsOtherFix) {
     if (!isOutdated) lines.push("  Restore the file. `accept` restores a copy outside accepted/.");
+    for (const { name, from } of run.materials) {
+      if (from && findings.some((each) => each.part === "material" && each.name === name))
+        lines.push(`  ${name} comes from ${from}. If that run has changed, accept it first.`);
+    }
     lines.push(`  To record it again: npx --no -- receipts accept ${run.id} --record`);
   } else if (verdict === "bad" && !needsOtherFix) {
     lines.push(`  To accept this change: npx --no -- receipts accept ${run.id}`);

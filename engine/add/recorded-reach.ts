@@ -1,0 +1,103 @@
+import { existsSync } from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { isWithin } from "../paths/globs.ts";
+import { resolveRealPath } from "../paths/real-path.ts";
+import { root } from "../project.ts";
+import { CannotRecordError, type Observation, usedMake } from "../runs/discovery/observe.ts";
+import { withoutGitAccesses } from "../runs/discovery/unread-inputs.ts";
+import { getNetworkVariables } from "../runs/execution/fixed-settings.ts";
+import { findGitDirectory } from "../runs/execution/git-directory.ts";
+import { listHiddenDirectories } from "../runs/execution/sandbox/bubblewrap.ts";
+import { findInstallations } from "../runs/execution/sandbox/installations.ts";
+import { type Accesses, looksForGit } from "../runs/execution/tracing/accesses.ts";
+import { getDependencyPath } from "../runs/inputs/dependencies.ts";
+import { splitSearchPath } from "../runs/programs/program.ts";
+
+// The outputs of a recorded run may vary, so only its trace shows what the result depends on.
+
+const shownNamesMax = 5;
+
+/** The directories of the system and its packages. */
+const systemPath = /^\/(?:s?bin|etc|gnu|lib\w*|nix|opt|snap|usr|var\/(?:cache|lib))(?:\/|$)/;
+
+/** Throws `CannotRecordError` if the command read something that cannot be an input. */
+export function checkReach(run: Run, observation: Observation): void {
+  const { accesses } = observation;
+  if (accesses === undefined) return;
+  if (readsRepository(accesses)) {
+    throw new CannotRecordError(
+      "the command reads git's history, which cannot be an input. Write what it needs into a file. If a tool only looks up the version, turn that off, as `go build -buildvcs=false` does.",
+    );
+  }
+  const outside = listOutsidePaths(run, observation, accesses);
+  if (outside.length === 0) return;
+  const names = outside.slice(0, shownNamesMax).map((it) => it.replace(`${os.homedir()}/`, "~/"));
+  throw new CannotRecordError(
+    `the command reads outside the project, where no deploy could notice a change: ${names.join(", ")}. Copy the data into the project, or pass --dependency for a directory of libraries. To keep a tool from reading your settings and caches, pass --env HOME=/nonexistent.`,
+  );
+}
+
+/**
+ * Returns the directories that the command listed. Python lists those of its modules and make the working directory,
+ * whatever they contain: these are `searched`, and their other files are no inputs.
+ */
+export function splitListings(run: Run, observation: Observation) {
+  const { accesses, used, copy } = withoutGitAccesses(run, observation);
+  const all = [".", ...copy.directories].filter((name) => used?.get(name)?.uses.has("list"));
+  const usedPython = !accesses || hasExecuted(accesses, /^python[\d.]*$/);
+  const searchesWorkingDirectory =
+    (accesses && usedMake(accesses)) || /\bpython[\d.]* -[cm]\b/.test(run.command.join(" "));
+  const modules = [...(used ?? [])].filter(([name]) => usedPython && name.endsWith(".py"));
+  const isSearched = (directory: string) =>
+    (directory === run.directory && searchesWorkingDirectory) ||
+    modules.some(
+      ([name, { openedAt = Infinity }]) =>
+        path.posix.dirname(name) === directory &&
+        (!accesses || openedAt < (used?.get(directory)?.openedAt ?? 0)),
+    );
+  return { listed: all.filter((name) => !isSearched(name)), searched: all.filter(isSearched) };
+}
+
+function hasExecuted({ machine, project }: Accesses, program: RegExp): boolean {
+  return [...machine, ...project].some(
+    ([file, { uses }]) => uses.has("execute") && program.test(path.basename(file)),
+  );
+}
+
+/** Many tools only check whether `.git` exists. The trace omits the files of a repository above the project. */
+function readsRepository(accesses: Accesses): boolean {
+  if (!looksForGit(accesses) || findGitDirectory() === undefined) return false;
+  return (
+    hasExecuted(accesses, /^git$/) ||
+    [...accesses.project].some(([name, { uses }]) => isWithin(name, ".git") && uses.has("read"))
+  );
+}
+
+/** Returns the files and directories that the command read, and that belong to no system, tool or library. */
+function listOutsidePaths(run: Run, { copy, runtime }: Observation, accesses: Accesses) {
+  const executed = [...accesses.machine].filter(([, { uses }]) => uses.has("execute"));
+  const programs = executed.flatMap(([file]) => [file, resolveRealPath(file)]);
+  const directories = [...splitSearchPath(), ...programs.map((file) => path.dirname(file))];
+  const prefixes = directories
+    .filter((directory) => path.basename(directory) === "bin")
+    .map((directory) => path.dirname(directory))
+    .filter((prefix) => prefix !== "/" && ![root, os.homedir()].some((it) => isWithin(it, prefix)));
+  const allowed = [
+    ...programs,
+    ...runtime,
+    ...splitSearchPath(),
+    ...prefixes,
+    ...findInstallations(directories, listHiddenDirectories()),
+    ...[...copy.libraries, ...(run.dependencies ?? [])].map(getDependencyPath),
+    ...Object.values(getNetworkVariables(run)),
+  ]
+    .filter((file) => path.isAbsolute(file) && existsSync(file))
+    .flatMap((file) => [file, resolveRealPath(file)]);
+  const installed = [...accesses.machine].filter(([file]) => !systemPath.test(file));
+  return [...accesses.hidden, ...installed]
+    .filter(([file, { first }]) => (first === "read" || first === "list") && existsSync(file))
+    .map(([file]) => file)
+    .filter((file) => !allowed.some((directory) => isWithin(file, directory)));
+}

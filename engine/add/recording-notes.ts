@@ -1,0 +1,43 @@
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { isText } from "../bytes.ts";
+import type { Observation } from "../runs/discovery/observe.ts";
+import { compareWithObservation } from "../runs/discovery/verify.ts";
+import type { Execution } from "../runs/execution/execution.ts";
+import { getFixedVariables, getNetworkVariables } from "../runs/execution/fixed-settings.ts";
+import { defaultSettings } from "../runs/execution/settings.ts";
+import { splitListings } from "./recorded-reach.ts";
+
+/** No trace shows the use of a variable. */
+export const variablesNote =
+  "A recorded run gets none of your environment variables but PATH. Pass --env NAME or --secret-env NAME for each that it needs.";
+
+/** Returns the lines that say what the kept execution lacked, and no trace can show that it did not need. */
+export function formatRecordingNotes(run: Run, observation: Observation, execution: Execution) {
+  const { recorded: _, ...exact } = run;
+  const isSame = compareWithObservation(observation, exact, execution).length === 0;
+  const searched = isSame ? [] : splitListings(run, observation).searched;
+  const mentioned = listMentionedVariables(run, execution);
+  return [
+    variablesNote,
+    mentioned.length > 0 &&
+      `warning: the command or an input mentions ${mentioned.join(", ")}, which you have set and the kept execution lacked.`,
+    searched.length > 0 &&
+      `warning: the command lists the directory ${searched.join(", ")}, as Python and make always do. The kept execution saw only its inputs there. If it looks for data files there, name them with --reads.`,
+    observation.accesses === undefined &&
+      "warning: the command was not traced, so its use of git's history or of files outside the project cannot be noticed.",
+  ].filter((note) => typeof note === "string");
+}
+
+function listMentionedVariables(run: Run, { materials }: Execution): readonly string[] {
+  const given = new Set([
+    ...["HOME", "PATH", "PWD", "TMPDIR", "_"],
+    ...Object.keys({ ...getFixedVariables(defaultSettings, ""), ...getNetworkVariables(run) }),
+    ...(run.environment ?? []).map(({ name }) => name),
+  ]);
+  const texts = [...materials.values()].filter((it) => Buffer.isBuffer(it) && isText(it));
+  const sources = [run.command.join(" "), ...texts.map(String)];
+  return Object.keys(process.env)
+    .filter((name) => /^\w+$/.test(name) && !given.has(name))
+    .filter((name) => sources.some((text) => new RegExp(`\\b${name}\\b`).test(text)))
+    .sort();
+}
