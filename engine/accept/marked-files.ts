@@ -4,7 +4,12 @@ import { discardsStderr } from "@receipts/formats/engine/manifest.ts";
 import { mapRecordedSources } from "@receipts/formats/engine/recorded-sources.ts";
 import { findFrozenDirectory } from "../markdown/frozen-pages.ts";
 import { listMarkdownFiles } from "../markdown/markdown-files.ts";
-import { getPageFormat, hasMarkerComment, mayBeProse } from "../markdown/marker-syntax.ts";
+import {
+  getPageFormat,
+  hasMarkerComment,
+  mayBeProse,
+  type PageFormat,
+} from "../markdown/marker-syntax.ts";
 import type { MarkerProblem, UnfilledMarker } from "../markdown/pair-comments.ts";
 import { saveUserFile } from "../ownership/edit-file.ts";
 import { listWithheldNames } from "../paths/outputs.ts";
@@ -58,7 +63,6 @@ async function checkFile(file: string, rerun: Results, write: boolean): Promise<
   if (error !== undefined) return { ...emptyReport, errors: [`${file}:${error}`] };
   const format = getPageFormat(file);
   // The parser takes longer to load than most reruns take, and many projects have no markers.
-  const { fillMarkers } = await import("../markdown/fill-markers.ts");
   const { findMarkerWarnings } = await import("../markdown/marker-warnings.ts");
   const { findUnfilledMarkers } = await import("../markdown/unfilled-markers.ts");
   const withLocations = (problems: readonly MarkerProblem[], label = "") =>
@@ -71,15 +75,7 @@ async function checkFile(file: string, rerun: Results, write: boolean): Promise<
     const errors = withLocations(unfilled.filter(isFigure));
     return { stale: [], errors, warnings: withLocations(examples, "warning: ") };
   }
-  const { addRecordedLabels } = await import("../markdown/recorded-labels.ts");
-  const recorded = mapRecordedSources(rerun.after.runs);
-  const labelled = recorded.size > 0 ? addRecordedLabels(before, recorded, format) : undefined;
-  // A label at the start of a line changes how the figure after it is escaped, so labels come first.
-  const source = write && labelled ? labelled.text : before;
-  const filled = await fillMarkers(source, async (id) => getOutputs(id, rerun), format);
-  const { errors } = filled;
-  const text = errors.length > 0 ? before : filled.text;
-  const stale = [...(labelled?.missing ?? []), ...filled.stale];
+  const { text, stale, errors, warnings } = await fillPage(before, format, rerun, write);
   if (write && text !== before) saveUserFile(file, text);
   const isMdx = format === "mdx";
   const broken = format === "rest" ? [] : findMarkerWarnings(write ? text : before, { isMdx });
@@ -91,7 +87,28 @@ async function checkFile(file: string, rerun: Results, write: boolean): Promise<
   return {
     stale: withLocations(write ? updates : stale),
     errors: withLocations(errors),
-    warnings: withLocations([...examples, ...broken, ...(labelled?.warnings ?? [])], "warning: "),
+    warnings: withLocations([...examples, ...broken, ...warnings], "warning: "),
+  };
+}
+
+/** Returns a page with its labels and current figures. It is unchanged if there is an error. */
+async function fillPage(page: string, format: PageFormat, rerun: Results, write: boolean) {
+  const { fillMarkers } = await import("../markdown/fill-markers.ts");
+  const { addRecordedLabels } = await import("../markdown/recorded-labels.ts");
+  const recorded = mapRecordedSources(rerun.after.runs);
+  const labelled = recorded.size > 0 ? addRecordedLabels(page, recorded, format) : undefined;
+  // A label at the start of a line changes how the figure after it is escaped, so labels come first.
+  const source = write && labelled ? labelled.text : page;
+  const { text, stale, errors } = await fillMarkers(
+    source,
+    async (id) => getOutputs(id, rerun),
+    format,
+  );
+  return {
+    text: errors.length > 0 ? page : text,
+    stale: [...(labelled?.missing ?? []), ...stale],
+    errors,
+    warnings: labelled?.warnings ?? [],
   };
 }
 

@@ -35,7 +35,7 @@ export function checkReach(run: Run, observation: Observation): void {
   if (outside.length === 0) return;
   const names = outside.slice(0, shownNamesMax).map((it) => it.replace(`${os.homedir()}/`, "~/"));
   throw new CannotRecordError(
-    `the command reads outside the project, where no deploy could notice a change: ${names.join(", ")}. Copy the data into the project, or pass --dependency for a directory of libraries. To keep a tool from reading your settings and caches, pass --env HOME=/nonexistent.`,
+    `the command reads outside the project, where no deploy could notice a change: ${names.join(", ")}. Copy the data into the project, or pass --dependency for a directory of libraries. If these are only settings or caches, put HOME=$(mktemp -d) before the receipts command.`,
   );
 }
 

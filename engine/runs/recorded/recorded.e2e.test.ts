@@ -333,7 +333,8 @@ test.each([recorded, { ...recorded, network: true }])(
     await expect(added("log", "git log | wc -l", options)).rejects.toThrow("git's history");
     for (const script of [`cat ${inRoot("../home/staff.csv")}`, "cat ~/staff.csv | wc -l"])
       await expect(added("staff", script, options)).rejects.toThrow(/outside the project.*staff/);
-    await added("settings", "cat ~/staff.csv | wc -l", { ...options, env: ["HOME=/nonexistent"] });
+    vi.stubEnv("HOME", fs.mkdtempSync(inRoot("../empty-")));
+    await added("settings", "cat ~/staff.csv | wc -l", options);
   },
 );
 
