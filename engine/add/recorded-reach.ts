@@ -22,6 +22,9 @@ const shownNamesMax = 5;
 /** The directories of the system and its packages. */
 const systemPath = /^\/(?:s?bin|etc|gnu|lib\w*|nix|opt|snap|usr|var\/(?:cache|lib))(?:\/|$)/;
 
+/** Node and Java keep these in the temporary directory, whatever the program does. */
+const runtimeCache = /\/(?:node-compile-cache|hsperfdata_[^/]+)(?:\/|$)/;
+
 /** Throws `CannotRecordError` if the command read something that cannot be an input. */
 export function checkReach(run: Run, observation: Observation): void {
   const { accesses } = observation;
@@ -99,5 +102,6 @@ function listOutsidePaths(run: Run, { copy, runtime }: Observation, accesses: Ac
   return [...accesses.hidden, ...installed]
     .filter(([file, { first }]) => (first === "read" || first === "list") && existsSync(file))
     .map(([file]) => file)
+    .filter((file) => !runtimeCache.test(file))
     .filter((file) => !allowed.some((directory) => isWithin(file, directory)));
 }
