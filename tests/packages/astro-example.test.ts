@@ -238,7 +238,8 @@ describe('a site built with --root, an adapter that copies it, a base path and b
       .map((name) => readFileSync(deployedPath(`receipts/${name}`), "utf8"))
       .flatMap((page) => page.match(/<pre class="receipts-command".*?<\/pre>/gs) ?? [])
       .map((block) => decodeEntities(block.replaceAll(/<[^>]*>/g, "")))
-      .filter((command) => !command.startsWith("sha256sum"))
+      // This reader has no clone, and init-site.test.ts covers the rebuild.
+      .filter((command) => !command.includes("npx astro build --base /docs/\n"))
       .join("\n");
     expect(commands).toContain("node audit.mjs");
     expect(commands).not.toContain("localhost");

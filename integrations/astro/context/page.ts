@@ -51,6 +51,13 @@ export function getFileUrl(path: string): string {
 /** The origin at which readers reach the site, if the configuration has one. */
 export const siteOrigin = settings.origin;
 
+/** The arguments with which `astro build` builds for this site's origin and base path. */
+export const locationArguments = [
+  ...(siteOrigin === undefined ? [] : ["--site", quoteArgument(siteOrigin)]),
+  "--base",
+  quoteArgument(settings.base),
+].join(" ");
+
 /** Returns a URL of the site as a shell argument. If the origin is unknown, the reader supplies `$SITE`. */
 export function toShellUrl(url: string): string {
   if (siteOrigin !== undefined) return quoteArgument(`${siteOrigin}${url}`);
