@@ -6,6 +6,7 @@ import { formatVariableWarnings } from "../privacy/secret-values.ts";
 import { manifestPath } from "../project.ts";
 import { formatCacheWarnings } from "../runs/inputs/committed-caches.ts";
 import type { Proposal } from "./propose-run.ts";
+import { formatUnlistedLibraries } from "./unlisted-libraries.ts";
 
 const shownNamesMax = 20;
 
@@ -48,6 +49,7 @@ export function formatRunSummary(
     ...formatNotes(run, proposal, runs),
     ...formatVariableWarnings(run, proposal.execution, runs),
     ...formatCacheWarnings([run]),
+    ...formatUnlistedLibraries(run, proposal.observation.accesses),
     ...formatProcessNotes(proposal),
   ];
 }

@@ -83,7 +83,7 @@ test.for([
     "an archive outside the repository",
     { "a.md": "", "package.json": '{"dependencies": {"receipts": "file:../a b.tgz"}}' },
     "npm install './a b.tgz'",
-    "npm ci",
+    "npm install --no-save",
   ],
 ] as const)(
   "a project with %s keeps its files, and gets workflows and instructions",

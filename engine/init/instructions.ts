@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
 import { isWithin } from "../paths/globs.ts";
@@ -7,6 +7,7 @@ import { formatFileLists } from "../privacy/notices.ts";
 import { root } from "../project.ts";
 import { findProgram } from "../runs/programs/program.ts";
 import { findArchive, getArchiveName, getDependencies, ownPackages } from "./package-file.ts";
+import { findPythonSetup } from "./python-setup.ts";
 import { endsWithAstroBuild, findAstroConfig, type SiteProject } from "./site-project.ts";
 import { renderMissingSteps } from "./workflow-text.ts";
 import type { WorkflowPlan } from "./workflows.ts";
@@ -50,7 +51,7 @@ export function describeProjectSteps(project: SiteProject): readonly string[] {
   const paragraphs = [...describeInstall(project)];
   if (!entries.includes("package-lock.json"))
     paragraphs.push(
-      "The workflows run `npm ci`. Commit a package-lock.json, or change that step to your package manager.",
+      "The workflows install with npm. Commit a package-lock.json, or change those steps to your package manager.",
     );
   if (runs.length === 0) paragraphs.push(addRunInstructions);
   const id = runs[0]?.id ?? "cities/people";
@@ -99,7 +100,7 @@ npx --no -- receipts accept --withhold FILE`;
   return [...paragraphs, [notice, ...formatFileLists(project.runs)].join("\n")];
 }
 
-/** Says how to install those of our packages that `npm ci` would not find in a clone. */
+/** Says how to install those of our packages that npm would not find in a clone. */
 function describeInstall(project: SiteProject): readonly string[] {
   const { directory, repository, packageFile } = project;
   const needed = findAstroConfig(project) === undefined ? ["receipts"] : ownPackages;
@@ -139,10 +140,16 @@ function describeMissingInClones(project: SiteProject): readonly string[] {
     ),
   ]);
   for (const name of ["node", "node_modules", "python", "python3"]) needs.delete(name);
+  const { virtualenvs = [], requirements = [] } = findPythonSetup(project) ?? {};
+  for (const name of virtualenvs) needs.delete(path.relative(root, path.join(directory, name)));
   const paragraphs: string[] = [];
+  if (virtualenvs.length > 0 && !requirements.some((it) => existsSync(path.join(directory, it))))
+    paragraphs.push(
+      `warning: the workflows create ${virtualenvs.join(" and ")} from requirements.txt, which is missing. List your libraries there.`,
+    );
   if (ignored.length > 0)
     paragraphs.push(
-      `warning: git ignores files that \`npm ci\` needs. Run: git add --force ${ignored.map(quoteArgument).join(" ")}`,
+      `warning: git ignores files that the workflows need. Run: git add --force ${ignored.map(quoteArgument).join(" ")}`,
     );
   if (needs.size > 0)
     paragraphs.push(

@@ -1,4 +1,5 @@
 import path from "node:path";
+import { findPythonSetup, listPythonCommands } from "./python-setup.ts";
 import { endsWithAstroBuild, type SiteProject } from "./site-project.ts";
 
 /** A test keeps these pins equal to those of this repository's own workflows. */
@@ -11,12 +12,27 @@ const actions = {
   uploadArtifact: "actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0",
 };
 
+/**
+ * `npm ci` refuses a lock file that lacks optional packages of other platforms, as one from npm 11.6 does.
+ * `npm install` also follows the lock file, but departs from an outdated one, which the second step detects.
+ */
+const packageSteps = `
+      - run: npm install --no-save
+      - name: Check that the installed versions are the locked ones
+        run: |
+          cd "$(npm prefix)"
+          node -e 'const locked = require("./package-lock.json").packages;
+            for (const [name, found] of Object.entries(require("./node_modules/.package-lock.json").packages)) {
+              if (name in locked ? locked[name].version === found.version : found.optional) continue;
+              console.error("package-lock.json lacks", name, found.version + ". Run npm install, and commit it.");
+              process.exitCode = 1;
+            }'`;
+
 const installSteps = `
       - uses: ${actions.checkout}
-        with: { fetch-depth: 2, persist-credentials: false }
+        with: { fetch-depth: 2, lfs: true, persist-credentials: false }
       - uses: ${actions.setupNode}
-        with: { node-version: 24, package-manager-cache: false }
-      - run: npm ci`;
+        with: { node-version: 24, package-manager-cache: false }${packageSteps}`;
 
 /** The kernel setting applies to the whole machine, so only a runner that is discarded after the job gets it. */
 const sandboxStep = `
@@ -122,11 +138,10 @@ export function renderMissingSteps(project: SiteProject): string {
   const publishStep = `
       # Between the build and the upload, with the directory of the built site:
       - run: npx --no -- receipts publish dist`;
-  return `      # Before the build, with Node and the tools of your runs installed:${sandboxStep}
-      - run: npm ci
+  return `      # Before the build, with Node and the tools of your runs installed:${sandboxStep}${packageSteps}
       - run: echo RECEIPTS_DEPLOY=1 >> "$GITHUB_ENV"
       - run: npx --no -- receipts rerun${endsWithAstroBuild(project) ? "" : publishStep}
-      # After the deploy, in a job that has run npm ci, with the address of your site:
+      # After the deploy, in a job that has installed the packages, with the address of your site:
       - run: npx --no -- receipts audit https://OWNER.github.io/REPOSITORY/ --wait 15`;
 }
 
@@ -136,15 +151,14 @@ function renderDefaults({ repository, directory }: SiteProject): string {
   return `\ndefaults:\n  run: { working-directory: ${quoted} }`;
 }
 
-function renderToolSteps({ runs, entries }: SiteProject): string {
+function renderToolSteps(project: SiteProject): string {
   const comment = "\n      # Install any other tools and libraries of your runs here.";
-  const python = runs
-    .flatMap(({ tools = [], recorded }) => (recorded ? [] : tools))
-    .find(({ name }) => /^python3?$/.test(name));
-  if (python === undefined && !entries.includes("requirements.txt")) return comment;
-  const [version = "3"] = /^[\d.]+$/.exec(python?.version ?? "") ?? [];
+  const python = findPythonSetup(project);
+  if (python === undefined) return comment;
   return `
       - uses: ${actions.setupPython}
-        with: { python-version: "${version}" }
-      - run: if [ -f requirements.txt ]; then pip install -r requirements.txt; fi${comment}`;
+        with: { python-version: "${python.version}" }
+      - name: Install the Python libraries
+        run: |
+          ${listPythonCommands(python).join("\n          ")}${comment}`;
 }
