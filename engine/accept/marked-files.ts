@@ -17,6 +17,7 @@ import { inRoot } from "../project.ts";
 import { readAcceptedOutputs } from "../runs/comparison/accepted-files.ts";
 import { getOutputFiles } from "../runs/execution/execution.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
+import { readShownInput } from "./shown-inputs.ts";
 
 export type Results = Pick<RerunResult, "executions" | "unavailable" | "after">;
 
@@ -101,7 +102,7 @@ async function fillPage(page: string, format: PageFormat, rerun: Results, write:
   const source = write && labelled ? labelled.text : page;
   const { text, stale, errors } = await fillMarkers(
     source,
-    async (id) => getOutputs(id, rerun),
+    async (id) => getRunFiles(id, rerun),
     format,
   );
   return {
@@ -125,7 +126,16 @@ function describeEncodingError(
   return `${line}: the file has markers, but is in ${encoding}. Save it as UTF-8.`;
 }
 
-export function getOutputs(id: string, { executions, unavailable, after }: Results) {
+/** Returns the files that a marker can name: the outputs of a run, or else its inputs. */
+export function getRunFiles(id: string, results: Results) {
+  const outputs = getOutputs(id, results);
+  if (typeof outputs === "string") return outputs;
+  const { runs } = results.after;
+  const run = runs.find((each) => each.id === id);
+  return { get: (file: string) => outputs.get(file) ?? (run && readShownInput(run, runs, file)) };
+}
+
+function getOutputs(id: string, { executions, unavailable, after }: Results) {
   const run = after.runs.find((each) => each.id === id);
   if (run === undefined) return "unknown run";
   const outputs = executions.get(id) ?? unavailable.get(id) ?? readAcceptedOutputs(run);

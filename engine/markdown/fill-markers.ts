@@ -1,5 +1,6 @@
+import { hasRecordsAt, readResultTable } from "../results/result-table.ts";
 import { decodeTerminalText, UnreadableResultError } from "../results/result-text.ts";
-import { getResultValue, isTableName, parseTableResult } from "../results/result-value.ts";
+import { getResultValue, isTableName } from "../results/result-value.ts";
 import { findMarkers, type Marker } from "./find-markers.ts";
 import { findLineStart } from "./markdown-layout.ts";
 import type { PageFormat } from "./marker-syntax.ts";
@@ -11,7 +12,13 @@ import { showsContent } from "./shown-content.ts";
 
 const shownMax = 60;
 
-type MarkerOutputs = ReadonlyMap<string, Uint8Array | "withheld"> | "unknown run" | "not accepted";
+/** The reason why a marker cannot be filled. It is an error, unless accepting the run can remove it. */
+type Refusal = { readonly reason: string; readonly isStale?: true };
+
+/** Looks up an output of a run, or else an input. */
+type RunFiles = { readonly get: (file: string) => Uint8Array | "withheld" | Refusal | undefined };
+
+type MarkerOutputs = RunFiles | "unknown run" | "not accepted";
 
 /** `update` describes the correction. A figure whose run has no accepted result gets none. */
 type StaleFigure = MarkerProblem & { readonly update?: string };
@@ -25,7 +32,9 @@ type FillResult = {
 
 type ReadResult =
   | { readonly ok: true; readonly value: MarkerContent }
-  | { readonly ok: false; readonly reason: string };
+  | ({ readonly ok: false } & Refusal);
+
+type ContentKind = MarkerContent["kind"];
 
 type OutputGetter = (id: string) => Promise<MarkerOutputs>;
 
@@ -39,8 +48,8 @@ type Dialect<Found extends CommentPair> = {
   readonly takesMarkdown: (marker: Found, page: string) => boolean;
   readonly render: (content: MarkerContent, marker: Found, page: string) => string;
   readonly shows: (content: MarkerContent, marker: Found, page: string) => boolean;
-  /** Returns whether a marker still works after the page was filled. */
-  readonly isIntact: (before: Found, after: Found, isChanged: boolean) => boolean;
+  /** Returns whether a marker still works after the page was filled. `written` is the kind of its new content. */
+  readonly isIntact: (before: Found, after: Found, written: ContentKind | undefined) => boolean;
 };
 
 const rest = {
@@ -64,10 +73,10 @@ export function fillMarkers(
       /^[\s>]*$/.test(page.slice(findLineStart(page, outer.start), outer.start)),
     render: renderContent,
     shows: showsContent,
-    isIntact: (before, after, isChanged) =>
-      before.pointer === undefined
-        ? !isChanged || before.isMarkdown || after.block !== undefined
-        : after.isInHtml === before.isInHtml,
+    isIntact: (before, after, written) => {
+      if (written === "table" || written === "code") return after.block !== undefined;
+      return before.pointer === undefined || after.isInHtml === before.isInHtml;
+    },
   });
 }
 
@@ -87,18 +96,15 @@ async function fillPage<Found extends CommentPair>(
   if (errors.length > 0) return { text, stale: [], errors };
   const lineEnding = /\r\n?|\n/.exec(text)?.[0] ?? "\n";
   const stale: StaleFigure[] = [];
-  const changed = new Set<Found>();
+  const report = (line: number, { reason, isStale }: Refusal) =>
+    (isStale ? stale : errors).push({ line, message: reason });
+  const changed = new Map<Found, ContentKind>();
   let [filled, copied] = ["", 0];
   for (const marker of found.markers) {
     const { id, line, start, end } = marker;
-    const outputs = await getOutputs(id);
-    if (outputs === "not accepted") {
-      stale.push({ line, message: `${id} has no accepted result` });
-      continue;
-    }
-    const content = readContent(marker, outputs);
+    const content = readContent(marker, await getOutputs(id));
     if (!content.ok) {
-      errors.push({ line, message: `${id}: ${content.reason}` });
+      report(line, content);
       continue;
     }
     const value = dialect.render(content.value, marker, text);
@@ -108,10 +114,10 @@ async function fillPage<Found extends CommentPair>(
     else if (value !== shown && !dialect.shows(content.value, marker, text)) {
       stale.push({
         line,
-        message: describeDifference(marker, value, shown),
-        update: describeUpdate(marker, value, shown),
+        message: describeDifference(marker, content.value.kind, value, shown),
+        update: describeUpdate(marker, content.value.kind, value, shown),
       });
-      changed.add(marker);
+      changed.set(marker, content.value.kind);
       filled += `${text.slice(copied, start)}${value.replaceAll("\n", lineEnding)}`;
       copied = end;
     }
@@ -134,14 +140,21 @@ async function omitProse(
   return errors;
 }
 
-function readContent(
-  marker: CommentPair,
-  outputs: Exclude<MarkerOutputs, "not accepted">,
-): ReadResult {
+/** Reads the content of a marker. The reason for a failure starts with the run's ID. */
+function readContent(marker: CommentPair, outputs: MarkerOutputs): ReadResult {
+  const { id } = marker;
+  if (outputs === "not accepted")
+    return { ok: false, reason: `${id} has no accepted result`, isStale: true };
+  const content = readFile(marker, outputs);
+  return content.ok ? content : { ...content, reason: `${id}: ${content.reason}` };
+}
+
+function readFile(marker: CommentPair, outputs: RunFiles | "unknown run"): ReadResult {
   if (outputs === "unknown run")
     return { ok: false, reason: "deploy-manifest.json has no such run" };
   const bytes = outputs.get(marker.file);
-  if (bytes === undefined) return { ok: false, reason: `the run has no output ${marker.file}` };
+  if (bytes === undefined)
+    return { ok: false, reason: `the run has no output ${marker.file}, and no such input` };
   if (bytes === "withheld") {
     const advice =
       "To publish it, pass its path in the project, or the name of a stream, to `receipts accept ID --publish`";
@@ -150,6 +163,7 @@ function readContent(
       reason: `the output ${marker.file} is withheld, so no page can show it. ${advice}`,
     };
   }
+  if ("reason" in bytes) return { ok: false, ...bytes };
   try {
     return selectContent(marker, bytes);
   } catch (error) {
@@ -158,19 +172,25 @@ function readContent(
   }
 }
 
-function selectContent({ file, pointer, isMarkdown }: CommentPair, bytes: Uint8Array): ReadResult {
+function selectContent(
+  { file, pointer, isMarkdown, table }: CommentPair,
+  bytes: Uint8Array,
+): ReadResult {
   if (isMarkdown) return readMarkdown(file, bytes);
-  if (pointer !== undefined) {
+  const isTable =
+    table !== undefined ||
+    (pointer === undefined ? isTableName(file) : hasRecordsAt(file, bytes, pointer));
+  if (!isTable && pointer !== undefined) {
     const found = getResultValue(file, bytes, pointer);
     return found.ok ? { ok: true, value: { kind: "value", text: String(found.value) } } : found;
   }
-  if (!isTableName(file)) {
+  if (!isTable) {
     return { ok: true, value: { kind: "code", text: decodeTerminalText(file, bytes) } };
   }
   // Short rows are padded, because renderers drop the cells that have no heading.
-  const table = parseTableResult(file, bytes);
-  const length = table.reduce((most, row) => Math.max(most, row.length), 1);
-  const rows = (table.length > 0 ? table : [[]]).map((row) =>
+  const cells = readResultTable(file, bytes, { pointer, ...table });
+  const length = cells.reduce((most, row) => Math.max(most, row.length), 1);
+  const rows = (cells.length > 0 ? cells : [[]]).map((row) =>
     Array.from({ length }, (_, column) => row[column] ?? ""),
   );
   return { ok: true, value: { kind: "table", rows } };
@@ -200,22 +220,30 @@ function describeControlCharacter({ id, file }: CommentPair, value: string): str
  */
 function findMisplacedMarker<Found extends CommentPair>(
   before: readonly Found[],
-  { changed, filled }: { readonly changed: ReadonlySet<Found>; readonly filled: string },
+  {
+    changed,
+    filled,
+  }: { readonly changed: ReadonlyMap<Found, ContentKind>; readonly filled: string },
   { find, isIntact }: Dialect<Found>,
 ): readonly MarkerProblem[] {
   const { markers } = find(filled);
   const broken = before.find((marker, index) => {
     const after = markers[index];
     if (after === undefined || formatTarget(after) !== formatTarget(marker)) return true;
-    return !isIntact(marker, after, changed.has(marker));
+    return !isIntact(marker, after, changed.get(marker));
   });
   if (broken === undefined) return [];
   const message = `${formatTarget(broken)} cannot be shown in this position. Move the marker to a paragraph of its own, outside HTML elements and tables`;
   return [{ line: broken.line, message }];
 }
 
-function describeDifference(marker: CommentPair, value: string, shown: string): string {
-  if (marker.pointer !== undefined || !shown.trim().includes("\n")) {
+function describeDifference(
+  marker: CommentPair,
+  kind: ContentKind,
+  value: string,
+  shown: string,
+): string {
+  if (kind === "value" || !shown.trim().includes("\n")) {
     return `${formatTarget(marker)} is ${abbreviate(value)}; the text says ${abbreviate(shown)}`;
   }
   // Blocks often start alike, so this quotes the first line that differs in more than its padding.
@@ -228,9 +256,14 @@ function describeDifference(marker: CommentPair, value: string, shown: string): 
   return `${formatTarget(marker)} has ${abbreviate(now[index] ?? "")} where the text has ${abbreviate(before[index] ?? "")}`;
 }
 
-function describeUpdate(marker: CommentPair, value: string, shown: string): string {
+function describeUpdate(
+  marker: CommentPair,
+  kind: ContentKind,
+  value: string,
+  shown: string,
+): string {
   const update = `updated ${formatTarget(marker)}`;
-  if (marker.pointer === undefined) return update;
+  if (kind !== "value") return update;
   return `${update} from ${abbreviate(shown)} to ${abbreviate(value)}`;
 }
 

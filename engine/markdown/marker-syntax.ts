@@ -2,6 +2,8 @@
 //
 //     Both cities have <!-- receipts cities/sum sum.json /people -->1818353<!-- /receipts --> people.
 
+import type { TableColumn, TableSelection } from "../results/result-table.ts";
+
 export type PageFormat = "markdown" | "mdx" | "rest";
 
 /**
@@ -35,13 +37,15 @@ const commentSyntaxes = [
   /^(\.\.)(.*)()/,
 ];
 
-/** The output that an opening comment names. Without a pointer, the whole file is shown. */
+/** The output or input that an opening comment names. Without a pointer, the whole file is shown. */
 export type MarkerTarget = {
   readonly id: string;
   readonly file: string;
   readonly pointer: string | undefined;
   /** The comment ends in `as markdown`, so the file is inserted without escapes. */
   readonly isMarkdown?: true;
+  /** The comment ends in `as table`, perhaps with columns, as in `as table name, steps=Steps taken`. */
+  readonly table?: Pick<TableSelection, "columns">;
 };
 
 /**
@@ -63,12 +67,8 @@ export function parseMarkerComment(text: string, start: number): MarkerComment {
   if (closing !== undefined && /^(?:<!--|\{\s*\/\*|\.\.)$/.test(opening)) {
     const { length } = comment;
     if (body === "/receipts") return { kind: "close", length };
-    // File names and pointers may contain spaces.
-    const [, id, file, pointer] =
-      /^receipts\s+(\S+)\s+([^\s/].*?)(?:(?<!\s)\s+(\/.*))?$/.exec(body) ?? [];
-    if (id !== undefined && file !== undefined) {
-      return { kind: "open", length, target: createTarget(id, file, pointer) };
-    }
+    const target = parseTarget(body);
+    if (target !== undefined) return { kind: "open", length, target };
   }
   if (/^[-*]*\s*\//.test(body)) return { kind: "prose end" };
   const [, id] = /^[-*]*\s*receipts:*\s+([^\s/]+(?:\/\S+)?)\s+\S+\.\w/i.exec(body) ?? [];
@@ -105,6 +105,22 @@ export function getPageFormat(name: string): PageFormat | undefined {
   if (/\.mdx$/i.test(name)) return "mdx";
   if (/\.re?st$/i.test(name)) return "rest";
   return /\.(?:[qr]?md|markdown)$/i.test(name) ? "markdown" : undefined;
+}
+
+function parseTarget(body: string): MarkerTarget | undefined {
+  const [, subject = body, columns] =
+    /^(\S+\s+\S+\s.*?\S)\s+as\s+table(?:\s+(\S.*))?$/is.exec(body) ?? [];
+  // File names and pointers may contain spaces.
+  const [, id, file, pointer] =
+    /^receipts\s+(\S+)\s+([^\s/].*?)(?:(?<!\s)\s+(\/.*))?$/.exec(subject) ?? [];
+  if (id === undefined || file === undefined) return undefined;
+  if (subject === body) return createTarget(id, file, pointer);
+  return { id, file, pointer, table: { columns: columns?.split(",").map(parseColumn) } };
+}
+
+function parseColumn(text: string): TableColumn {
+  const [, key = "", heading = key] = /^([^=]*)(?:=(.*))?$/s.exec(text) ?? [];
+  return [key.trim(), heading.trim()];
 }
 
 function createTarget(id: string, file: string, pointer: string | undefined): MarkerTarget {

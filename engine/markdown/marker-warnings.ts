@@ -19,7 +19,9 @@ function findBrokenLines(
   { markers, layout }: FoundMarkers,
   isMdx: boolean,
 ): readonly MarkerProblem[] {
-  const values = markers.filter(({ pointer }) => pointer !== undefined);
+  const values = markers.filter(
+    ({ pointer, block }) => pointer !== undefined && block === undefined,
+  );
   const losingMarkup = findMarkersThatLoseMarkup(text, { markers: values, layout }, isMdx);
   return values.flatMap((marker) => {
     const { line, outer } = marker;

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
-import { getOutputs, type Results } from "../accept/marked-files.ts";
+import type { Results } from "../accept/marked-files.ts";
 import { compareFigure, getSource } from "../audit/standalone/compare-figure.ts";
 import { findFigures, isHtml } from "../audit/standalone/find-figures.ts";
 import { findCopyOf, isRunFileOf, type OtherCopy } from "../audit/standalone/other-copies.ts";
@@ -18,6 +18,7 @@ import { inRoot, root } from "../project.ts";
 import { readCopy } from "../runs/comparison/output-copies.ts";
 import { normalizeOutput } from "../runs/variation.ts";
 import { findNewerOutputs, findPagesOfOldManifest, type OldResult } from "./old-pages.ts";
+import { readShownFile } from "./shown-files.ts";
 import type { SiteFile } from "./site-files.ts";
 
 /** A shorter file, such as `[]`, can equal an old output by chance. */
@@ -122,15 +123,15 @@ function findOldFigures(
 ): readonly OldResult[] {
   return findFigures(readFileSync(file, "utf8")).flatMap((figure) => {
     const { run, output } = getSource(figure);
-    const outputs = getOutputs(run, results);
-    const current = typeof outputs === "string" ? undefined : outputs.get(output);
+    const current = readShownFile(figure, results, findArchived !== undefined);
+    if (current === "unknown") return [];
     const archived = findArchived?.(`${run}/${output}`);
     const bytes = archived === undefined ? current : readFileSync(archived);
-    if (figure.kind === "marker" && (bytes === undefined || bytes === "withheld")) {
+    if (figure.kind === "marker" && bytes === undefined) {
       const message = `the page shows ${run} ${output}, which is not a published output`;
       return [{ file, message, isError: false }];
     }
-    const comparison = compareFigure(figure, bytes === "withheld" ? undefined : bytes);
+    const comparison = compareFigure(figure, bytes);
     if (typeof comparison === "string") return [];
     const isError = figure.kind !== "marker" || isStrict(run, results.after.runs);
     return [{ file, message: comparison.difference, isError }];

@@ -4,7 +4,9 @@ import {
   formatFigureValue,
   isNumeric,
 } from "./figure-format.ts";
+import type { LineRange } from "./listing.ts";
 import { type DigitRules, getDigitRules, getLayout, type NumberLayout } from "./number-layout.ts";
+import type { TableSelection } from "./result-table.ts";
 
 // A mark is an HTML attribute that says where the text of a figure or table comes from, so that an audit can compare
 // the two. It never contains the value.
@@ -31,14 +33,23 @@ export type FigureMark = Source & {
 };
 
 /** Marks the heading and the first `rows` of a table's `rowCount` rows. `formats` has one entry for each column. */
-export type TableMark = Source & {
-  readonly kind: "table";
-  readonly rows: number;
-  readonly rowCount: number;
-  readonly formats: readonly (MarkFormat | null)[];
+export type TableMark = Source &
+  TableSelection & {
+    readonly kind: "table";
+    readonly rows: number;
+    readonly rowCount: number;
+    readonly formats: readonly (MarkFormat | null)[];
+  };
+
+/** Marks the lines of a stream, or of an input, whose `output` is then a path below `sources/`. */
+export type ListingMark = Source & {
+  readonly kind: "stream" | "input";
+  readonly lines?: LineRange | undefined;
 };
 
-export type Mark = FigureMark | TableMark;
+type CommandMark = { readonly kind: "command"; readonly run: string };
+
+export type Mark = FigureMark | TableMark | ListingMark | CommandMark;
 
 export type MarkAttributes = { readonly [markAttribute]: string };
 
@@ -89,16 +100,17 @@ export function markInteger(
  * rows, with only text in its cells. `formats` has one entry for each column.
  */
 export function markTable(
-  table: Source & {
-    readonly headers: readonly string[];
-    readonly rows: Cells;
-    /** The number of rows in the whole output. */
-    readonly rowCount: number;
-    readonly language: string;
-    readonly formats?: readonly (FigureFormat | undefined)[] | undefined;
-  },
+  table: Source &
+    TableSelection & {
+      readonly headers: readonly string[];
+      readonly rows: Cells;
+      /** The number of rows in the whole output. */
+      readonly rowCount: number;
+      readonly language: string;
+      readonly formats?: readonly (FigureFormat | undefined)[] | undefined;
+    },
 ): { readonly rows: Cells; readonly attributes: MarkAttributes } {
-  const { run, output, headers, rowCount, language } = table;
+  const { run, output, pointer, columns, headers, rowCount, language } = table;
   const rows = table.rows.map((cells) =>
     headers.map((_, column) => {
       const [cell = "", format] = [cells[column], table.formats?.[column]];
@@ -112,8 +124,22 @@ export function markTable(
   });
   return {
     rows,
-    attributes: toAttributes({ kind: "table", run, output, rows: rows.length, rowCount, formats }),
+    attributes: toAttributes({
+      kind: "table",
+      run,
+      output,
+      pointer,
+      columns,
+      rows: rows.length,
+      rowCount,
+      formats,
+    }),
   };
+}
+
+/** Marks a listing or a command. The element must contain only its text, which may be split into highlighted tokens. */
+export function markText(mark: ListingMark | CommandMark): MarkAttributes {
+  return toAttributes(mark);
 }
 
 function describeFormat(

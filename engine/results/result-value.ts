@@ -117,7 +117,7 @@ export function parseJsonResult(
 }
 
 /** Returns whether a pointer selects from JSON. The content never decides, so a figure cannot change its meaning. */
-function isReadAsJson(name: string, pointer: string): boolean {
+export function isReadAsJson(name: string, pointer: string): boolean {
   return name.endsWith(".json") || (name === "stdout.txt" && !/^(?:\/\d+)?$/.test(pointer));
 }
 

@@ -1,18 +1,11 @@
-import { execFileSync, spawnSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import fs from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { inRoot } from "../../scripts/common/paths.ts";
-import { getPackage } from "./packed.ts";
+import { createAstroProject } from "./astro-project.ts";
 
 const files = {
-  ".gitignore": ".receipts/\ndist/\nnode_modules\n.astro/\n*.tgz\n",
-  "package.json": '{ "type": "module" }\n',
-  "astro.config.mjs": `import mdx from "@astrojs/mdx";
-import receipts from "@receipts/astro";
-export default { integrations: [mdx(), receipts()] };
-`,
   "fast.sh": "sleep 0.01\n",
   "slow.sh": "sleep 0.05\n",
   "ratio.mjs": `import fs from "node:fs";
@@ -29,21 +22,6 @@ It took <Figure run="times" at="/results/0/mean" /> s, and the other <Figure run
 <Receipt run="ratio" />
 `,
 };
-
-/** Creates a project with the packed packages, and with the repository's Astro. */
-async function createProject(directory: string): Promise<void> {
-  for (const [name, text] of Object.entries(files)) {
-    fs.mkdirSync(path.dirname(path.join(directory, name)), { recursive: true });
-    fs.writeFileSync(path.join(directory, name), text);
-  }
-  fs.writeFileSync(path.join(directory, "a.tgz"), (await getPackage("receipts")).bytes);
-  fs.writeFileSync(path.join(directory, "b.tgz"), (await getPackage("@receipts/astro")).bytes);
-  const options = ["--offline", "--legacy-peer-deps", "--no-audit", "--no-fund"];
-  execFileSync("npm", ["install", ...options, "./a.tgz", "./b.tgz"], { cwd: directory });
-  fs.mkdirSync(path.join(directory, "node_modules/@astrojs"), { recursive: true });
-  for (const name of ["astro", "@astrojs/mdx"])
-    fs.symlinkSync(inRoot("node_modules", name), path.join(directory, "node_modules", name));
-}
 
 test("a post with a hyperfine result builds in a clone without hyperfine, and fails after an edit of the program", async () => {
   const top = fs.mkdtempSync(path.join(tmpdir(), "recorded-post-"));
@@ -64,7 +42,7 @@ test("a post with a hyperfine result builds in a clone without hyperfine, and fa
     expect(status, stdout).toBe(0);
     return stdout;
   };
-  await createProject(project);
+  await createAstroProject(project, files);
   expectSuccess(
     run(
       project,

@@ -77,7 +77,7 @@ export async function audit(
   report.pages = pages.size;
   await checkPageAddresses(copy, [...pages.keys()], claims, report);
   const checkedMarkers = execution?.["checkedMarkers"] === true;
-  await checkFigures(copy, pages, { claims, checkedMarkers }, report);
+  await checkFigures(copy, pages, { claims, runs, checkedMarkers }, report);
   await findExtraFiles(copy, claims, report, pagesListed);
 
   report.notChecked.push(

@@ -1,13 +1,17 @@
+import { findNamedInputs, formatShellCommand } from "../../results/listing.ts";
 import { type Bytes, sha256Of } from "./bytes.ts";
 import type { Claims } from "./claims.ts";
 import { compareFigure, getSource } from "./compare-figure.ts";
 import { isInside, type PublishedCopy, readOrReport } from "./copy.ts";
 import type { PageFigure } from "./find-figures.ts";
+import type { ManifestRun } from "./manifest.ts";
 import { manifestName } from "./names.ts";
 import { findCopyOf, isRunFileOf, listOtherCopies, type OtherCopy } from "./other-copies.ts";
 import { type AuditReport, addProblem } from "./report.ts";
 
 type LocatedFigure = { page: string; figure: PageFigure };
+
+type Published = { claims: Claims; runs: readonly ManifestRun[] };
 
 /**
  * Compares the figures of each page with the outputs that the manifest lists. Markdown markers are compared only if
@@ -17,7 +21,7 @@ type LocatedFigure = { page: string; figure: PageFigure };
 export async function checkFigures(
   copy: PublishedCopy,
   pages: ReadonlyMap<string, readonly PageFigure[]>,
-  { claims, checkedMarkers }: { claims: Claims; checkedMarkers: boolean },
+  { claims, runs, checkedMarkers }: Published & { checkedMarkers: boolean },
   report: AuditReport,
 ): Promise<void> {
   const otherCopies = listOtherCopies([...claims.keys()]);
@@ -27,10 +31,13 @@ export async function checkFigures(
     .sort()
     .flatMap((page) => (pages.get(page) ?? []).map((figure) => ({ page, figure })));
   const skipped = all.filter((each) => !isComparable(each));
-  for (const [name, figures] of groupByOutput(all.filter(isComparable), otherCopies, claims)) {
-    const bytes = await readOutput(copy, name, claims, report);
+  for (const [name, figures] of groupByFile(all.filter(isComparable), otherCopies, {
+    claims,
+    runs,
+  })) {
+    const compare = await loadComparer(copy, name, { claims, runs }, report);
     for (const each of figures) {
-      const comparison = bytes === "damaged" ? "not compared" : compareFigure(each.figure, bytes);
+      const comparison = compare(each.figure);
       if (comparison === "not compared" || !isOwnOutput(name)) skipped.push(each);
       if (typeof comparison === "object")
         addProblem(report, "wrong figure", each.page, `${each.page}: ${comparison.difference}.`);
@@ -43,21 +50,57 @@ export async function checkFigures(
   report.notChecked.push({ gap: "figures", sentence });
 }
 
-function isOwnOutput(name: string): boolean {
-  return name.startsWith("artifacts/");
+/** Returns the function that compares figures with a published file. For a command, that file is the manifest. */
+async function loadComparer(
+  copy: PublishedCopy,
+  name: string,
+  { claims, runs }: Published,
+  report: AuditReport,
+): Promise<(figure: PageFigure) => ReturnType<typeof compareFigure>> {
+  if (name === manifestName) return (figure) => compareFigure(figure, encodeCommand(figure, runs));
+  // Only this copy's manifest was parsed, so the commands of another copy are unknown.
+  if (name.endsWith(`/${manifestName}`) && !isOwnOutput(name)) return () => "not compared";
+  const bytes = await readOutput(copy, name, claims, report);
+  return (figure) => (bytes === "damaged" ? "not compared" : compareFigure(figure, bytes));
 }
 
-function groupByOutput(
+function isOwnOutput(name: string): boolean {
+  return name === manifestName || /^(?:artifacts|sources)\//.test(name);
+}
+
+function encodeCommand(figure: PageFigure, runs: readonly ManifestRun[]): Uint8Array | undefined {
+  const run = runs.find(({ id }) => id === getSource(figure).run);
+  return run && new TextEncoder().encode(formatShellCommand(run.command));
+}
+
+/** Returns the published file that a figure shows. It is empty if there is none. */
+function locateFile(
+  { page, figure }: LocatedFigure,
+  otherCopies: readonly OtherCopy[],
+  { claims, runs }: Published,
+): string {
+  const { run: id, output } = getSource(figure);
+  const kind = figure.kind === "mark" ? figure.mark.kind : figure.kind;
+  const own =
+    { command: manifestName, input: `sources/${output}` }[kind as string] ??
+    `artifacts/${id}/${output}`;
+  const nearest = findCopyOf(page, otherCopies) + own;
+  if (nearest !== own && claims.has(nearest)) return nearest;
+  const run = runs.find((each) => each.id === id);
+  if (kind === "input") return run?.materials.some(({ name }) => name === output) ? own : "";
+  if (kind !== "marker" || claims.has(own) || run === undefined) return own;
+  const [input, ...others] = findNamedInputs(run, output);
+  return input === undefined || others.length > 0 ? "" : `sources/${input.name}`;
+}
+
+function groupByFile(
   figures: readonly LocatedFigure[],
   otherCopies: readonly OtherCopy[],
-  claims: Claims,
+  published: Published,
 ): Map<string, LocatedFigure[]> {
   const groups = new Map<string, LocatedFigure[]>();
   for (const each of figures) {
-    const { run, output } = getSource(each.figure);
-    const own = `artifacts/${run}/${output}`;
-    const nearest = findCopyOf(each.page, otherCopies) + own;
-    const name = claims.has(nearest) ? nearest : own;
+    const name = locateFile(each, otherCopies, published);
     const group = groups.get(name) ?? [];
     groups.set(name, group);
     group.push(each);

@@ -1,7 +1,9 @@
 import { escapePointerToken } from "@receipts/formats/json/json-pointer.ts";
 import { formatFigureValue, isNumeric } from "../../results/figure-format.ts";
-import type { MarkFormat } from "../../results/marks.ts";
+import { readListing } from "../../results/listing.ts";
+import type { ListingMark, MarkFormat } from "../../results/marks.ts";
 import { fillLayout } from "../../results/number-layout.ts";
+import { hasRecordsAt, readResultTable } from "../../results/result-table.ts";
 import { decodeTerminalText, UnreadableResultError } from "../../results/result-text.ts";
 import {
   countEntries,
@@ -26,20 +28,22 @@ const simpleValue = /^[-+$]?[a-z\d]+(?:[-.,:/ ][a-z\d]+)*%?$/i;
 /** Returns the run and the output that a figure shows. Both are empty for a broken one. */
 export function getSource(figure: PageFigure): { run: string; output: string } {
   if (figure.kind === "marker") return { run: figure.target.id, output: figure.target.file };
-  return figure.kind === "mark" ? figure.mark : { run: "", output: "" };
+  if (figure.kind !== "mark") return { run: "", output: "" };
+  return { output: "command", ...figure.mark };
 }
 
-/** Compares a figure with its output. `bytes` is undefined if no such output is published. */
+/** Compares a figure with its output, input or command. `bytes` is undefined if that is not published. */
 export function compareFigure(figure: PageFigure, bytes: Uint8Array | undefined): Comparison {
   if (figure.kind === "broken mark") return { difference: figure.reason };
   if (figure.kind === "broken marker") return "not compared";
   const { run, output } = getSource(figure);
   const source = `${run} ${output}`;
   if (bytes === undefined) {
+    const part = figure.kind === "mark" && figure.mark.kind === "input" ? "input" : "output";
     // A marker may be an example, or belong to another project.
     return figure.kind === "marker"
       ? "not compared"
-      : { difference: `the page shows ${source}, which is not a published output` };
+      : { difference: `the page shows ${source}, which is not a published ${part}` };
   }
   try {
     return figure.kind === "mark"
@@ -54,12 +58,23 @@ export function compareFigure(figure: PageFigure, bytes: Uint8Array | undefined)
 }
 
 function compareMark(
-  { mark, text, cells }: Figure<"mark">,
+  { mark, text, exactText, cells }: Figure<"mark">,
   source: string,
   bytes: Uint8Array,
 ): Comparison {
+  if (mark.kind === "command") {
+    const command = new TextDecoder().decode(bytes);
+    return compareLines(source, command.split(/\r\n?|\n/), exactText, 1);
+  }
+  if (isListingMark(mark)) {
+    const all = readListing(mark.output, bytes, mark.kind === "input");
+    const [first, last] = mark.lines ?? [1, all.length];
+    if (mark.lines !== undefined && (first > last || last > all.length))
+      return { difference: `${source} has no lines ${first} to ${last}` };
+    return compareLines(source, all.slice(first - 1, last), exactText, first);
+  }
   if (mark.kind === "table") {
-    const [heading = [], ...rows] = parseTableResult(mark.output, bytes);
+    const [heading = [], ...rows] = readResultTable(mark.output, bytes, mark);
     if (rows.length !== mark.rowCount) {
       return {
         difference: `${source} has ${rows.length} rows; the page was built from ${mark.rowCount}`,
@@ -85,20 +100,48 @@ function compareMark(
   return compareText(label, value, value && formatAsMarked(value, format, 0), text);
 }
 
+function isListingMark(mark: Figure<"mark">["mark"]): mark is ListingMark {
+  return mark.kind === "stream" || mark.kind === "input";
+}
+
+/** Indentation counts, because it can change what a program means. White space at the end of a line does not. */
+function compareLines(
+  source: string,
+  lines: readonly string[],
+  text: string,
+  firstNumber: number,
+): Comparison {
+  const shown = text.split(/\r\n?|\n/);
+  const index = (lines.length > shown.length ? lines : shown).findIndex(
+    (_, at) => (lines[at] ?? "").trimEnd() !== (shown[at] ?? "").trimEnd(),
+  );
+  if (index === -1) return "same";
+  const [expected, actual] = [lines, shown].map((each) => JSON.stringify(each[index] ?? ""));
+  return {
+    difference: `line ${firstNumber + index} of ${source} is ${expected}; the page says ${actual}`,
+  };
+}
+
 function compareMarker(
   { target, text, spacedText, cells }: Figure<"marker">,
   source: string,
   bytes: Uint8Array,
 ): Comparison {
-  const { file, pointer, isMarkdown } = target;
+  const { file, pointer, isMarkdown, table } = target;
+  const compareCells = (expected: Cells) =>
+    compareTable(source, expected, cells, ({ label, value, shown }) =>
+      compareRendered(label, value, shown),
+    );
+  if (table !== undefined || (pointer !== undefined && hasRecordsAt(file, bytes, pointer))) {
+    const expected = readResultTable(file, bytes, { pointer, ...table });
+    return cells.length > 0 ? compareCells(expected) : "not compared";
+  }
   if (isMarkdown) return compareMarkdown(source, decodeTerminalText(file, bytes), spacedText);
   if (pointer !== undefined)
     return compareRendered(`${source} ${pointer}`, readValue(file, bytes, pointer), text);
   if (!isTableName(file) || cells.length === 0)
     return compareCodeBlock(source, decodeTerminalText(file, bytes), text);
-  return compareTable(source, parseTableResult(file, bytes), cells, ({ label, value, shown }) =>
-    compareRendered(label, value, shown),
-  );
+  return compareCells(parseTableResult(file, bytes));
 }
 
 /** Only the site's own renderer could tell what the output should look like, so it never counts as the same. */

@@ -1,6 +1,14 @@
 import { type MarkerTarget, parseMarkerComment } from "../../markdown/marker-syntax.ts";
+import { tokenClassPrefix } from "../../results/listing.ts";
 import { type Mark, markAttribute } from "../../results/marks.ts";
-import { getAttribute, getCells, getText, type HtmlToken, tokenizeHtml } from "./html.ts";
+import {
+  getAttribute,
+  getCells,
+  getExactText,
+  getText,
+  type HtmlToken,
+  tokenizeHtml,
+} from "./html.ts";
 import { parseMark } from "./parse-mark.ts";
 
 type Content = { text: string; cells: string[][] };
@@ -10,13 +18,14 @@ type Content = { text: string; cells: string[][] };
  * `spacedText` has a space in place of each tag.
  */
 export type PageFigure =
-  | ({ kind: "mark"; mark: Mark } & Content)
+  | ({ kind: "mark"; mark: Mark; exactText: string } & Content)
   | ({ kind: "marker"; target: MarkerTarget; spacedText: string } & Content)
   | { kind: "broken mark"; reason: string }
   | { kind: "broken marker" };
 
 const quotedMarkLengthMax = 200;
 const tableParts = /^\/?(?:thead|tbody|tr|th|td|colgroup|col)$/;
+const tokenClass = new RegExp(`^\\s*class=(["']?)${tokenClassPrefix}[a-z]+\\1\\s*$`);
 const mayHaveFigures = new RegExp(`${markAttribute}|<!--\\s*/?receipts\\s`, "i");
 
 export function isHtml(name: string): boolean {
@@ -56,18 +65,28 @@ function readMark(
     };
   }
   const isTable = mark.kind === "table";
+  const isAllowed = ({ name, attributes }: Extract<HtmlToken, { kind: "tag" }>) => {
+    if (mark.kind !== "input") return isTable && tableParts.test(name);
+    return name === "/span" || (name === "span" && tokenClass.test(attributes));
+  };
   const { content, end } = readUntil(
     tokens,
     at,
-    (token) => token.kind === "tag" && !(isTable && tableParts.test(token.name)),
+    (token) => token.kind === "tag" && !isAllowed(token),
   );
   const [text, cells] = [getText(content), getCells(content)];
   // Another element could hide some of the digits, and text before a row's first cell is in no cell.
   const hasStrayText =
     isTable && cells.flat().join("").replaceAll(" ", "") !== text.replaceAll(" ", "");
   if (end?.kind === "tag" && end.name === `/${element}` && !hasStrayText)
-    return { kind: "mark", mark, text, cells };
-  const source = `${mark.run} ${mark.output}${isTable ? "" : ` ${mark.pointer}`}`;
+    return { kind: "mark", mark, text, exactText: getExactText(content), cells };
+  const source = [
+    mark.run,
+    "output" in mark ? mark.output : "command",
+    "pointer" in mark ? mark.pointer : "",
+  ]
+    .join(" ")
+    .trim();
   return { kind: "broken mark", reason: `the element that shows ${source} contains other markup` };
 }
 

@@ -53,11 +53,16 @@ export function getAttribute({ attributes }: Tag, name: string): string | undefi
 
 /** Returns the text of some tokens, with `separator` in place of each tag. */
 export function getText(tokens: readonly HtmlToken[], separator = ""): string {
+  return collapseSpaces(getExactText(tokens, separator));
+}
+
+/** Returns the text as `getText` does, but with its white space, which is significant in a listing. */
+export function getExactText(tokens: readonly HtmlToken[], separator = ""): string {
   const parts = tokens.map((token) => {
     if (token.kind === "tag") return separator;
     return token.kind === "text" ? decodeReferences(token.text) : "";
   });
-  return collapseSpaces(parts.join(""));
+  return parts.join("");
 }
 
 /** Returns the text of a table's cells, by row. A cell extends to the next one, because its end tag is optional. */

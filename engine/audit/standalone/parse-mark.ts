@@ -16,11 +16,22 @@ export function parseMark(text: string): Mark | undefined {
   const isTable = hasFields(mark, {
     ...source,
     kind: (kind) => kind === "table",
+    pointer: (pointer) => pointer === undefined || isString(pointer),
+    columns: (columns) =>
+      columns === undefined ||
+      (Array.isArray(columns) && columns.every((column) => isPairOf(column, isString))),
     rows: (rows) => Number.isInteger(rows) && Number(rows) >= 0,
     rowCount: Number.isInteger,
     formats: (formats) => isListOf(formats, isFormat),
   });
-  return isFigure || isTable ? (mark as Mark) : undefined;
+  const isListing = hasFields(mark, {
+    ...source,
+    kind: (kind) => kind === "stream" || kind === "input",
+    lines: (lines) =>
+      lines === undefined || isPairOf(lines, (line) => Number.isInteger(line) && Number(line) > 0),
+  });
+  const isCommand = hasFields(mark, { run: isString, kind: (kind) => kind === "command" });
+  return isFigure || isTable || isListing || isCommand ? (mark as Mark) : undefined;
 }
 
 function isFormat(format: unknown): boolean {
@@ -52,6 +63,10 @@ function hasFields(value: unknown, fields: Readonly<Record<string, Check>>): boo
 /** Returns whether each item of a list is null or passes a check. */
 function isListOf(list: unknown, check: Check): boolean {
   return Array.isArray(list) && list.every((item) => item === null || check(item));
+}
+
+function isPairOf(pair: unknown, check: Check): boolean {
+  return Array.isArray(pair) && pair.length === 2 && pair.every(check);
 }
 
 function isString(value: unknown): value is string {

@@ -1,8 +1,11 @@
+import Chart from "./chart.astro";
 import Figure from "./figure.astro";
 import Picture from "./picture.astro";
 import Receipt from "./receipt.astro";
 import RunIndex from "./run-index.astro";
 import RunPage from "./run-page.astro";
+import Source from "./source.astro";
 import Table from "./table.astro";
+import Transcript from "./transcript.astro";
 
-export { Figure, Picture, Receipt, RunIndex, RunPage, Table };
+export { Chart, Figure, Picture, Receipt, RunIndex, RunPage, Source, Table, Transcript };

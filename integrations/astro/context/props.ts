@@ -1,5 +1,5 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { checkOptions, type OptionTable } from "@receipts/formats/options.ts";
+import { checkOptions, type OptionTable, type ValueCheck } from "@receipts/formats/options.ts";
 import { failBuild } from "../reading/fail-build.ts";
 
 /** The props of every component that shows a run. */
@@ -37,6 +37,12 @@ export function checkProps<Props extends object>(
   const ownProps = Object.entries(props).filter(([name]) => !/^(slot$|data-astro-)/.test(name));
   const problem = checkOptions(`<${component}>`, Object.fromEntries(ownProps) as Props, table);
   if (problem !== undefined) failBuild(props.where ?? decodeURI(url.pathname), problem.message);
+}
+
+/** Returns the check of an optional prop that takes one of some words. */
+export function oneOf(words: readonly string[]): ValueCheck {
+  return (value) =>
+    value === undefined || words.includes(String(value)) || `one of ${words.join(", ")}`;
 }
 
 export const numberFormatOptions: OptionTable<Intl.NumberFormatOptions> = {

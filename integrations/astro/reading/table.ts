@@ -1,12 +1,19 @@
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { splitPointer } from "@receipts/formats/json/json-pointer.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { isNumeric as isPlainNumber } from "receipts/results/figure-format.ts";
 import { type MarkAttributes, markTable } from "receipts/results/marks.ts";
+import {
+  readResultTable,
+  type TableColumn,
+  type TableSelection,
+} from "receipts/results/result-table.ts";
 import { isTableName, parseTableResult } from "receipts/results/result-value.ts";
 import { failBuild } from "./fail-build.ts";
-import type { LoadedFile } from "./results.ts";
+import { isJson, isTable } from "./media.ts";
+import { type LoadedFile, loadOutput, type ReadBytes, selectOutput } from "./results.ts";
 
-/** `Intl.NumberFormat` options by column heading. */
+/** `Intl.NumberFormat` options by column name or heading. */
 export type ColumnFormats = Readonly<Record<string, Intl.NumberFormatOptions>>;
 
 export type TableView = {
@@ -21,26 +28,64 @@ export type TableView = {
   readonly attributes: MarkAttributes;
 };
 
-type TableRequest = {
+/** The columns to show: their names, or their headings by name. */
+export type ColumnChoice = readonly string[] | Readonly<Record<string, string>>;
+
+type TableRequest = TableSelection & {
   readonly run: string;
   readonly language: string;
   readonly rowsMax: number;
   readonly format?: ColumnFormats;
 };
 
+/** Loads the named output, or else the only CSV file. With a pointer or without a CSV file, it is the only JSON file. */
+export function selectTableOutput(
+  read: ReadBytes,
+  run: Run,
+  {
+    product: name,
+    at,
+  }: { readonly product?: string | undefined; readonly at?: string | undefined },
+  usage?: string,
+): LoadedFile {
+  const has = (accepts: typeof isJson) => run.products.some(({ mediaType }) => accepts(mediaType));
+  if (
+    name === "stdout.txt" ||
+    (name === undefined && at !== undefined && !has(isJson) && !has(isTable))
+  )
+    return loadOutput(read, run, { name: "stdout.txt", mediaType: "text/plain" }, usage);
+  const preferred = has(isJson) && (at !== undefined || !has(isTable)) ? isJson : isTable;
+  const acceptsMediaType =
+    name === undefined ? preferred : (type: string) => isTable(type) || isJson(type);
+  return selectOutput(read, run, { name, acceptsMediaType, kind: "table" }, usage);
+}
+
+/** Converts the `columns` prop. Fails the build if it has another shape. */
+export function listColumns(choice: ColumnChoice, usage?: string): readonly TableColumn[] {
+  const columns = Array.isArray(choice)
+    ? choice.map((key): TableColumn => [key, key])
+    : Object.entries(choice);
+  if (typeof choice === "object" && columns.flat().every((text) => typeof text === "string"))
+    return columns;
+  return failBuild(
+    usage,
+    'columns takes headings by column, as in columns={{ mean: "Mean time" }}',
+  );
+}
+
 /** Parses and formats a table. Fails the build if the file is malformed, or if `format` does not fit its columns. */
 export function parseTableView(
   { name, bytes }: LoadedFile,
-  { run, language, rowsMax, format = {} }: TableRequest,
+  { run, language, rowsMax, format = {}, ...selection }: TableRequest,
   usage?: string,
 ): TableView {
-  const [headers = [], ...rows] = readCells(name, bytes, usage);
+  const [headers = [], ...rows] = readCells({ name, bytes }, selection, usage);
   const isNumeric = headers.map(
     (_, column) =>
       rows.length > 0 &&
       rows.every((cells) => /^[-+]?[\d.,]*\d(%|e[-+]?\d+)?$|^$/i.test(cells[column] ?? "")),
   );
-  const formats = listColumnFormats(headers, format, usage);
+  const formats = listColumnFormats(headers, selection.columns, format, usage);
   for (const [column, options] of formats.entries()) {
     const cells = options ? rows.map((row) => row[column]?.trim() ?? "").filter(Boolean) : [];
     if (cells.length > 0 && !cells.some(isPlainNumber))
@@ -53,6 +98,7 @@ export function parseTableView(
   const marked = markTable({
     run,
     output: name,
+    ...selection,
     headers,
     rows: shownRows,
     rowCount: rows.length,
@@ -73,8 +119,14 @@ export function findSourceRow({ name, bytes }: LoadedFile, pointer: string): str
     .join("\n");
 }
 
-function listColumnFormats(headers: readonly string[], format: ColumnFormats, usage?: string) {
-  const columns = headers.map((header) => header.trim());
+function listColumnFormats(
+  headers: readonly string[],
+  selected: TableSelection["columns"],
+  format: ColumnFormats,
+  usage?: string,
+) {
+  const headings = headers.map((header) => header.trim());
+  const columns = selected?.map(([key]) => key.trim()) ?? headings;
   const byColumn = new Map(
     Object.entries(format).map(([column, options]) => [column.trim(), options]),
   );
@@ -83,18 +135,25 @@ function listColumnFormats(headers: readonly string[], format: ColumnFormats, us
       const example = `format={{ ${JSON.stringify(columns.at(-1))}: { maximumFractionDigits: 2 } }}`;
       failBuild(usage, `format takes Intl.NumberFormat options by column, as in ${example}`);
     }
-    if (!columns.includes(column))
+    if (!columns.includes(column) && !headings.includes(column))
       failBuild(
         usage,
         `format names the unknown column ${column}. Available columns: ${columns.join(", ")}`,
       );
   }
-  return columns.map((column) => byColumn.get(column));
+  return columns.map(
+    (column, index) => byColumn.get(column) ?? byColumn.get(headings[index] ?? column),
+  );
 }
 
-function readCells(name: string, bytes: Uint8Array, usage: string | undefined) {
+/** Returns the unformatted cells of a table, the heading first. Fails the build if the selection does not exist. */
+export function readCells(
+  { name, bytes }: Omit<LoadedFile, "sha256">,
+  selection: TableSelection,
+  usage: string | undefined,
+) {
   try {
-    return parseTableResult(name, bytes);
+    return readResultTable(name, bytes, selection);
   } catch (error) {
     return failBuild(usage, getErrorMessage(error));
   }

@@ -1,0 +1,33 @@
+import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
+import { decodeResultText, decodeTerminalText } from "./result-text.ts";
+
+/** The first and the last line, counted from 1. */
+export type LineRange = readonly [first: number, last: number];
+
+/** The class of a highlighted token. An audit allows no other markup in a listing. */
+export const tokenClassPrefix = "receipts-token-";
+
+/** Returns the lines of a stream as a terminal leaves them, or every line of an input. Throws `UnreadableResultError`. */
+export function readListing(name: string, bytes: Uint8Array, isInput: boolean): readonly string[] {
+  const text = isInput ? decodeResultText(name, bytes) : decodeTerminalText(name, bytes);
+  return text === "" ? [] : text.replace(/[\r\n]$/, "").split(/[\r\n]/);
+}
+
+/** Returns a command as a reader would type it. */
+export function formatShellCommand(command: readonly string[]): string {
+  return command.map(quoteArgument).join(" ");
+}
+
+/** Returns the inputs that a name can mean: a path from the run's directory or from the project root, or the end of one. */
+export function findNamedInputs<Input extends { readonly name: string }>(
+  { directory, materials }: { readonly directory: string; readonly materials: readonly Input[] },
+  file: string,
+): readonly Input[] {
+  const path = file.replace(/^\.\//, "");
+  const candidates = [
+    materials.filter(({ name }) => name === `${directory}/${path}`),
+    materials.filter(({ name }) => name === path),
+    materials.filter(({ name }) => name.endsWith(`/${path}`)),
+  ];
+  return candidates.find((inputs) => inputs.length > 0) ?? [];
+}

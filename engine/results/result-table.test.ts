@@ -1,0 +1,54 @@
+import { expect, test } from "vitest";
+import { fillMarkers } from "../markdown/fill-markers.ts";
+import { readResultTable, type TableSelection } from "./result-table.ts";
+
+const read = (name: string, text: string, selection?: TableSelection) =>
+  readResultTable(name, Buffer.from(text), selection).map((row) => row.join("|"));
+
+// biome-ignore format: one case per line
+test.for([
+  ["pads numbers to the same decimals", '[{"a": 1}, {"a": -2.25}, {"a": 1e-3}]', ["a", "1.000", "-2.250", "0.001"]],
+  ["keeps every digit", '[{"a": 9007199254740993}, {"a": 0.5}]', ["a", "9007199254740993.0", "0.5"]],
+  ["pads no string", '[{"a": "1.1"}, {"a": "1.10"}, {"a": 2}]', ["a", "1.1", "1.10", "2"]],
+  ["keeps extreme numbers as written", '[{"a": 1e300}, {"a": 1e-30}, {"a": NaN}]', ["a", "1e300", "1e-30", "NaN"]],
+  ["leaves missing values empty", '[{"a": null}, {"b": true}]', ["a|b", "|", "|true"]],
+  ["leaves out nested fields", '[{"a": 1, "b": [2]}]', ["a", "1"]],
+] as const)("a table from JSON %s", ([, json, rows]) => {
+  expect(read("a.json", json)).toEqual(rows);
+});
+
+test("a table from CSV has the selected columns in order, with their numbers as written", () => {
+  const columns = [
+    ["c", "C"],
+    ["a", "A"],
+  ] as const;
+  expect(read("a.csv", "a,b, c\n1,2,3.5\n4,5,6\n", { columns })).toEqual(["C|A", "3.5|1", "6|4"]);
+});
+
+// biome-ignore format: one case per line
+test.for([
+  ["a.json", '{"r": [{"a": 1}]}', {}, "no list of records at the top level. It has one at: /r"],
+  ["a.json", '[{"a": 1, "b": 2}]', { columns: [["c", "C"]] }, "no column c. Available columns: a, b"],
+  ["a.json", '[{"a": [1]}]', { columns: [["a", "A"]] }, "with a pointer, such as /a/0"],
+  ["a.csv", "a,b\n1,2\n", { columns: [["c", "C"]] }, "no column c. Available columns: a, b"],
+  ["a.csv", "a,a\n1,2\n", { columns: [["a", "A"]] }, "several columns named a"],
+  ["a.csv", "a\n1\n", { pointer: "/0" }, "Remove the pointer /0"],
+] as const)("a table from %s with %j refuses %j", ([name, text, selection, message]) => {
+  expect(() => read(name, text, selection)).toThrow(message);
+});
+
+test.for([
+  ["a.json /r", "| n | s |\n| --- | --- |\n| x | 1.0 |\n| y | 2.5 |"],
+  ["a.json /r as table s=Steps taken, /t/0", "| Steps taken | /t/0 |\n| --- | --- |\n| 1.0 | 7 |"],
+  ["b.json as table", "| a |\n| --- |\n| 1 |"],
+  ["b.json", '```\n[{"a": 1}]\n```'],
+] as const)("the marker %s is filled once, and is then current", async ([target, expected]) => {
+  const files = new Map([
+    ["a.json", Buffer.from('{"r": [{"n": "x", "s": 1, "t": [7]}, {"n": "y", "s": 2.5}]}')],
+    ["b.json", Buffer.from('[{"a": 1}]')],
+  ]);
+  const fill = (page: string) => fillMarkers(page, async () => files);
+  const { text } = await fill(`<!-- receipts a/b ${target} --><!-- /receipts -->\n`);
+  expect(text).toContain(expected);
+  expect(await fill(text)).toEqual({ text, stale: [], errors: [] });
+});

@@ -1,0 +1,151 @@
+import { escapePointerToken, getAtPointer } from "@receipts/formats/json/json-pointer.ts";
+import { isNumeric } from "./figure-format.ts";
+import { stripColors, UnreadableResultError } from "./result-text.ts";
+import { isReadAsJson, isTableName, parseJsonResult, parseTableResult } from "./result-value.ts";
+
+/** A column to show. In JSON, a key that starts with a slash is a pointer into each record. */
+export type TableColumn = readonly [key: string, heading: string];
+
+export type TableSelection = {
+  /** The JSON pointer of a list of records. */
+  readonly pointer?: string | undefined;
+  /** Default: every column that has only single values, under its own name. */
+  readonly columns?: readonly TableColumn[] | undefined;
+};
+
+type Cells = readonly (readonly string[])[];
+
+/** Starts each parsed JSON string, to distinguish it from a number, which is parsed to its text. */
+const stringPrefix = '"';
+
+/** Longer numbers are shown as they are written. */
+const digitsMax = 20;
+
+/**
+ * Returns the cells of a CSV file or of a JSON list of records, the heading first. Throws `UnreadableResultError`,
+ * which lists the available columns or lists.
+ */
+export function readResultTable(
+  name: string,
+  bytes: Uint8Array,
+  { pointer = "", columns }: TableSelection = {},
+): Cells {
+  if (columns?.length === 0) throw new UnreadableResultError(`select a column of ${name}`);
+  if (!isTableName(name)) return readRecords(name, bytes, pointer, columns);
+  if (pointer !== "")
+    throw new UnreadableResultError(`${name} is one table. Remove the pointer ${pointer}`);
+  const table = parseTableResult(name, bytes);
+  if (columns === undefined) return table;
+  const keys = (table[0] ?? []).map((key) => key.trim());
+  const indexes = columns.map(([key]) => {
+    const index = keys.indexOf(key.trim());
+    if (index === -1) throw createUnknownColumnError(name, key, keys);
+    if (index === keys.lastIndexOf(key.trim())) return index;
+    throw new UnreadableResultError(`${name} has several columns named ${key}. Rename one`);
+  });
+  const rows = table.slice(1).map((row) => indexes.map((index) => row[index] ?? ""));
+  return [columns.map(([, heading]) => heading), ...rows];
+}
+
+/** Returns whether a pointer selects a JSON list of records. Throws `UnreadableResultError`. */
+export function hasRecordsAt(name: string, bytes: Uint8Array, pointer: string): boolean {
+  return isReadAsJson(name, pointer) && isRecordList(getAtPointer(parse(name, bytes), pointer));
+}
+
+function readRecords(
+  name: string,
+  bytes: Uint8Array,
+  pointer: string,
+  selected: TableSelection["columns"],
+): Cells {
+  const document = parse(name, bytes);
+  const records = getAtPointer(document, pointer);
+  const source = `${name} ${pointer}`.trim();
+  if (!isRecordList(records)) {
+    const lists = findRecordLists(document, "").map((each) => each || "the top level");
+    const advice =
+      lists.length > 0 ? `It has one at: ${lists.join(", ")}` : 'Write one like [{"a": 1}]';
+    const place = pointer || "the top level";
+    throw new UnreadableResultError(`${name} has no list of records at ${place}. ${advice}`);
+  }
+  const keys = [...new Set(records.flatMap((record) => Object.keys(record)))];
+  const getValues = (key: string) =>
+    records.map((record) => {
+      if (Object.hasOwn(record, key)) return record[key];
+      return key.startsWith("/") ? getAtPointer(record, key) : undefined;
+    });
+  const columns =
+    selected ??
+    keys.filter((key) => !getValues(key).some(isNested)).map((key): TableColumn => [key, key]);
+  if (columns.length === 0)
+    throw new UnreadableResultError(`${source} has no column of single values. Name its columns`);
+  const cells = columns.map(([key]) => {
+    const values = getValues(key);
+    if (records.length > 0 && values.every((value) => value === undefined))
+      throw createUnknownColumnError(source, key, keys);
+    if (!values.some(isNested)) return formatColumn(values);
+    throw new UnreadableResultError(
+      `the column ${key} of ${source} has lists or objects. Select a value in them with a pointer, such as /${key.replace(/^\//, "")}/0`,
+    );
+  });
+  const rows = records.map((_, row) => cells.map((column) => column[row] ?? ""));
+  return [columns.map(([, heading]) => heading), ...rows];
+}
+
+/** Pads the numbers of a column to the same decimal places, because JSON writers drop trailing zeros. Never rounds. */
+function formatColumn(values: readonly unknown[]): readonly string[] {
+  const counts = values.map(countDecimals);
+  const decimals = counts.reduce<number>((most, count) => Math.max(most, count ?? 0), 0);
+  const { format } = new Intl.NumberFormat("en", {
+    useGrouping: false,
+    minimumFractionDigits: decimals,
+    maximumFractionDigits: decimals,
+  });
+  return values.map((value, row) => {
+    const text = String(value ?? "");
+    if (counts[row] !== undefined) return format(text as Intl.StringNumericLiteral);
+    return text.startsWith(stringPrefix) ? stripColors(text.slice(1)) : text;
+  });
+}
+
+/** Returns the decimal places of a number without its exponent, or undefined for any other value or a very long one. */
+function countDecimals(value: unknown): number | undefined {
+  if (typeof value !== "string" || !isNumeric(value)) return undefined;
+  const [mantissa = "", exponent = "0"] = value.split(/e/i);
+  const count = (mantissa.split(".")[1]?.length ?? 0) - Number(exponent);
+  return count > digitsMax || Math.abs(Number(value)) >= 10 ** digitsMax ? undefined : count;
+}
+
+const parsed = new WeakMap<Uint8Array, unknown>();
+
+function parse(name: string, bytes: Uint8Array): unknown {
+  if (!parsed.has(bytes))
+    parsed.set(
+      bytes,
+      parseJsonResult(name, bytes, (text) => stringPrefix + text),
+    );
+  return parsed.get(bytes);
+}
+
+/** Returns the pointers of the lists of records that are in no other list. */
+function findRecordLists(value: unknown, pointer: string): readonly string[] {
+  if (isRecordList(value)) return value.length > 0 ? [pointer] : [];
+  if (!isNested(value) || Array.isArray(value)) return [];
+  return Object.entries(value).flatMap(([key, child]) =>
+    findRecordLists(child, `${pointer}/${escapePointerToken(key)}`),
+  );
+}
+
+function isRecordList(value: unknown): value is readonly Readonly<Record<string, unknown>>[] {
+  return Array.isArray(value) && value.every((item) => isNested(item) && !Array.isArray(item));
+}
+
+function isNested(value: unknown): value is object {
+  return typeof value === "object" && value !== null;
+}
+
+function createUnknownColumnError(source: string, key: string, keys: readonly string[]): Error {
+  return new UnreadableResultError(
+    `${source} has no column ${key}. Available columns: ${keys.join(", ")}`,
+  );
+}

@@ -1,0 +1,56 @@
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
+import { formatShellCommand, type LineRange, readListing } from "receipts/results/listing.ts";
+import { type ListingMark, type MarkAttributes, markText } from "receipts/results/marks.ts";
+import { failBuild } from "./fail-build.ts";
+import type { LoadedFile } from "./results.ts";
+
+export type ListingView = {
+  /** Every line of the file. */
+  readonly lines: readonly string[];
+  /** The lines to show, unless that is all of them. */
+  readonly range: LineRange | undefined;
+  readonly text: string;
+  /** The mark that lets an audit check the listing. */
+  readonly attributes: MarkAttributes;
+};
+
+type ListingRequest = Pick<ListingMark, "run" | "kind"> & {
+  readonly lines: string | number | undefined;
+};
+
+/** Cuts a stream or an input to the requested lines. Fails the build if it is not text, or lacks those lines. */
+export function parseListingView(
+  file: LoadedFile,
+  { run, kind, lines: requested }: ListingRequest,
+  usage?: string,
+): ListingView {
+  const lines = readLines(file, kind, usage);
+  const range = requested === undefined ? undefined : parseRange(requested, lines.length, usage);
+  const shown = range === undefined ? lines : lines.slice(range[0] - 1, range[1]);
+  const attributes = markText({ kind, run, output: file.name, lines: range });
+  return { lines, range, text: shown.join("\n"), attributes };
+}
+
+/** Returns the text of a run's command, with its mark. */
+export function getCommandView(run: { readonly id: string; readonly command: readonly string[] }) {
+  const attributes = markText({ kind: "command", run: run.id });
+  return { text: formatShellCommand(run.command), attributes };
+}
+
+function parseRange(requested: string | number, count: number, usage?: string): LineRange {
+  const [, start, end = start] = /^\s*(\d+)\s*(?:[-–]\s*(\d*)\s*)?$/.exec(String(requested)) ?? [];
+  const [first, last] = [Number(start), end === "" ? count : Number(end)];
+  if (first >= 1 && first <= last && last <= count) return [first, last];
+  if (count === 0) return failBuild(usage, "the file is empty. Remove lines");
+  return failBuild(usage, `lines must be a range within 1-${count}, such as lines="1-${count}"`);
+}
+
+function readLines({ name, bytes }: LoadedFile, kind: ListingMark["kind"], usage?: string) {
+  try {
+    const lines = readListing(name, bytes, kind === "input");
+    if (!lines.some((line) => line.includes("\0"))) return lines;
+  } catch (error) {
+    return failBuild(usage, getErrorMessage(error));
+  }
+  return failBuild(usage, `${name} is not text. Link to it instead`);
+}

@@ -1,0 +1,101 @@
+import { spawnSync } from "node:child_process";
+import fs from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { createAstroProject } from "./astro-project.ts";
+
+const imports = 'import { Chart, Source, Table, Transcript } from "@receipts/astro/components";\n';
+
+const files = {
+  "sorts.mjs": `import fs from "node:fs";
+/* Counts the steps
+   of <two> sorts. */
+const results = ["heap", "merge"].flatMap((name, index) =>
+  [1, 2, 4, 8].map((size) => ({ name, size, steps: size * (3.25 - index) })),
+);
+fs.writeFileSync("sorts.json", JSON.stringify({ results }));
+for (const { name, size, steps } of results) console.log(name, size, steps);
+`,
+  "days.txt":
+    "day,place,rides\n2024-01-01,Central station north,12000\n2024-02-01,Harbour,-3100\n2024-03-15,University library,45000\n",
+  "private.txt": "a private line\n",
+  "src/pages/marked.md": `<!-- receipts sorts sorts.mjs --><!-- /receipts -->
+
+<!-- receipts sorts sorts.json /results as table name, steps=Steps --><!-- /receipts -->
+`,
+  "src/pages/index.mdx": `${imports}
+<Source run="sorts" file="sorts.mjs" lines="3-7" />
+<Transcript run="sorts" lines="1-2" />
+<Table run="sorts" at="/results" columns={{ name: "Sort", steps: "Steps" }} rows={3} />
+<Chart run="sorts" at="/results" type="line" x="size" y="steps" series="name" xScale="log" alt="Merge sort takes fewer steps." />
+<Chart run="sorts" at="/results" x="size" y="steps" series="name" alt="The same as bars." />
+<Chart run="days" x="place" y="rides" alt="Rides by place." />
+<Chart run="days" type="point" x="day" y="rides" columns={{ rides: "Rides" }} alt="Rides by day." />
+`,
+};
+
+const project = fs.mkdtempSync(path.join(tmpdir(), "post-components-"));
+const read = (name: string) => fs.readFileSync(path.join(project, name), "utf8");
+const write = (name: string, text: string) => fs.writeFileSync(path.join(project, name), text);
+
+function run(script: string) {
+  const { PATH, HOME, NODE_COMPILE_CACHE } = process.env;
+  const env = { PATH, HOME, NODE_COMPILE_CACHE, ASTRO_TELEMETRY_DISABLED: "1" };
+  const receipts = 'receipts() { node node_modules/receipts/bin/receipts.mjs "$@"; }';
+  const command = ["-ec", `exec 2>&1; ${receipts}\n${script}`];
+  return spawnSync("/bin/sh", command, { cwd: project, env, encoding: "utf8" });
+}
+
+const build = "node node_modules/astro/bin/astro.mjs build";
+
+beforeAll(async () => {
+  await createAstroProject(project, files);
+  const { status, stdout } = run(`git init -q; echo private.txt >>.gitignore; receipts init
+    receipts add sorts -- node sorts.mjs
+    receipts add days --recorded -- sh -c 'cat days.txt >days.csv; cat private.txt >/dev/null'
+    receipts accept --publish days.csv; ${build}; cp -r dist built`);
+  expect(status, stdout).toBe(0);
+});
+
+afterAll(() => fs.rmSync(project, { recursive: true, force: true }));
+
+test("a post shows a listing, a transcript, a table from JSON and charts without a script", () => {
+  const page = read("built/index.html");
+  expect(page).toMatch(/<span class="receipts-token-comment"> *of &lt;two&gt; sorts/);
+  expect(page).toMatch(/>node sorts.mjs<\/kbd>\n<samp[^>]*>heap 1 3.25\nheap 2 6.5<\/samp>/);
+  expect(page).toContain(">6.50</td>");
+  expect(page.match(/<svg /g)).toHaveLength(8);
+  expect(page.match(/class="receipts-recorded"/g)).toHaveLength(2);
+  expect(page).not.toMatch(/<script| style=/);
+});
+
+test("the audit compares every component and marker of the post", () => {
+  const { status, stdout } = run("receipts audit built --json");
+  expect(status, stdout).toBe(0);
+  expect(stdout).not.toContain("could not be compared");
+});
+
+test.for([
+  ["index.html", "of &lt;two", "of &lt;ten", "line 3 of sorts sorts.mjs"],
+  ["index.html", ">node sorts.mjs<", ">node other.mjs<", "line 1 of sorts command"],
+  ["index.html", "heap 2 6.5<", "heap 2 6.4<", "line 2 of sorts stdout.txt"],
+  ["index.html", ">18.00<", ">17.00<", "is 18.00; the page says 17.00"],
+  ["marked/index.html", ">18.00<", ">17.00<", "is 18.00; the page says 17.00"],
+  ["marked/index.html", "(3.25 - index)", "(3.75 - index)", "sorts sorts.mjs has 3.25"],
+] as const)("the audit of %s reports %s changed to %s", ([page, before, after, message]) => {
+  run("rm -rf forged; cp -r built forged");
+  write(`forged/${page}`, read(`built/${page}`).replace(before, after));
+  expect(run("receipts audit forged").stdout).toContain(message);
+});
+
+test("neither a marker nor Source shows a withheld input", () => {
+  write("notes.md", "<!-- receipts days private.txt --><!-- /receipts -->\n");
+  expect(run("receipts accept").stdout).toContain("the input private.txt is withheld");
+  expect(read("notes.md")).not.toContain("a private line");
+  write("notes.md", "");
+  write("src/pages/index.mdx", `${imports}\n<Source run="days" file="private.txt" />\n`);
+  const { status, stdout } = run(build);
+  expect(stdout).toContain("private.txt is withheld, so no page can show it");
+  expect(status).not.toBe(0);
+});
