@@ -25,9 +25,10 @@ export function formatVerdict(race: RaceResult, pass: ResultPass, isStrict = fal
 
 /** Returns the clauses of a verdict that name the ignored tables, and the masked columns that may hide a difference. */
 export function formatUncompared(race: RaceResult, passes = race.levels): string {
-  const columns = new Set(
-    passes.flatMap(({ codedNotes = [] }) => codedNotes).flatMap((note) => note.columns ?? []),
-  );
+  const notes = passes
+    .filter((pass) => !getPasses(pass).some(({ outcomes }) => outcomes.some(isBroken)))
+    .flatMap(({ codedNotes = [] }) => codedNotes);
+  const columns = new Set(notes.flatMap((note) => note.columns ?? []));
   const masked = columns.size === 0 ? "" : `; not comparing ${[...columns].join(", ")}`;
   return `${formatIgnoredTables(race)}${masked}`;
 }
