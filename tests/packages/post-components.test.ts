@@ -71,9 +71,9 @@ test("a post shows a listing, a transcript, a table from JSON and charts without
 });
 
 test("the audit compares every component and marker of the post", () => {
-  const { status, stdout } = run("receipts audit built --json");
+  const { status, stdout } = run("receipts audit built");
   expect(status, stdout).toBe(0);
-  expect(stdout).not.toContain("could not be compared");
+  expect(stdout).toContain("11 figures compared");
 });
 
 test.for([
