@@ -10,6 +10,9 @@ inputs:
   allow-unavailable:
     description: If `true`, a run that the runner cannot execute, such as one with a missing tool, does not fail the job.
     default: "false"
+  twice:
+    description: If `true`, each run must also give its result in another time zone and locale. A deploy does not need that.
+    default: "false"
 outputs:
   comment:
     description: The path of the file that contains the comment.
@@ -28,9 +31,11 @@ runs:
       run: |
         flags=()
         if [ "$ALLOW_UNAVAILABLE" = true ]; then flags=(--allow-unavailable); fi
+        if [ "$TWICE" = true ]; then flags+=(--twice); fi
         npx --no -- receipts pull-request "${flags[@]}"
       shell: bash
       working-directory: ${{ inputs.folder }}
       env:
         ALLOW_UNAVAILABLE: ${{ inputs.allow-unavailable }}
+        TWICE: ${{ inputs.twice }}
         GITHUB_TOKEN: ${{ inputs.token }}

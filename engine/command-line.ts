@@ -192,7 +192,8 @@ request; both are in .receipts/, or in build/ if the project has no .receipts/.
 Results cannot be accepted in CI.
 
 Updates the inputs and outputs of observed runs, records the installed tool
-versions, and resolves merge conflicts in the manifest.`,
+versions, and resolves merge conflicts in the manifest. A run that reads a file
+which this command rewrites is accepted again.`,
   exitCodes:
     "0 success; 1 a run could not be accepted (the others were); 2 the command could not run",
   operands: { ids: { description: "only these runs", isVariadic: true, isOptional: true } },
@@ -331,9 +332,12 @@ const pullRequest = command({
   details: `
 The receipts GitHub Action runs this command. It posts a comment with
 GITHUB_TOKEN. If the token is read-only, the report is only in the job summary.`,
-  flags: allowUnavailable,
-  run: async ({ "allow-unavailable": allowUnavailable }) =>
-    (await import("./workflow/pull-request.ts")).pullRequest({ allowUnavailable }),
+  flags: {
+    ...allowUnavailable,
+    twice: { description: "give each run's second execution another time zone and locale" },
+  },
+  run: async ({ "allow-unavailable": allowUnavailable, twice }) =>
+    (await import("./workflow/pull-request.ts")).pullRequest({ allowUnavailable, twice }),
 });
 
 export const receipts: Program = {

@@ -23,6 +23,7 @@ import {
 } from "./runs/report/report.ts";
 import { formatSandboxLines } from "./runs/report/sandbox-report.ts";
 import { rerunAll } from "./runs/rerun-all.ts";
+import { escapeWorkflowCommands } from "./workflow-commands.ts";
 
 // The engine's public API, for programs such as a site builder's integration. The package's declarations are generated
 // from this file, so its exported types must not refer to internal ones.
@@ -59,7 +60,8 @@ export async function refresh(options: {
     tell: true,
   });
   if (problem !== undefined) throw new TypeError(problem.message);
-  const { all = false, tell = () => undefined, log = tell } = options;
+  const { all = false, tell = () => undefined, log: write = tell } = options;
+  const log = (line: string) => write(escapeWorkflowCommands(line));
   const { comparisons, ...rerun } = await rerunAll({
     provider: await loadProjectProvider(),
     reuse: !all && mayReuse(process.env),

@@ -22,6 +22,7 @@ import type { RunComparison } from "receipts/runs/index.ts";
 import {
   canPublish,
   createProgress,
+  escapeWorkflowCommands,
   formatExplanation,
   formatSandboxLines,
   formatTally,
@@ -242,7 +243,8 @@ async function reportRuns(rerun: RerunResult): Promise<boolean> {
   const failed = rerun.comparisons.filter(
     ({ verdict }) => !["good", "unavailable", "recorded"].includes(verdict),
   );
-  for (const comparison of failed) printLine(`\n${formatExplanation(comparison)}`);
+  for (const comparison of failed)
+    printLine(escapeWorkflowCommands(`\n${formatExplanation(comparison)}`));
   // `sameText` is true if the committed manifest is identical to the regenerated one.
   if (!canPublish(rerun.comparisons) || !rerun.sameText) {
     if (failed.length === 0) {

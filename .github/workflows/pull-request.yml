@@ -29,6 +29,7 @@ jobs:
         uses: ./
         with:
           token: ""
+          twice: "true"
       - if: always() && steps.results.outputs.comment != ''
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:

@@ -2,6 +2,7 @@ import { isWithheld, type Run, type Verdict } from "@receipts/formats/engine/man
 import { findJsonDifferences } from "@receipts/formats/json/json-difference.ts";
 import { mapPointerLines } from "@receipts/formats/json/json-location.ts";
 import { splitPointer } from "@receipts/formats/json/json-pointer.ts";
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import { isText, sha256, tryParseJson } from "../bytes.ts";
 import { readFileAtCommit } from "../git/git.ts";
 import { listRunOutputs } from "../paths/outputs.ts";
@@ -41,7 +42,6 @@ export type ValueChange = {
   readonly pointer: string;
   /** The pointer with IDs in place of array indexes, such as `operations › t3 › verdict`. */
   readonly name: string;
-  readonly kind: "verdict" | "band" | "balance" | "other";
   readonly before: string | undefined;
   readonly after: string | undefined;
   readonly lineBefore: number | undefined;
@@ -70,6 +70,34 @@ export function collectChanges(
     });
   }
   return changes;
+}
+
+/** Joins the changes of two passes of `accept`. A file that changed in both is listed twice. */
+export function joinChanges(
+  earlier: readonly RunChange[],
+  later: readonly RunChange[],
+): readonly RunChange[] {
+  const byId = new Map(earlier.map((change) => [change.run.id, change]));
+  for (const change of later) {
+    const { verdict = change.verdict, inputs = [], outputs = [] } = byId.get(change.run.id) ?? {};
+    byId.set(change.run.id, {
+      run: change.run,
+      verdict,
+      inputs: [...inputs, ...change.inputs],
+      outputs: [...outputs, ...change.outputs],
+    });
+  }
+  return [...byId.values()];
+}
+
+/** Returns a summary such as `2 runs: 1 changed, 1 new; 12 values changed.` */
+export function formatChangeTally(changes: readonly RunChange[]): string {
+  const newCount = changes.filter(({ verdict }) => verdict === "unknown").length;
+  const valueCount = changes
+    .flatMap(({ outputs }) => outputs)
+    .reduce((sum, { diff }) => sum + (diff.as === "places" ? diff.values.length : 0), 0);
+  const values = valueCount === 0 ? "" : `; ${formatCount(valueCount, "value")} changed`;
+  return `${formatCount(changes.length, "run")}: ${changes.length - newCount} changed, ${newCount} new${values}.`;
 }
 
 function findInputChanges(accepted: Run, { materials }: Execution): readonly FileChange[] {
@@ -145,19 +173,11 @@ function findValueChanges(
   return findJsonDifferences(one, other).map(({ pointer, before, after }) => ({
     pointer,
     name: describePointer(after === undefined ? one : other, pointer),
-    kind: classifyPointer(pointer),
     before,
     after,
     lineBefore: linesBefore.get(pointer),
     lineAfter: linesAfter.get(pointer),
   }));
-}
-
-/** Classifies a change, so that reviewers see verdicts first, then bands, then balances. */
-function classifyPointer(pointer: string): ValueChange["kind"] {
-  if (/\/(verdict|outcome|status)$/.test(pointer)) return "verdict";
-  if (/^\/keys\//.test(pointer)) return "band";
-  return /\/(balances|driftedBalances|changed)(\/|$)/.test(pointer) ? "balance" : "other";
 }
 
 const identities = ["id", "key", "name", "property", "title", "package", "journal", "member"];

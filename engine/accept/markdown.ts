@@ -2,8 +2,8 @@ import { getRunTitle } from "@receipts/formats/engine/manifest.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { reportsDirectory } from "../project.ts";
 import type { LineChange } from "../runs/comparison/line-changes.ts";
-import type { FileChange, RunChange, ValueChange } from "./changes.ts";
-import { formatChangeTally, headings, headlines, listChangesOfKind } from "./headlines.ts";
+import { formatCommand } from "../runs/report/format-command.ts";
+import { type FileChange, formatChangeTally, type RunChange } from "./changes.ts";
 
 /** Beyond this many changes, only their number is shown. */
 const shownChangesMax = 40;
@@ -26,19 +26,8 @@ export function formatRunMarkdown(change: RunChange, more: string): string {
   const { run, inputs, outputs } = change;
   const parts = [
     `### ${formatCode(run.id)}: ${escapeMarkdown(getRunTitle(run))}`,
-    formatCode(run.command.join(" ")),
+    formatShellBlock(formatCommand(run)),
   ];
-  for (const kind of headlines) {
-    const valueChanges = listChangesOfKind(change, kind);
-    if (valueChanges.length === 0) continue;
-    const lines = valueChanges
-      .slice(0, shownChangesMax)
-      .map(({ file, value: valueChange }) => `- ${formatValueChange(file, valueChange)}`);
-    parts.push(
-      `**${headings[kind]}**`,
-      [...lines, ...formatRemainder(valueChanges.length)].join("\n"),
-    );
-  }
   for (const file of inputs)
     parts.push(`**Input** ${formatDigests(file)}`, ...formatDiff(file, formatRemainder));
   for (const file of outputs)
@@ -46,12 +35,10 @@ export function formatRunMarkdown(change: RunChange, more: string): string {
   return parts.filter((part) => part !== "").join("\n\n");
 }
 
-function formatValueChange(
-  file: FileChange,
-  { name, before, after, lineBefore, lineAfter }: ValueChange,
-): string {
-  const at = [lineBefore, lineAfter].map((line) => (line === undefined ? "–" : String(line)));
-  return `${escapeMarkdown(name)}: ${formatValue(before)} → ${formatValue(after)} (${formatCode(file.path)}:${at.join(" → ")})`;
+/** Returns a code block that shows a command exactly. A code span would join its lines. */
+function formatShellBlock(command: string): string {
+  const fence = "`".repeat(Math.max(3, countLongestBackticks(command) + 1));
+  return `${fence}sh\n${command}\n${fence}`;
 }
 
 function formatDigests({ path, before, after, diff }: FileChange): string {
@@ -71,15 +58,19 @@ function formatDiff(
   }
   const rows = diff.values
     .slice(0, shownChangesMax)
-    .map(
-      ({ pointer, before, after }) =>
-        `| ${[formatCode(pointer), formatValue(before), formatValue(after)].join(" | ")} |`,
+    .map(({ pointer, before, after }) =>
+      formatRow([formatCode(pointer), formatValue(before), formatValue(after)]),
     );
   const table = ["| JSON pointer | before | after |", "|---|---|---|", ...rows].join("\n");
   return [
     `<details><summary>${formatCount(diff.values.length, "change")}</summary>\n\n${table}\n\n</details>`,
     ...formatRemainder(diff.values.length),
   ];
+}
+
+/** Only in a table does a pipe need a backslash, even in a code span. Elsewhere the backslash would be shown. */
+function formatRow(cells: readonly string[]): string {
+  return `| ${cells.map((cell) => cell.replaceAll("|", "\\|")).join(" | ")} |`;
 }
 
 function formatDiffLine({ side, text: line }: LineChange): string {
@@ -95,12 +86,16 @@ export function truncate(text: string, max: number): string {
   return text.length > max ? `${text.slice(0, max - 1)}…` : text;
 }
 
-/** Returns a Markdown code span that is safe inside a table cell. */
+/** Returns a Markdown code span on one line. */
 export function formatCode(raw: string): string {
-  const safe = raw.replaceAll("|", "\\|").replaceAll(/\s+/g, " ");
-  const longest = Math.max(0, ...[...safe.matchAll(/`+/g)].map(([ticks]) => ticks.length));
+  const safe = raw.replaceAll(/\s+/g, " ");
+  const longest = countLongestBackticks(safe);
   const fence = "`".repeat(longest + 1);
   return longest === 0 ? `\`${safe}\`` : `${fence} ${safe} ${fence}`;
+}
+
+function countLongestBackticks(text: string): number {
+  return Math.max(0, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length));
 }
 
 /** Escapes text so that GitHub renders no markup, mentions nobody and links no issue. */

@@ -24,6 +24,8 @@ export type Results = Pick<RerunResult, "executions" | "unavailable" | "after">;
 /** Messages that begin with a location. `accept` fixes the stale figures; the user must fix the errors. */
 type MarkerReport = Readonly<Record<"stale" | "errors" | "warnings", readonly string[]>>;
 
+type WriteOptions = { readonly write: boolean; readonly onWritten?: (file: string) => void };
+
 const emptyReport: MarkerReport = { stale: [], errors: [], warnings: [] };
 
 /**
@@ -32,13 +34,13 @@ const emptyReport: MarkerReport = { stale: [], errors: [], warnings: [] };
  */
 export async function checkMarkedFiles(
   rerun: Results,
-  { write }: { readonly write: boolean },
+  options: WriteOptions,
 ): Promise<MarkerReport> {
   const reports: MarkerReport[] = [];
   const frozen = new Set<string>();
   for (const file of listMarkdownFiles()) {
     const directory = findFrozenDirectory(file);
-    if (directory === undefined) reports.push(await checkFile(file, rerun, write));
+    if (directory === undefined) reports.push(await checkFile(file, rerun, options));
     else if (!frozen.has(directory) && hasMarkerComment(readFileSync(inRoot(file), "utf8")))
       frozen.add(directory);
   }
@@ -53,7 +55,11 @@ export async function checkMarkedFiles(
   };
 }
 
-async function checkFile(file: string, rerun: Results, write: boolean): Promise<MarkerReport> {
+async function checkFile(
+  file: string,
+  rerun: Results,
+  { write, onWritten }: WriteOptions,
+): Promise<MarkerReport> {
   const bytes = readFileSync(inRoot(file));
   const before = bytes.toString("utf8");
   // Without its zero bytes, the ASCII in UTF-16 text can be searched too.
@@ -77,7 +83,10 @@ async function checkFile(file: string, rerun: Results, write: boolean): Promise<
     return { stale: [], errors, warnings: withLocations(examples, "warning: ") };
   }
   const { text, stale, errors, warnings } = await fillPage(before, format, rerun, write);
-  if (write && text !== before) saveUserFile(file, text);
+  if (write && text !== before) {
+    saveUserFile(file, text);
+    onWritten?.(file);
+  }
   const isMdx = format === "mdx";
   const broken = format === "rest" ? [] : findMarkerWarnings(write ? text : before, { isMdx });
   // When writing, a stale figure is reported as a change, and a file with an error has none.

@@ -2,8 +2,8 @@ import { getRunTitle } from "@receipts/formats/engine/manifest.ts";
 import { escapeHtml } from "@receipts/formats/text/escape-html.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import type { LineChange } from "../runs/comparison/line-changes.ts";
-import type { FileChange, RunChange, ValueChange } from "./changes.ts";
-import { formatChangeTally, headings, headlines, listChangesOfKind } from "./headlines.ts";
+import { formatCommand } from "../runs/report/format-command.ts";
+import { type FileChange, formatChangeTally, type RunChange, type ValueChange } from "./changes.ts";
 
 const style = `
 :root { color-scheme: light dark; --paper: light-dark(#fbfaf7, #161512); --ink: light-dark(#1c1b19, #ece8df);
@@ -41,34 +41,25 @@ ${body}
 
 function renderRun(change: RunChange): string {
   const { run, verdict, inputs, outputs } = change;
-  const kinds = headlines.flatMap((kind) => {
-    const valueChanges = listChangesOfKind(change, kind);
-    return valueChanges.length === 0
-      ? []
-      : [`<h3>${headings[kind]}</h3>`, renderValueTable(valueChanges)];
-  });
   return [
     `<section><h2>${escapeHtml(getRunTitle(run))}</h2>`,
     `<p><code>${escapeHtml(run.id)}</code> · ${verdict === "unknown" ? "new" : "changed"}<br>`,
-    `<code>${escapeHtml(run.command.join(" "))}</code></p>`,
-    ...kinds,
-    ...(inputs.length === 0
-      ? []
-      : ["<h3>Inputs</h3>", ...inputs.map((file) => renderFile(file, true))]),
+    `<code>${escapeHtml(formatCommand(run))}</code></p>`,
+    ...(inputs.length === 0 ? [] : ["<h3>Inputs</h3>", ...inputs.map((file) => renderFile(file))]),
     ...(outputs.length === 0
       ? []
-      : ["<h3>Outputs</h3>", ...outputs.map((file) => renderFile(file, false))]),
+      : ["<h3>Outputs</h3>", ...outputs.map((file) => renderFile(file))]),
     "</section>",
   ].join("\n");
 }
 
-function renderFile(file: FileChange, open: boolean): string {
+function renderFile(file: FileChange): string {
   const { path, before, after, diff } = file;
   if (diff.as === "withheld")
     return `<p><code>${escapeHtml(path)}</code> <span class="soft">changed (withheld)</span></p>`;
   const digests = `<p class="soft">sha256 <del><code>${before ?? "none"}</code></del><br>sha256 <ins><code>${after ?? "none"}</code></ins></p>`;
 
-  return `<details${open ? " open" : ""}><summary><code>${escapeHtml(path)}</code> <span class="soft">${summarizeFile(file)}</span></summary>
+  return `<details open><summary><code>${escapeHtml(path)}</code> <span class="soft">${summarizeFile(file)}</span></summary>
 ${digests}
 ${renderDiff(file)}</details>`;
 }
@@ -84,13 +75,11 @@ function renderDiff(file: FileChange): string {
   const { diff } = file;
   if (diff.as === "digests" || diff.as === "withheld") return "";
   if (diff.as === "lines") return `<pre>${diff.lines.map(renderLine).join("\n")}</pre>`;
-  return renderValueTable(diff.values.map((value) => ({ file, value })));
+  return renderValueTable(file, diff.values);
 }
 
-function renderValueTable(
-  valueChanges: readonly { readonly file: FileChange; readonly value: ValueChange }[],
-): string {
-  const rows = valueChanges.map(({ file, value }) => {
+function renderValueTable(file: FileChange, values: readonly ValueChange[]): string {
+  const rows = values.map((value) => {
     const { name, pointer, before, after, lineBefore, lineAfter } = value;
     const lines = [lineBefore, lineAfter].map((line) => line ?? "–").join(" → ");
     return `<tr><td>${escapeHtml(name)}</td><td><del><code>${renderValue(before)}</code></del></td><td><ins><code>${renderValue(after)}</code></ins></td><td class="soft"><code>${escapeHtml(pointer)}</code><br><code>${escapeHtml(file.path)}</code>:${lines}</td></tr>`;

@@ -17,11 +17,13 @@ import type { Execution } from "../runs/execution/execution.ts";
 import { createExecutor, type Executor } from "../runs/execution/executor.ts";
 import { defaultSettings } from "../runs/execution/settings.ts";
 import { createFootprint } from "../runs/execution/tracing/footprint.ts";
+import { namesAcceptedCopies } from "../runs/inputs/accepted-copies.ts";
 import { hasAssumedInputs } from "../runs/inputs/assumed-inputs.ts";
 import { withCurrentInputs, withInputs } from "../runs/inputs/current-inputs.ts";
 import { isInHome } from "../runs/inputs/dependencies.ts";
 import { createRunGraph, type RunGraph } from "../runs/inputs/run-graph.ts";
 import { loadPrograms, type RunProvider } from "../runs/programs/provider.ts";
+import { checkWithAcceptedCopies } from "./hidden-copies.ts";
 import { findFilesOutsideProject, findLikelyCause, timesCause } from "./likely-cause.ts";
 import { createProjectGuard } from "./project-guard.ts";
 import { recordObserved } from "./record-run.ts";
@@ -101,6 +103,7 @@ export async function proposeRun(
       throw new CannotRecordError(lines.join("\n"));
     }
     await checkFileTimes(run, observation, executor);
+    if (!namesAcceptedCopies(requested)) await checkWithAcceptedCopies(run, observation, context);
     // What the command read from the user's machine did not change the result, but the project's state may.
     const [isolated, observed] = [[execution.traced], [execution.traced, observation]].map(
       createFootprint,

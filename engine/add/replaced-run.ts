@@ -2,6 +2,7 @@ import { CannotRunError } from "@receipts/command-line/context.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { withFormerSettings } from "../privacy/choices.ts";
 import { manifestPath } from "../project.ts";
+import { getKindOnDisk } from "../runs/inputs/project-view.ts";
 import { createRunGraph } from "../runs/inputs/run-graph.ts";
 
 // A second `add` with a run's ID replaces that run.
@@ -12,7 +13,8 @@ import { createRunGraph } from "../runs/inputs/run-graph.ts";
  */
 export function withFormerEntry(requested: Run, former: Run, isTitled: boolean): Run {
   const { id, directory, title, pages, requires, trackedOutputs = "update" } = former;
-  if (!former.observed || directory !== requested.directory) {
+  const hasMoved = getKindOnDisk(directory) === undefined;
+  if (!former.observed || (directory !== requested.directory && !hasMoved)) {
     const [kind, fix] = former.observed
       ? [`starts in the directory ${directory}`, "Add it from there"]
       : ["is declared by hand", "Edit its entry"];

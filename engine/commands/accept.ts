@@ -3,7 +3,7 @@ import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { type AcceptSettings, splitAcceptable, withSettings } from "../accept/acceptable.ts";
-import { collectChanges } from "../accept/changes.ts";
+import { collectChanges, joinChanges, type RunChange } from "../accept/changes.ts";
 import { convertRuns } from "../accept/convert-runs.ts";
 import { applyCopyPlan, planCopies } from "../accept/copy-updates.ts";
 import { formatFilesToCommit } from "../accept/files-to-commit.ts";
@@ -11,6 +11,7 @@ import { checkNotFiltered } from "../accept/filtered-files.ts";
 import { checkNotIgnored } from "../accept/ignored-files.ts";
 import { formatChangesMarkdown } from "../accept/markdown.ts";
 import { checkMarkedFiles } from "../accept/marked-files.ts";
+import { findOutdatedRuns } from "../accept/outdated-runs.ts";
 import { renderChangesPage } from "../accept/page.ts";
 import { discardPreviews, formatPreviewNote, hasPreview } from "../accept/previews.ts";
 import { recordAgain } from "../accept/record-again.ts";
@@ -87,9 +88,20 @@ async function convertOrDiscard(
   return 0;
 }
 
+/** The passes of one `accept` so far. `named` are the IDs on its command line. */
+type Progress = {
+  readonly named: readonly string[];
+  readonly passes: number;
+  readonly changes: readonly RunChange[];
+};
+
+/** A chain of runs needs a pass for each, and a run that reads its own figure a few more. */
+const extraPassesMax = 4;
+
 async function acceptRuns(
   ids: readonly string[],
   { provider, previewOnly, settings = noSettings }: Options,
+  earlier: Progress = { named: ids, passes: 0, changes: [] },
 ): Promise<number> {
   const checkUnedited = createEditGuard(manifestPath);
   if (settings.record) {
@@ -98,10 +110,10 @@ async function acceptRuns(
   }
   const rerun = await rerunAll({
     isAccepting: true,
-    named: ids,
+    named: earlier.named,
     provider,
     only: (id) => ids.length === 0 || ids.includes(id),
-    twice: true,
+    repeat: true,
     onCompared: (each) => printLine(formatProgressLine(each, 0, getLabel(each))),
   });
   const unknown = ids.filter((id) => !rerun.comparisons.some(({ run }) => run.id === id));
@@ -113,9 +125,11 @@ async function acceptRuns(
   const accepted = withSettings(measured, withProjectPaths(settings, ids));
   const { comparisons, executions, before, after } = accepted;
   const changes = collectChanges(comparisons, executions, before.runs);
-  writeAcceptReports(renderChangesPage(changes), formatChangesMarkdown(changes));
+  const allChanges = joinChanges(earlier.changes, changes);
+  writeAcceptReports(renderChangesPage(allChanges), formatChangesMarkdown(allChanges));
   const previewed = before.runs.filter(
-    (run) => (ids.length === 0 || (previewOnly && ids.includes(run.id))) && hasPreview(run),
+    (run) =>
+      (earlier.named.length === 0 || (previewOnly && ids.includes(run.id))) && hasPreview(run),
   );
   for (const run of previewed) printLine(formatPreviewNote(run));
   if (previewOnly) {
@@ -134,7 +148,9 @@ async function acceptRuns(
   saveResults(accepted);
   for (const { run } of measured.comparisons.filter((each) => executions.has(each.run.id)))
     if (!previewed.some(({ id }) => id === run.id)) finishRun(run);
-  const { stale, errors, warnings } = await checkMarkedFiles(accepted, { write: true });
+  const written: string[] = [];
+  const onWritten = (file: string) => written.push(file);
+  const { stale, errors, warnings } = await checkMarkedFiles(accepted, { write: true, onWritten });
   for (const message of [...stale, ...warnings]) printLine(message);
 
   printLine(
@@ -143,7 +159,37 @@ async function acceptRuns(
   const saved = after.runs.filter(({ id }) => executions.has(id));
   if (saved.length > 0) printLine(formatFilesToCommit(saved, after.runs));
   for (const message of errors) printError(message);
-  return Math.max(reportRejected(rejected), errors.length > 0 ? 1 : 0);
+  const status = Math.max(reportRejected(rejected), errors.length > 0 ? 1 : 0);
+  if (status !== 0) return status;
+  const copies = changes.map(({ run }) => `${acceptedDirectory}/${run.id}`);
+  const progress = { ...earlier, passes: earlier.passes + 1, changes: allChanges };
+  return acceptReaders([...written, ...copies], after.runs, provider, progress);
+}
+
+/** Accepts the runs that read what the last pass wrote. Of those that the user left out, it only prints the IDs. */
+async function acceptReaders(
+  written: readonly string[],
+  runs: readonly Run[],
+  provider: RunProvider,
+  progress: Progress,
+): Promise<number> {
+  const { named, passes } = progress;
+  const outdated = findOutdatedRuns(runs, written);
+  const ids = outdated.filter((id) => named.length === 0 || named.includes(id));
+  const others = outdated.filter((id) => !ids.includes(id));
+  if (others.length > 0)
+    printLine(
+      `This changed the inputs of runs that you did not name. Accept them too: npx --no -- receipts accept ${others.join(" ")}`,
+    );
+  if (ids.length === 0) return 0;
+  if (passes >= runs.length + extraPassesMax) {
+    printError(
+      `accept: the result of ${ids.join(", ")} changes with every pass, because it depends on its own figure or accepted copy. Show the figure in a file that the run does not read, or narrow its --reads.`,
+    );
+    return 1;
+  }
+  printLine(`\nThis changed the inputs of ${ids.join(", ")}. Accepting again.`);
+  return acceptRuns(ids, { provider, previewOnly: false }, progress);
 }
 
 function finishRun(run: Run): void {

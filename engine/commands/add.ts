@@ -1,5 +1,4 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
-import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { type Run, runIdSchema } from "@receipts/formats/engine/manifest.ts";
 import { type Proposal, type ProposalContext, proposeRun } from "../add/propose-run.ts";
 import { withFormerEntry, withFormerResults } from "../add/replaced-run.ts";
@@ -33,6 +32,8 @@ import { deleteRecording, saveRecording } from "../runs/recorded/recordings.ts";
 import { formatCommand } from "../runs/report/format-command.ts";
 import { UnavailableError } from "../runs/requirements.ts";
 import { rerunAll } from "../runs/rerun-all.ts";
+import { printError, printLine } from "../terminal.ts";
+import { escapeWorkflowCommands } from "../workflow-commands.ts";
 
 const usage = "Usage: receipts add ID -- COMMAND …";
 
@@ -150,7 +151,7 @@ async function proposeOrReject(requested: Run, project: ProposalContext): Promis
     const isProgram = !id.includes("/") && findProgram(id) !== undefined;
     const hint = isProgram ? `\n"${id}" was read as the run's ID. ${usage}` : "";
     throw new CannotRunError(
-      `add: ${command.join(" ")}: ${error.message}${hint}\nNothing was added.`,
+      `add: ${command.join(" ")}: ${escapeWorkflowCommands(error.message)}${hint}\nNothing was added.`,
     );
   }
 }

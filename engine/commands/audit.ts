@@ -1,10 +1,11 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
-import { printError } from "@receipts/command-line/terminal.ts";
 import { type ResultCheck, runExtendedAudit } from "../audit/extended-audit.ts";
 import { openUncachedCopy, reportAudit, waitForClean } from "../audit/live.ts";
 import type { SignatureOptions } from "../audit/signatures.ts";
 import { auditText, placeOf, trustedDigests } from "../audit/standalone/index.ts";
 import { loadProjectProvider, type RunProvider } from "../runs/programs/provider.ts";
+import { printError } from "../terminal.ts";
+import { escapeWorkflowCommands } from "../workflow-commands.ts";
 
 export type AuditOptions = {
   readonly rerun: boolean;
@@ -55,7 +56,8 @@ export async function audit(location: string, options: AuditOptions): Promise<nu
     });
   };
   const report = await waitForClean(once, { minutes: wait ?? 0, log: printError });
-  process.stdout.write(json ? `${JSON.stringify(report, null, 2)}\n` : auditText(report));
+  const text = json ? `${JSON.stringify(report, null, 2)}\n` : auditText(report);
+  process.stdout.write(escapeWorkflowCommands(text));
   if (annotate) await reportAudit(report);
   return report.status;
 }

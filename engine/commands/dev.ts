@@ -1,10 +1,10 @@
-import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { manifestPath } from "../project.ts";
 import type { RunComparison } from "../runs/comparison/compare.ts";
 import { readManifest, readProjectManifest } from "../runs/manifest/manifest-file.ts";
 import { loadProjectProvider } from "../runs/programs/provider.ts";
 import { formatExplanation, formatProgressLine, needsExplanation } from "../runs/report/report.ts";
+import { printError, printLine } from "../terminal.ts";
 import { findReaders, findStaleRuns, rerunEdited } from "../watch/rerun-edited.ts";
 import { watchFiles } from "../watch/watch-files.ts";
 

@@ -1,7 +1,7 @@
-import { printLine } from "@receipts/command-line/terminal.ts";
 import { getRunTitle } from "@receipts/formats/engine/manifest.ts";
 import { readProjectManifest } from "../runs/manifest/manifest-file.ts";
 import { formatCommand } from "../runs/report/format-command.ts";
+import { printLine } from "../terminal.ts";
 
 /** Prints each run's ID and command; as JSON, also its title, inputs, outputs and tools. */
 export async function list({ json }: { readonly json: boolean }): Promise<number> {

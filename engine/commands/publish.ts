@@ -1,5 +1,4 @@
 import path from "node:path";
-import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { formatAbsentOutputNotes } from "../accept/place-warnings.ts";
 import { publishInto, ResultMismatchError, refresh } from "../index.ts";
 import { checkTarget } from "../ownership/publish-target.ts";
@@ -9,6 +8,7 @@ import { toRerunResult } from "../publish/to-rerun-result.ts";
 import { readProjectManifest } from "../runs/manifest/manifest-file.ts";
 import { formatUnavailableError } from "../runs/report/report.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
+import { printError, printLine } from "../terminal.ts";
 
 /** Executes every run, and writes outputs, inputs and the audit program into a directory. Returns the exit code. */
 export async function publish(

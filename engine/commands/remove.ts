@@ -1,5 +1,4 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
-import { printLine } from "@receipts/command-line/terminal.ts";
 import { removeRunFiles } from "../ownership/run-files.ts";
 import { withWithheldList } from "../privacy/withheld-list.ts";
 import { manifestPath } from "../project.ts";
@@ -7,6 +6,7 @@ import { withSettingsOf } from "../runs/inputs/kept-settings.ts";
 import { readProjectManifest, saveManifest } from "../runs/manifest/manifest-file.ts";
 import { withManifestLock } from "../runs/manifest/manifest-lock.ts";
 import { deleteRecording } from "../runs/recorded/recordings.ts";
+import { printLine } from "../terminal.ts";
 
 /** Removes runs from the manifest, with their accepted files and artifacts. Returns the exit code. */
 export function remove(ids: readonly string[]): Promise<number> {

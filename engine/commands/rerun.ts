@@ -1,6 +1,5 @@
 import { writeFile } from "node:fs/promises";
 import { CannotRunError } from "@receipts/command-line/context.ts";
-import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { encodeBuilders } from "@receipts/formats/engine/builders.ts";
 import { encodeRerunReport } from "@receipts/formats/engine/rerun-report.ts";
 import { checkMarkedFiles } from "../accept/marked-files.ts";
@@ -27,9 +26,13 @@ import type { RerunResult } from "../runs/report/rerun-result.ts";
 import { formatSandboxLines } from "../runs/report/sandbox-report.ts";
 import { rerunAll } from "../runs/rerun-all.ts";
 import { saveShard } from "../runs/shards.ts";
+import { printError, printLine } from "../terminal.ts";
+import { escapeWorkflowCommands } from "../workflow-commands.ts";
 
 type RerunFlags = {
   readonly all: boolean;
+  /** Executes each run a second time, as `accept` does. `twice` also varies the time zone and locale. */
+  readonly repeat?: boolean;
   readonly twice: boolean;
   readonly json: boolean;
   /** Fails if a run cannot be executed on this machine. If false, a run may even lack a withheld input. */
@@ -42,7 +45,7 @@ type RerunFlags = {
 
 /** Executes a project's changed runs, or all of them, prints the verdicts, and returns the exit code. */
 export async function rerunProject(only: string | undefined, flags: RerunFlags): Promise<number> {
-  const { all, twice, json, save, builder } = flags;
+  const { all, repeat = false, twice, json, save, builder } = flags;
   const shard = parseShardFlag(flags.shard);
   const { text, manifest } = await readProjectManifest();
   const ids = manifest.runs.map(({ id }) => id);
@@ -60,6 +63,7 @@ export async function rerunProject(only: string | undefined, flags: RerunFlags):
   const rerun = await rerunAll({
     provider: await loadProjectProvider(),
     only: (id) => selected.includes(id),
+    repeat,
     twice,
     mayLackWithheld: flags.mustExecute === false,
     reuse: !all && !twice && mayReuse(process.env),
@@ -82,7 +86,7 @@ export async function rerunProject(only: string | undefined, flags: RerunFlags):
     ...formatUncommittedOutputNotes(comparisons, rerun.after.runs),
   ];
   for (const line of [...notes, ...formatOutputWarnings(rerun), ...problems]) log(line);
-  if (json) process.stdout.write(encodeRerunReport(report));
+  if (json) process.stdout.write(escapeWorkflowCommands(encodeRerunReport(report)));
   return canPublish(comparisons) && problems.length === 0 ? 0 : 1;
 }
 

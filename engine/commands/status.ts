@@ -1,8 +1,8 @@
-import { printLine } from "@receipts/command-line/terminal.ts";
 import { readProjectManifest } from "../runs/manifest/manifest-file.ts";
 import { loadProjectProvider } from "../runs/programs/provider.ts";
 import { formatRunCounts } from "../runs/report/report.ts";
 import { getRunStatuses, runStates } from "../runs/status.ts";
+import { printLine } from "../terminal.ts";
 
 /** Prints which runs are stale and why, without executing any. Returns 1 if one is stale. */
 export async function status({ json }: { readonly json: boolean }): Promise<number> {

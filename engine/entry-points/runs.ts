@@ -37,3 +37,4 @@ export {
   showAcceptedResults,
 } from "../watch/rerun-edited.ts";
 export { watchFiles } from "../watch/watch-files.ts";
+export { escapeWorkflowCommands } from "../workflow-commands.ts";

@@ -276,3 +276,17 @@ test.for([
   const { text, errors } = await filled(page, { "list.md": output });
   expect([text, errors[0]?.message]).toEqual([page, expect.stringContaining(message)]);
 });
+
+test.for([
+  ["YAML", `---\ntitle: "We are ${people}"\n---\n\nText.\n`, [2]],
+  ["YAML with a byte order mark and CRLF", `\ufeff---\r\na: 1\r\nb: x ${people}\r\n...\r\n`, [3]],
+  ["TOML", `+++\ntitle = "${people}"\n+++`, [2]],
+  ["the body after front matter", `---\na: 1\n---\n\nWe are ${people}.\n\n---\n`, []],
+  ["the body after empty front matter", `---\n---\n\nWe are ${people}.\n\n---\n`, []],
+  ["the body between two rules", `Text.\n\n---\n\nWe are ${people}.\n\n---\n`, []],
+] as const)("only a marker in front matter is an error: %s", async ([, page, lines]) => {
+  const { text, errors } = await filled(page);
+  const message = expect.stringContaining("front matter");
+  expect(errors).toEqual(lines.map((line) => ({ line, message })));
+  expect(text === page).toBe(lines.length > 0);
+});

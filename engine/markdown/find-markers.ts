@@ -36,6 +36,12 @@ export type FoundMarkers = {
 /** Stops Prettier from formatting the next block. It may precede a marker's block. */
 export const prettierIgnore = /<!-- prettier-ignore -->|\{\/\* prettier-ignore \*\/\}/;
 
+/** YAML between lines of `---`, or TOML between lines of `+++`. */
+const frontMatter =
+  /^\ufeff?(---|\+\+\+)[ \t]*[\r\n][\s\S]*?(?<=[\r\n])(?:\1|\.\.\.)[ \t]*(?=[\r\n]|$)/;
+const frontMatterProblem =
+  "the marker is in the front matter, where its comments would be shown as text. Move it to the body of the page";
+
 const htmlComments = ["<!-- receipts ID FILE /POINTER -->", "<!-- /receipts -->"] as const;
 const mdxComments = ["{/* receipts ID FILE /POINTER */}", "{/* /receipts */}"] as const;
 
@@ -57,7 +63,11 @@ export function findMarkers(text: string, { isMdx = false } = {}): FoundMarkers 
     .filter(({ isMarkdown }) => !isMarkdown)
     .filter(({ start, end, block }) => block === undefined && hasParagraphs(text.slice(start, end)))
     .map(createOverlongError);
-  return { markers, errors: [...errors, ...overlong], layout };
+  const bodyStart = frontMatter.exec(text)?.[0].length ?? 0;
+  const inFrontMatter = markers
+    .filter(({ outer }) => outer.start < bodyStart)
+    .map(({ line }) => ({ line, message: frontMatterProblem }));
+  return { markers, errors: [...errors, ...inFrontMatter, ...overlong], layout };
 }
 
 /** Returns the offset of each marker comment that is neither in code nor escaped with a backslash. */

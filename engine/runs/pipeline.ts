@@ -21,6 +21,7 @@ import { loadPrograms, type ProgramSet, type RunProvider } from "./programs/prov
 import { findWithholdingRecording } from "./recorded/check-inputs.ts";
 import { checkRecordedRun, type RecordedContext } from "./recorded/check-recorded.ts";
 import { type RecordContext, recordResult } from "./report/artifacts.ts";
+import { withMoveAdvice } from "./report/move-advice.ts";
 import { getUnavailableVerdict, UnavailableError } from "./requirements.ts";
 
 /** The state that the stages share. `runs` are the selected runs and all that they read from. */
@@ -50,7 +51,8 @@ export async function processRun(entry: Run, pipeline: PipelineOptions): Promise
   const compared = entry.recorded
     ? checkRecordedRun(entry, pipeline)
     : await reproduceRun(entry, pipeline);
-  const result = finishComparison(compared, pipeline);
+  const comparison = withMoveAdvice(entry, compared.comparison);
+  const result = finishComparison({ ...compared, comparison }, pipeline);
   recordResult(entry, result, pipeline);
   return result;
 }

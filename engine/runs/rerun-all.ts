@@ -12,7 +12,10 @@ import type { RunProvider } from "./programs/provider.ts";
 import { writeArtifacts, writeReports } from "./report/artifacts.ts";
 import { createRerunResult, type RerunResult } from "./report/rerun-result.ts";
 
-export type RerunOptions = Pick<ExecutionContext, "twice" | "elsewhere" | "mayLackWithheld"> & {
+export type RerunOptions = Pick<
+  ExecutionContext,
+  "repeat" | "twice" | "elsewhere" | "mayLackWithheld"
+> & {
   readonly provider: RunProvider;
   /** Selects runs by ID. The default is all. */
   readonly only?: (id: string) => boolean;

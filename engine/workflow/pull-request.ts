@@ -3,13 +3,13 @@ import os from "node:os";
 import path from "node:path";
 import * as core from "@actions/core";
 import { CannotRunError } from "@receipts/command-line/context.ts";
-import { printLine } from "@receipts/command-line/terminal.ts";
 import { rerunProject } from "../commands/rerun.ts";
 import { getProjectPathInRepository } from "../git/git.ts";
 import { readProjectManifest } from "../runs/manifest/manifest-file.ts";
 import { readLastReport } from "../runs/report/artifacts.ts";
 import { withoutErrorOutput } from "../runs/report/error-output.ts";
 import { formatSandboxLines, readSandboxes } from "../runs/report/sandbox-report.ts";
+import { printLine } from "../terminal.ts";
 import { collectAcceptedChanges } from "./accepted-changes.ts";
 import { findBaseCommit } from "./base-commit.ts";
 import {
@@ -31,6 +31,8 @@ const summaryBytesMax = 1024 * 1024;
  */
 export async function pullRequest(options: {
   readonly allowUnavailable: boolean;
+  /** Gives the second execution another time zone and locale. */
+  readonly twice: boolean;
 }): Promise<number> {
   const environment = process.env;
   if (environment["GITHUB_EVENT_NAME"] === "pull_request_target") {
@@ -41,7 +43,8 @@ export async function pullRequest(options: {
   const event = readPullRequestEvent(environment);
   const status = await rerunProject(undefined, {
     all: true,
-    twice: true,
+    repeat: true,
+    twice: options.twice,
     json: false,
     mustExecute: !options.allowUnavailable,
   });

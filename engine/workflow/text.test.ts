@@ -1,4 +1,6 @@
+import { execFileSync } from "node:child_process";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { fromMarkdown } from "mdast-util-from-markdown";
 import { expect, test } from "vitest";
 import { createFileChange, type RunChange } from "../accept/changes.ts";
 import { formatResults, type PullRequestResults } from "./text.ts";
@@ -79,6 +81,34 @@ test("text from a program is escaped, so it forms no fence, table or mention", (
     { max: 65_536, measure: chars, more: "" },
   );
   expect(text).toContain('| ``` /a\\|b ``c` ``` | `1` | `"@x"` |');
-  expect(text.match(/^```/gm)?.length).toBe(2);
+  expect(text.match(/^```/gm)?.length).toBe(4);
   expect(text).toContain("- **fail** `a/b`: n @<!-- -->me \\#<!-- --> x");
+});
+
+const formatChange = (change: RunChange) =>
+  formatResults(
+    { commit: "c", projectPath: ".", runs: [], changes: [change] },
+    { max: 65_536, measure: chars, more: "" },
+  );
+
+test.for(["cat n.txt | wc -l", "two  spaces\tand a tab", "it's $HOME \\|", "a\n```\n@b", ""])(
+  "a shell reads the argument %j back from the command in the comment",
+  (argument) => {
+    const change = createChange(1, ["a\n", "b\n"]);
+    const run: Run = { ...change.run, directory: ".", command: ["printf", "<%s>", argument] };
+    const { children } = fromMarkdown(formatChange({ ...change, run }));
+    const shown = children.find((node) => node.type === "code")?.value ?? "";
+    expect(execFileSync("sh", ["-c", shown], { encoding: "utf8" })).toBe(`<${argument}>`);
+  },
+);
+
+test("changed values are counted and listed once, whatever their keys are called", () => {
+  const toJson = (n: number) =>
+    Buffer.from(JSON.stringify({ keys: { C: n }, status: n, changed: n }));
+  const outputs = [createFileChange("accepted/a|b.json", "places", [toJson(3), toJson(4)])];
+  const text = formatChange({ ...createChange(1, ["", ""]), outputs });
+  expect(text).toContain("1 run: 1 changed, 0 new; 3 values changed.");
+  expect(text).toContain("**Output** `accepted/a|b.json`");
+  expect(text).toContain("| `/keys/C` | `3` | `4` |");
+  expect(text).not.toMatch(/escrow|balance|verdict/i);
 });

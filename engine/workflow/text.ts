@@ -1,6 +1,5 @@
 import type { Verdict } from "@receipts/formats/engine/manifest.ts";
-import type { RunChange } from "../accept/changes.ts";
-import { formatChangeTally } from "../accept/headlines.ts";
+import { formatChangeTally, type RunChange } from "../accept/changes.ts";
 import { escapeMarkdown, formatCode, formatRunMarkdown, truncate } from "../accept/markdown.ts";
 import { needsExplanation } from "../runs/report/report.ts";
 

@@ -1,5 +1,7 @@
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import type { AstroIntegration } from "astro";
 import { openProject, publishInto, type Rerun, refresh } from "receipts";
 import { watchAndRerun } from "./integration/development.ts";
@@ -8,8 +10,10 @@ import { chooseLayout } from "./integration/layout.ts";
 import { keepMdxMarkers } from "./integration/mdx-markers.ts";
 import { formatOnDemandWarning } from "./integration/on-demand-pages.ts";
 import type { Options } from "./integration/options.ts";
+import { requireNodePrerendering } from "./integration/prerender-runtime.ts";
 import { servePublishedFiles } from "./integration/published-files.ts";
 import { resolveSettings, type Settings } from "./integration/settings.ts";
+import { formatUnshownWarning } from "./integration/unshown-runs.ts";
 import { createVirtualModules } from "./integration/virtual-modules.ts";
 
 export type { Options };
@@ -74,6 +78,7 @@ export default function receipts(options: Options = {}): AstroIntegration {
               createVirtualModules(resolved, layout),
               servePublishedFiles(resolved),
               keepMdxMarkers(),
+              requireNodePrerendering(),
             ],
             ssr: { noExternal: ["@receipts/astro"] },
           },
@@ -94,8 +99,12 @@ export default function receipts(options: Options = {}): AstroIntegration {
       "astro:build:done": async ({ dir }) => {
         if (mayBeCopiedEarly) await publish(dir, () => undefined);
       },
-      "astro:build:generated": ({ dir }) => {
-        if (settings !== undefined) finishPages(fileURLToPath(dir), settings);
+      "astro:build:generated": ({ dir, logger }) => {
+        if (settings === undefined) return;
+        const shown = finishPages(fileURLToPath(dir), settings);
+        const manifest = readFileSync(path.join(settings.root, "deploy-manifest.json"), "utf8");
+        const warning = formatUnshownWarning(decodeManifest(manifest).runs, shown);
+        if (warning !== undefined) logger.warn(warning);
       },
       "astro:server:setup": async ({ server, logger }) => {
         if (settings !== undefined) await watchAndRerun(server, logger, settings.root);

@@ -186,8 +186,7 @@ describe("a changed amount in the sample batch", () => {
       findAmountLine(accepted[1], after),
     ]);
     expect(html).not.toMatch(/<(script|link|img)/);
-    expect(markdown).toContain(`2 runs: 2 changed, 0 new;`);
-    expect(markdown).toMatch(/\*\*Changed escrow intervals\*\*\n\n- keys › A/);
+    expect(markdown).toMatch(/2 runs: 2 changed, 0 new; \d+ values changed\./);
     expect(markdown).toContain(
       `| \`/operations/0/input/amount\` | \`"${before}"\` | \`"${after}"\` |`,
     );

@@ -72,7 +72,7 @@ function checkPointers(entry: Run, result: RunResult): RunResult {
 }
 
 function compareExecuted(entry: Run, executed: ExecutedRun, manifestText: string): RunResult {
-  const { run, second, differences = [], isReused } = executed;
+  const { run, second, isLocaleVaried, differences = [], isReused } = executed;
   const execution = applyTolerance(entry, run, executed.execution);
   let comparison = compareWithEntry(entry, run, execution, manifestText);
   if (differences.length > 0) {
@@ -82,7 +82,8 @@ function compareExecuted(entry: Run, executed: ExecutedRun, manifestText: string
     const findings = [createFinding("process", run.id, message)];
     comparison = { ...comparison, verdict: "fail", findings };
   }
-  if (second) comparison = compareSecondExecution(comparison, executed.execution, second);
+  if (second)
+    comparison = compareSecondExecution(comparison, executed.execution, second, { isLocaleVaried });
   const findings = [...comparison.findings, ...listPossibleCauses(comparison)];
   // The cache never reuses a traced run's execution without its footprint.
   const footprint = comparison.verdict === "fail" ? undefined : execution.footprint;

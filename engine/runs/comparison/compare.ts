@@ -147,15 +147,17 @@ export function compareSecondExecution(
   comparison: RunComparison,
   first: Execution,
   second: Execution,
+  { isLocaleVaried = false }: { readonly isLocaleVaried?: boolean | undefined } = {},
 ): RunComparison {
+  const varied = isLocaleVaried ? "directory, time zone, locale" : "directory";
   const others = getOutputFiles(second);
   const findings: RerunFinding[] = [...getOutputFiles(first)].flatMap(([file, bytes]) => {
     const other = others.get(file) ?? Buffer.of();
     if (isEquivalent(comparison.run, bytes, other)) return [];
     if (getRunOptions(comparison.run).isTraced)
-      return [createVariationFinding(comparison.run, file, bytes, other)];
+      return [createVariationFinding(comparison.run, file, [bytes, other], isLocaleVaried)];
     const { line, ...differences } = findDifferences(bytes, other);
-    const message = `differs at line ${line} in a second execution with a different directory, time zone, locale and listing order`;
+    const message = `differs at line ${line} in a second execution with a different ${varied} and listing order`;
     const digests = { accepted: sha256(bytes), actual: sha256(other) };
     return [{ ...createFinding("process", file, message), ...differences, ...digests }];
   });
@@ -173,11 +175,11 @@ export function compareSecondExecution(
 function createVariationFinding(
   run: Run,
   file: string,
-  first: Buffer,
-  second: Buffer,
+  [first, second]: readonly [Buffer, Buffer],
+  isLocaleVaried: boolean,
 ): RerunFinding {
   const lines = [
-    "differs in a second execution with a different time zone and locale:",
+    `differs in a second execution${isLocaleVaried ? " with a different time zone and locale" : ""}:`,
     ...formatDifferingLines(first, second, run),
     variationAdvice,
   ];

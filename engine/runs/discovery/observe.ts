@@ -1,11 +1,12 @@
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { isWithin } from "../../paths/globs.ts";
-import { inRoot } from "../../project.ts";
+import { acceptedDirectory, inRoot } from "../../project.ts";
 import type { WorkspaceResult } from "../execution/execute.ts";
 import type { Execution } from "../execution/execution.ts";
 import type { Executor } from "../execution/executor.ts";
 import type { Accesses } from "../execution/tracing/accesses.ts";
+import { formatHiddenCopyError, namesAcceptedCopies } from "../inputs/accepted-copies.ts";
 import { listGuessedInputs } from "../inputs/assumed-inputs.ts";
 import { isDatabase } from "../inputs/databases.ts";
 import type { Environment } from "../requirements.ts";
@@ -31,11 +32,22 @@ const makefileName = /(?:^|\/)(?:GNUm|[Mm])akefile$|\.mk$/;
  */
 export async function observe(run: Run, executor: Executor): Promise<Observation> {
   const { observation, modified } = await observeWithoutOutputs(run, executor);
+  checkHiddenCopies(run, observation, executor);
   if (modified.length === 0) return observation;
   const known = run.modifiedInputs ?? [];
   const updated = modified.filter((name) => !known.includes(name) && isUpdated(name, observation));
   if (updated.length === 0) throw createModifiedInputError(modified);
   return observe({ ...run, modifiedInputs: [...known, ...updated] }, executor);
+}
+
+/** Throws if the command asked for a hidden path in `accepted/`. A search never does, because no listing shows one. */
+function checkHiddenCopies(run: Run, { accesses }: Observation, { view }: Executor): void {
+  if (accesses === undefined || namesAcceptedCopies(run)) return;
+  for (const [name, { first, uses }] of accesses.withoutGit) {
+    const isMissed = first === "absent" && !uses.has("write") && isWithin(name, acceptedDirectory);
+    if (isMissed && view.getKind(name) !== undefined)
+      throw new CannotRecordError(formatHiddenCopyError(run, name));
+  }
 }
 
 /** Returns the last observation, or the one in which the command modified files that its result depends on. */

@@ -3,10 +3,12 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { getRunOptions } from "../manifest/run-options.ts";
 import { type Execution, isAsDeclared, withDigests } from "./execution.ts";
 import type { Executor, ExecutorContext } from "./executor.ts";
-import { variedSettings } from "./settings.ts";
+import { repeatedSettings, variedSettings } from "./settings.ts";
 
 export type ExecutionContext = ExecutorContext & {
-  /** Repeats each run with the varied settings. Both executions must agree. */
+  /** Repeats each run in another directory. Both executions must agree. */
+  readonly repeat?: boolean;
+  /** Like `repeat`, but with another time zone and locale too. */
   readonly twice?: boolean;
   /**
    * Like `twice`, but executes an untraced run with the varied settings first, and only once if that gives the
@@ -22,8 +24,9 @@ export type ExecutedRun = {
   /** The run with the inputs and outputs that it turned out to have. */
   readonly run: Run;
   readonly execution: Execution;
-  /** The execution with the varied settings. */
   readonly second?: Execution;
+  /** Whether the second execution had another time zone and locale. */
+  readonly isLocaleVaried?: boolean;
   /** How the result with only the run's inputs differs from that in the whole project. */
   readonly differences?: readonly string[];
   readonly isReused?: true;
@@ -47,16 +50,18 @@ export async function executeRun(
     return { run, execution: varied };
   }
   const first = { run, execution: await executor.isolate(run) };
-  return varied ? { ...first, second: varied } : repeatRun(first, executor, context);
+  return varied
+    ? { ...first, second: varied, isLocaleVaried: true }
+    : repeatRun(first, executor, context);
 }
 
-/** Adds the execution with the varied settings, if the context asks for one. */
+/** Adds a second execution, if the context asks for one. */
 export async function repeatRun(
   first: ExecutedRun,
   { isolate }: Executor,
-  { twice, elsewhere }: ExecutionContext,
+  { repeat, twice, elsewhere }: ExecutionContext,
 ): Promise<ExecutedRun> {
-  return twice || elsewhere
-    ? { ...first, second: await isolate(first.run, variedSettings) }
-    : first;
+  if (twice || elsewhere)
+    return { ...first, second: await isolate(first.run, variedSettings), isLocaleVaried: true };
+  return repeat ? { ...first, second: await isolate(first.run, repeatedSettings) } : first;
 }

@@ -4,19 +4,16 @@ import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Environment } from "../requirements.ts";
 import { getSystemLocale } from "./locales.ts";
-import type { ExecutionSettings } from "./settings.ts";
+import { type ExecutionSettings, hasForeignLocale } from "./settings.ts";
 
 /** `SOURCE_DATE_EPOCH`, and the modification time of each input: 1980-01-02, which ZIP can store in any time zone. */
 export const fixedSeconds = 315_619_200;
 
 /** Returns the variables that make ordinary output reproducible. `matplotlibrc` is the path of that file. */
-export function getFixedVariables(
-  { timeZone, isVaried }: ExecutionSettings,
-  matplotlibrc: string,
-): Environment {
-  const locale = getSystemLocale(isVaried);
+export function getFixedVariables(settings: ExecutionSettings, matplotlibrc: string): Environment {
+  const locale = getSystemLocale(hasForeignLocale(settings));
   return {
-    TZ: timeZone,
+    TZ: settings.timeZone,
     LANG: locale,
     LC_ALL: locale,
     SOURCE_DATE_EPOCH: String(fixedSeconds),

@@ -14,6 +14,7 @@ import {
   wrapInBubblewrap,
 } from "./sandbox/bubblewrap.ts";
 import { getNodeArguments, listReadablePaths } from "./sandbox/node-permissions.ts";
+import { hasForeignLocale } from "./settings.ts";
 import { watchLeftovers } from "./tracing/leftovers.ts";
 import { findWorkingTracer, getTracerCommand } from "./tracing/strace.ts";
 import { scratchNames, type Workspace } from "./workspace.ts";
@@ -77,7 +78,7 @@ function getEnvironment(workspace: Workspace, isRestricted: boolean): Command["e
       ...settings.variables,
     };
   }
-  const locale = isRestricted ? settings.locale : getSystemLocale(settings.isVaried);
+  const locale = isRestricted ? settings.locale : getSystemLocale(hasForeignLocale(settings));
   const base = { ...settings.environment, TZ: settings.timeZone, LANG: locale, LC_ALL: locale };
   if (isRestricted) return base;
   const first = options.allowsServers

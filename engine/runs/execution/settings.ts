@@ -6,7 +6,7 @@ export type ExecutionSettings = {
   readonly directoryName: string;
   readonly timeZone: string;
   readonly locale: string;
-  /** Selects a foreign system locale, and reverses Node's directory listings. */
+  /** Reverses Node's directory listings. */
   readonly isVaried: boolean;
   /** The variables that lead to the run's requirements, such as a server. */
   readonly environment?: Environment;
@@ -37,9 +37,20 @@ export const defaultSettings: ExecutionSettings = {
   isVaried: false,
 };
 
-export const variedSettings: ExecutionSettings = {
+/** Varies what may differ between two machines. Their time zone and locale never reach a run. */
+export const repeatedSettings: ExecutionSettings = {
+  ...defaultSettings,
   directoryName: "another run 実行",
-  timeZone: "Asia/Tokyo",
-  locale: "ja_JP.UTF-8",
   isVaried: true,
 };
+
+/** Only for use on request: a result then depends on the locales that the machine has installed. */
+export const variedSettings: ExecutionSettings = {
+  ...repeatedSettings,
+  timeZone: "Asia/Tokyo",
+  locale: "ja_JP.UTF-8",
+};
+
+export function hasForeignLocale({ locale }: ExecutionSettings): boolean {
+  return locale !== defaultSettings.locale;
+}

@@ -1,4 +1,6 @@
+import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
 import { isWithin } from "../../paths/globs.ts";
 import { acceptedDirectory } from "../../project.ts";
 
@@ -12,6 +14,12 @@ export function namesAcceptedCopies(run: Run): boolean {
     paths.some((name) => isWithin(name, acceptedDirectory)) ||
     command.some((word) => new RegExp(`(?<![\\w-])${acceptedDirectory}/`).test(word))
   );
+}
+
+/** Returns the error for a command that needs a path in `accepted/`, which is hidden from it. */
+export function formatHiddenCopyError({ directory }: Run, name: string): string {
+  const argument = quoteArgument(path.posix.relative(directory, name));
+  return `the command looks for ${name}, but ${acceptedDirectory}/ is hidden from a run that does not name it. Add the run with --reads ${argument}.`;
 }
 
 /**

@@ -3,12 +3,12 @@ import { mkdirSync, readdirSync, rmSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { printError } from "@receipts/command-line/terminal.ts";
 import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import { sha256 } from "../../bytes.ts";
 import { isRunning } from "../../ownership/files.ts";
 import { resolveRealPath } from "../../paths/real-path.ts";
 import { inRoot, manifestPath, reportsDirectory, root, workDirectory } from "../../project.ts";
+import { printError } from "../../terminal.ts";
 
 // A command creates a directory named after its process, and holds the lock if it then finds no other running
 // process's directory. No name is shared, so the lock of a dead process needs no takeover, which could race.

@@ -9,21 +9,26 @@ const placeholder =
   '<template data-receipts-shown-on="/b/receipts/runs/rides/">Shown on</template>';
 const figure = '<a href="/b/receipts/runs/rides/#total.json/all">7</a>';
 
-/** Finishes a site with these pages, and returns its `run.html`. */
-function finish(pages: Readonly<Record<string, string>>): string {
+/** Finishes a site with these pages. */
+function finishSite(pages: Readonly<Record<string, string>>) {
   const directory = mkdtempSync(path.join(tmpdir(), "finish-pages-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   for (const [name, html] of Object.entries(pages)) {
     mkdirSync(path.dirname(path.join(directory, name)), { recursive: true });
     writeFileSync(path.join(directory, name), html);
   }
-  finishPages(directory, {
+  const shown = finishPages(directory, {
     base: "/b/",
     pageSuffix: "/",
     path: "receipts",
     languages: [{ code: "en", prefix: "" }],
   });
-  return readFileSync(path.join(directory, "run.html"), "utf8");
+  return { directory, shown };
+}
+
+/** Finishes a site with these pages, and returns its `run.html`. */
+function finish(pages: Readonly<Record<string, string>>): string {
+  return readFileSync(path.join(finishSite(pages).directory, "run.html"), "utf8");
 }
 
 test.each([
@@ -64,4 +69,20 @@ test.each([
   ["", title],
 ])("a generated page has its title once in a layout with the heading '%s'", (heading, rest) => {
   expect(finish({ "run.html": heading + title })).toBe(heading + rest);
+});
+
+test.each([
+  ["a figure", figure, ["rides"]],
+  ["a marker", "<!-- receipts rides/all a.json /n -->7<!-- /receipts -->", ["rides/all"]],
+  [
+    "a figure, but hidden from search engines",
+    `<meta content="noindex" name="robots">${figure}`,
+    ["rides"],
+  ],
+  ["the content of the run's page", placeholder, ["rides"]],
+  ["a link in its navigation", `<nav>${figure}</nav>`, []],
+  ["the generated list of runs", title + figure, []],
+])("the runs that count as shown by a page with %s", (_, html, ids) => {
+  const pages = { "receipts/runs/rides/index.html": title + placeholder, "a.html": html };
+  expect([...finishSite(pages).shown]).toEqual(ids);
 });

@@ -12,24 +12,32 @@ const unlistedPattern = /<meta\b(?=[^>]*name="robots")[^>]*noindex/;
 
 /**
  * Completes the generated pages with what is known only after rendering: the pages that show each run, and whether
- * the site's layout has already shown the title.
+ * the site's layout has already shown the title. Returns the IDs of the runs that the site's own pages show.
  */
-export function finishPages(directory: string, settings: SiteSettings): void {
+export function finishPages(directory: string, settings: SiteSettings): ReadonlySet<string> {
   const names = readdirSync(directory, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && entry.name.endsWith(".html"))
     .map((entry) => path.relative(directory, path.join(entry.parentPath, entry.name)));
   const generated: string[] = [];
+  const shownUrls: string[] = [];
   const linksByRunUrl = new Map<string, Set<string>>();
   for (const name of names.sort()) {
     const file = path.join(directory, name);
     const html = readFileSync(file, "utf8");
-    if (ownTitlePattern.test(html) || html.match(placeholderPattern)) generated.push(file);
-    else if (!unlistedPattern.test(html)) {
-      const link = renderLink(getPageUrl(name, settings), html);
-      const content = html.replaceAll(/<nav\b.*?<\/nav>/gs, "");
-      for (const url of listRunUrls(name, content, settings))
-        linksByRunUrl.set(url, (linksByRunUrl.get(url) ?? new Set<string>()).add(link));
+    const pageUrl = getPageUrl(name, settings);
+    if (ownTitlePattern.test(html) || html.match(placeholderPattern)) {
+      generated.push(file);
+      // The site may have `RunPage` on a page of its own.
+      if (parseRunId(pageUrl, settings) === undefined)
+        shownUrls.push(...[...html.matchAll(placeholderPattern)].map(([, url = ""]) => url));
+      continue;
     }
+    const urls = listRunUrls(name, html.replaceAll(/<nav\b.*?<\/nav>/gs, ""), settings);
+    shownUrls.push(...new Set(urls));
+    if (unlistedPattern.test(html)) continue;
+    const link = renderLink(pageUrl, html);
+    for (const url of urls)
+      linksByRunUrl.set(url, (linksByRunUrl.get(url) ?? new Set<string>()).add(link));
   }
   const renderList = (_: string, url: string, label: string) => {
     const links = [...(linksByRunUrl.get(url) ?? [])].join("");
@@ -39,6 +47,15 @@ export function finishPages(directory: string, settings: SiteSettings): void {
     const html = removeRepeatedTitle(readFileSync(file, "utf8"));
     writeFileSync(file, html.replaceAll(placeholderPattern, renderList));
   }
+  return new Set(shownUrls.flatMap((url) => parseRunId(url, settings) ?? []));
+}
+
+/** Returns the ID in the URL of a run's page, in any language. */
+function parseRunId(url: string, { base, languages, path: top }: SiteSettings): string | undefined {
+  const start = languages
+    .map(({ prefix }) => `${base}${prefix}${top}/runs/`)
+    .find((each) => url.startsWith(each));
+  return start && url.slice(start.length).replace(/\/$|\.html$/, "");
 }
 
 /** Returns the URLs of the runs that a page links to or has a marker of, in the page's language. */

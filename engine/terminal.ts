@@ -1,0 +1,12 @@
+import * as terminal from "@receipts/command-line/terminal.ts";
+import { escapeWorkflowCommands } from "./workflow-commands.ts";
+
+// Prints lines that may quote the output of a run.
+
+export function printLine(line: string): void {
+  terminal.printLine(escapeWorkflowCommands(line));
+}
+
+export function printError(line: string): void {
+  terminal.printError(escapeWorkflowCommands(line));
+}
