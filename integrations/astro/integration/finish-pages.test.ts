@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { addAttribute } from "astro/runtime/server/index.js";
 import { expect, onTestFinished, test } from "vitest";
 import { finishPages } from "./finish-pages.ts";
 
@@ -8,6 +9,7 @@ const title = '<h1 class="receipts-title">Rides</h1>';
 const placeholder =
   '<template data-receipts-shown-on="/b/receipts/runs/rides/">Shown on</template>';
 const figure = '<a href="/b/receipts/runs/rides/#total.json/all">7</a>';
+const inputMark = JSON.stringify({ kind: "lines", run: "rides/all", input: "a.py" });
 
 /** Finishes a site with these pages. */
 function finishSite(pages: Readonly<Record<string, string>>) {
@@ -78,6 +80,11 @@ test.each([
     "a figure, but hidden from search engines",
     `<meta content="noindex" name="robots">${figure}`,
     ["rides"],
+  ],
+  [
+    "a listing of an input",
+    `<code${addAttribute(inputMark, "data-receipts-mark")}>`,
+    ["rides/all"],
   ],
   ["the content of the run's page", placeholder, ["rides"]],
   ["a link in its navigation", `<nav>${figure}</nav>`, []],

@@ -8,6 +8,8 @@ type SiteSettings = Pick<Settings, "base" | "pageSuffix" | "path" | "languages">
 
 const placeholderPattern = /<template data-receipts-shown-on="([^"]*)">([^<]*)<\/template>/g;
 const ownTitlePattern = /<h1 class="receipts-title">([^<]*)<\/h1>/;
+/** The run in a mark. A listing of an input has one, but no link to the run. */
+const markedRunPattern = / data-receipts-mark="[^"]*?(&#34;|&quot;)run\1:\1([a-z0-9/-]+)/g;
 const unlistedPattern = /<meta\b(?=[^>]*name="robots")[^>]*noindex/;
 
 /**
@@ -20,6 +22,7 @@ export function finishPages(directory: string, settings: SiteSettings): Readonly
     .map((entry) => path.relative(directory, path.join(entry.parentPath, entry.name)));
   const generated: string[] = [];
   const shownUrls: string[] = [];
+  const markedIds = new Set<string>();
   const linksByRunUrl = new Map<string, Set<string>>();
   for (const name of names.sort()) {
     const file = path.join(directory, name);
@@ -34,6 +37,7 @@ export function finishPages(directory: string, settings: SiteSettings): Readonly
     }
     const urls = listRunUrls(name, html.replaceAll(/<nav\b.*?<\/nav>/gs, ""), settings);
     shownUrls.push(...new Set(urls));
+    for (const [, , id = ""] of html.matchAll(markedRunPattern)) markedIds.add(id);
     if (unlistedPattern.test(html)) continue;
     const link = renderLink(pageUrl, html);
     for (const url of urls)
@@ -47,7 +51,7 @@ export function finishPages(directory: string, settings: SiteSettings): Readonly
     const html = removeRepeatedTitle(readFileSync(file, "utf8"));
     writeFileSync(file, html.replaceAll(placeholderPattern, renderList));
   }
-  return new Set(shownUrls.flatMap((url) => parseRunId(url, settings) ?? []));
+  return new Set([...markedIds, ...shownUrls.flatMap((url) => parseRunId(url, settings) ?? [])]);
 }
 
 /** Returns the ID in the URL of a run's page, in any language. */
