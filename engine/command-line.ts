@@ -29,9 +29,9 @@ const init = command({
   description: "create a project in the current directory",
   examples: ["", "--site"],
   details: `
-With --site, an empty directory gets a small Astro site. In an existing project,
-the command prints the lines to add. It installs nothing, and adds no second
-Pages workflow.`,
+With --site, an empty directory gets a small Astro blog, whose example is run
+and accepted. In an existing project, the command prints the lines to add. It
+installs nothing, and adds no second Pages workflow.`,
   flags: {
     site: {
       description: "also set up a site, its deploy to GitHub Pages and a pull request check",

@@ -33,7 +33,7 @@ import { formatExplanation, formatFindings, formatProgressLine } from "../runs/r
 import type { RerunResult } from "../runs/report/rerun-result.ts";
 import { rerunAll } from "../runs/rerun-all.ts";
 
-const pagePath = `${reportsDirectory}/accepted.html`;
+const getPagePath = () => `${reportsDirectory}/accepted.html`;
 
 type Options = {
   readonly provider: RunProvider;
@@ -133,7 +133,7 @@ async function acceptRuns(
   );
   for (const run of previewed) printLine(formatPreviewNote(run));
   if (previewOnly) {
-    printLine(`\nNothing was accepted. See ${pagePath} for the changes.`);
+    printLine(`\nNothing was accepted. See ${getPagePath()} for the changes.`);
     return reportRejected(rejected);
   }
   const changed = comparisons.filter(
@@ -154,7 +154,7 @@ async function acceptRuns(
   for (const message of [...stale, ...warnings]) printLine(message);
 
   printLine(
-    `\n${changes.length} of ${rerun.comparisons.length} results accepted. Review the changes in ${pagePath}, or with: git diff ${manifestPath} ${acceptedDirectory}`,
+    `\n${changes.length} of ${rerun.comparisons.length} results accepted. Review the changes in ${getPagePath()}, or with: git diff ${manifestPath} ${acceptedDirectory}`,
   );
   const saved = after.runs.filter(({ id }) => executions.has(id));
   if (saved.length > 0) printLine(formatFilesToCommit(saved, after.runs));

@@ -1,13 +1,15 @@
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { CannotRunError } from "@receipts/command-line/context.ts";
-import { printLine } from "@receipts/command-line/terminal.ts";
-import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
+import { printError, printLine } from "@receipts/command-line/terminal.ts";
+import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { writeIgnoreRules } from "../accept/ignored-files.ts";
+import { recordAgain } from "../accept/record-again.ts";
 import { disableLineEndingConversion } from "../add/git-attributes.ts";
 import {
   addRunInstructions,
   describeDeploy,
+  describeOldNode,
   describeProjectSteps,
   describeStarterSteps,
 } from "../init/instructions.ts";
@@ -16,6 +18,9 @@ import { readSiteProject } from "../init/site-project.ts";
 import { isEmptyProject, planStarterSite } from "../init/starter-site.ts";
 import { planWorkflows } from "../init/workflows.ts";
 import { manifestPath, openProject, root, workDirectory } from "../project.ts";
+import { loadProjectProvider } from "../runs/programs/provider.ts";
+import { UnusableFileError } from "../unusable-file.ts";
+import { accept } from "./accept.ts";
 
 const siteHint = "To deploy a site with your results to GitHub Pages, run `receipts init --site`.";
 
@@ -47,10 +52,37 @@ export async function initSite(): Promise<number> {
   if (existingPages) lines.add(`kept     ${existingPages.file} (already deploys to GitHub Pages)`);
   if (existingCheck) lines.add(`kept     ${existingCheck.file} (already checks pull requests)`);
 
+  printLine([...lines].join("\n"));
+
   openProject(project.directory);
+  const status = isEmpty ? await acceptExample(project.runs) : 0;
   const steps = isEmpty ? describeStarterSteps(project) : describeProjectSteps(project);
-  printLine([[...lines].join("\n"), ...steps, ...describeDeploy(project, workflows)].join("\n\n"));
-  return 0;
+  const warnings = isEmpty ? describeOldNode(process.versions.node) : [];
+  printLine(`\n${[...steps, ...describeDeploy(project, workflows), ...warnings].join("\n\n")}`);
+  return status;
+}
+
+/** Executes and accepts the starter's runs, so that its timing is this machine's. Returns the exit code. */
+async function acceptExample(runs: readonly Run[]): Promise<number> {
+  const ids = runs.map(({ id }) => id);
+  const timings = runs.filter(({ recorded }) => recorded);
+  printLine("");
+  let status = 2;
+  try {
+    const provider = await loadProjectProvider();
+    await recordAgain(timings, runs, provider);
+    status = await accept(ids, { provider, previewOnly: false });
+  } catch (error) {
+    if (!(error instanceof CannotRunError || error instanceof UnusableFileError)) throw error;
+    printError(error.message);
+  }
+  if (status !== 0) {
+    const named = timings.map(({ id }) => id).join(" ");
+    printError(
+      `init: the site was written, but its example has no results. Fix the error above, then run: receipts accept ${named} --record && receipts accept`,
+    );
+  }
+  return status;
 }
 
 /** Writes an empty manifest, a work directory, and rules for git. Returns the lines to print. */

@@ -1,6 +1,6 @@
 import fs from "node:fs";
 import path from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { runReceipts } from "../command-line.testing.ts";
 import { root } from "../project.ts";
 import { newProject, read } from "../runs/discovery/project.testing.ts";
@@ -38,10 +38,11 @@ test("plain init mentions --site, which then adds the starter site, and changes 
   expect((await runReceipts(root, ["init"])).output).toContain("receipts init --site");
   expect(fs.existsSync(".github")).toBe(false);
   const output = await initSite();
-  expect(output).toMatch(/makes the site public.*gravity\.py\n {2}swings\.csv/s);
+  expect(output).toMatch(/makes the site public.*primes\/count\.mjs\n {2}primes\/sieve\.mjs/s);
   expect(output).toMatch(/npm install \.\/receipts-[\d.]+tgz \.\/receipts-astro-[\d.]+tgz/);
   expect(read("package.json")).not.toContain("receipts");
-  expect(read("deploy-manifest.json")).toContain("pendulum/gravity");
+  expect(JSON.parse(read("accepted/primes/count/primes.json")).total).toBe(78_498);
+  expect(JSON.parse(read("accepted/primes/time/time.json")).ms).toBeGreaterThan(0);
   const files = readAllFiles();
   expect(files).toMatchObject({
     "README.md": "Mine",
@@ -49,6 +50,14 @@ test("plain init mentions --site, which then adds the starter site, and changes 
   });
   expect(await initSite()).not.toMatch(/created|updated|Add /);
   expect(readAllFiles()).toEqual(files);
+});
+
+test("on a Node that Astro refuses, the starter's instructions end with a warning", async () => {
+  newDirectory({});
+  const versions = vi.spyOn(process, "versions", "get");
+  onTestFinished(() => versions.mockRestore());
+  versions.mockReturnValue({ ...process.versions, node: "22.9.0" });
+  expect(await initSite()).toMatch(/needs Node 22\.13 or newer, but this is 22\.9\.0\..*\n$/);
 });
 
 test("the starter site keeps the user's package settings, and gets a copy of an archive from outside", async () => {
@@ -147,7 +156,6 @@ test("a site in a subdirectory uses the manifest above it, and gets its workflow
 test.for([
   [check, "is in the way"],
   [".github", "is in the way"],
-  ["accepted/pendulum/gravity/summary.json", "is in the way"],
   ["package.json", "1:1"],
   ["deploy-manifest.json", "1:1"],
 ] as const)("an unusable %s is named, and nothing is written", async ([name, message]) => {

@@ -5,7 +5,6 @@ import { isWithin } from "../paths/globs.ts";
 import { findGitIgnored } from "../privacy/git-ignored.ts";
 import { formatFileLists } from "../privacy/notices.ts";
 import { root } from "../project.ts";
-import { findProgram } from "../runs/programs/program.ts";
 import { findArchive, getArchiveName, getDependencies, ownPackages } from "./package-file.ts";
 import { findPythonSetup } from "./python-setup.ts";
 import { endsWithAstroBuild, findAstroConfig, type SiteProject } from "./site-project.ts";
@@ -25,8 +24,7 @@ Accept its result with \`receipts accept\`. After that, \`receipts rerun\` fails
 
 /** Says how to see and audit the starter site. */
 export function describeStarterSteps(project: SiteProject): readonly string[] {
-  const { node } = process.versions;
-  const paragraphs = [
+  return [
     ...describeInstall(project),
     `Next, build and serve the site, and audit it from a second terminal:
 
@@ -34,15 +32,17 @@ export function describeStarterSteps(project: SiteProject): readonly string[] {
   npm run preview
   npx --no -- receipts audit http://localhost:4321/
 
-To edit it, run \`npm run dev\` and open src/pages/index.mdx.`,
+To write, run \`npm run dev\` and open src/posts/. The blog's title is in src/blog.js.
+The example's timing was recorded here, so the site names this machine's processor and system.`,
   ];
-  if (node.localeCompare(astroNode, "en", { numeric: true }) < 0)
-    paragraphs.push(
-      `warning: the site needs Node ${astroNode} or newer, but this is ${node}. Upgrade it first.`,
-    );
-  if (findProgram("python3") === undefined)
-    paragraphs.push("warning: the example is shown as not run until you install python3.");
-  return paragraphs;
+}
+
+/** Warns if the site cannot be built with a version of Node. */
+export function describeOldNode(version: string): readonly string[] {
+  if (version.localeCompare(astroNode, "en", { numeric: true }) >= 0) return [];
+  return [
+    `warning: the site needs Node ${astroNode} or newer, but this is ${version}. Upgrade Node before you run npm install.`,
+  ];
 }
 
 /** Says what to add to an existing project. */

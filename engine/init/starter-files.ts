@@ -2,16 +2,23 @@ import { readFileSync } from "node:fs";
 
 const names = [
   ".gitignore",
-  "accepted/pendulum/gravity/by-length.csv",
-  "accepted/pendulum/gravity/gravity.svg",
-  "accepted/pendulum/gravity/summary.json",
   "astro.config.mjs",
   "deploy-manifest.json",
-  "gravity.py",
   "package.json",
+  "primes/count.mjs",
+  "primes/sieve.mjs",
+  "primes/spiral.mjs",
+  "primes/time.mjs",
+  "src/blog.js",
+  "src/components/dateline.astro",
+  "src/content.config.js",
   "src/layouts/page.astro",
-  "src/pages/index.mdx",
-  "swings.csv",
+  "src/pages/feed.xml.js",
+  "src/pages/index.astro",
+  "src/pages/posts/[...id].astro",
+  "src/posts/next-post.mdx",
+  "src/posts/primes.mdx",
+  "src/styles/blog.css",
 ];
 
 /**
@@ -19,7 +26,7 @@ const names = [
  * contains them, because npm does not install a file named `.gitignore`.
  */
 export function readStarterFiles(): Readonly<Record<string, string>> {
-  const directory = `${import.meta.dirname}/../../examples/astro`;
+  const directory = `${import.meta.dirname}/../../examples/blog`;
   return Object.fromEntries(
     names.map((name) => [name, readFileSync(`${directory}/${name}`, "utf8")]),
   );

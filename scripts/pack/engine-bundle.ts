@@ -14,7 +14,7 @@ const assets = [
   "runs/execution/sandbox/shuffle-listings.mjs",
 ];
 
-/** Embeds the site that `receipts init --site` writes, which the engine's source reads from `examples/astro/`. */
+/** Embeds the site that `receipts init --site` writes, which the engine's source reads from `examples/blog/`. */
 const starterSite: Plugin = {
   name: "starter-site",
   setup: ({ onLoad }) => {

@@ -38,6 +38,11 @@ npx --no -- receipts add rides --reads rides.txt -- cat rides.txt
 npx --no -- receipts accept
 ${commit}`;
 
+/** Creates a project whose workflows have the steps for Python. They are only linted. */
+const createPythonProject = `git init --quiet python; cd python
+mkdir .venv; touch .venv/pyvenv.cfg requirements.txt
+../starter/node_modules/.bin/receipts init --site`;
+
 beforeAll(async () => {
   mkdirSync(starter);
   for (const name of ["receipts", "@receipts/astro"] as const) {
@@ -46,11 +51,12 @@ beforeAll(async () => {
   }
   await runScript(starter, commands.slice(0, -2).join("\n"));
   await runScript(scratch, createExistingSite);
+  await runScript(scratch, createPythonProject);
 });
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
 const listWorkflows = () =>
-  globSync([starter, existing].map((top) => `${top}/.github/workflows/*`));
+  globSync(["starter", "existing", "python"].map((top) => `${scratch}/${top}/.github/workflows/*`));
 
 test("the manual's five commands take an empty directory to a passing audit over HTTP", async () => {
   expect(commands).toHaveLength(5);
@@ -60,7 +66,7 @@ test("the manual's five commands take an empty directory to a passing audit over
 });
 
 test.skipIf(findActionlint() === undefined)("actionlint accepts the generated workflows", () => {
-  expect(listWorkflows()).toHaveLength(4);
+  expect(listWorkflows()).toHaveLength(6);
   expect(lintWorkflows(listWorkflows())).toEqual({ status: 0, output: "" });
 });
 
@@ -82,7 +88,8 @@ test("the starter's workflow deploys a fresh clone under a base path, with worki
   const browser = await openBrowser();
   onTestFinished(() => browser.close());
   const page = await browser.newPage();
-  for (const address of ["", "receipts/", "receipts/runs/pendulum/gravity/", "receipts/audit/"]) {
+  const generated = ["receipts/", "receipts/runs/primes/count/", "receipts/audit/"];
+  for (const address of ["", "posts/primes/", ...generated]) {
     await page.goto(new URL(address, host.url).href);
     for (const width of [390, 1280]) {
       await page.setViewportSize({ width, height: 800 });
@@ -98,10 +105,28 @@ test("the starter's workflow deploys a fresh clone under a base path, with worki
   expect(await page.locator("main").textContent()).toContain("https://owner.invalid/my-site/");
 });
 
+test("the starter's home page and feed list a new post first, and a draft is not built", async () => {
+  const post = `---\ntitle: "Rock & <roll>"\ndate: 2027-01-01\n---\n\nA post.`;
+  const build = "npm run build -- --site https://owner.invalid --base /my-site/";
+  await runScript(starter, `echo "$post" > src/posts/second.md; ${build}`, {
+    post,
+    TZ: "Etc/GMT+8",
+  });
+  const read = (name: string) => readFileSync(path.join(starter, "dist", name), "utf8");
+  const posts = ["/my-site/posts/second/", "/my-site/posts/primes/"];
+  expect(read("index.html").match(/\/my-site\/posts\/[^"]+/g)).toEqual(posts);
+  expect(read("index.html")).toContain("January 1, 2027");
+  expect(read("feed.xml").match(/(?<=https:\/\/owner\.invalid)\/my-site\/posts\/[^<]+/g)).toEqual(
+    posts,
+  );
+  expect(read("feed.xml")).toContain("<title>Rock &#38; &#60;roll&#62;</title>");
+  expect(globSync("*", { cwd: `${starter}/dist/posts` }).sort()).toEqual(["primes", "second"]);
+});
+
 test("the deployed starter equals a rebuild elsewhere, which exposes forgeries with matching digests", async () => {
   const host = await startHost();
   const addAssets = `mkdir -p public; echo 'let total = 5;' > public/total.js; echo '<svg width="5"/>' > public/bar.svg
-printf '\\nAll 5 trials agree.\\n' >> src/pages/index.mdx`;
+printf '\\nAll 5 trials agree.\\n' >> src/posts/primes.mdx`;
   await runScript(starter, `${addAssets}; git init --quiet; ${commit}`);
   await runWorkflow(starter, "receipts-pages.yml", host);
   const execution = readFileSync(path.join(host.served, "receipts/execution.json"), "utf8");
@@ -117,8 +142,8 @@ npm run build -- --site "$address" --base "$basePath"`;
   expect(await audit("--against dist")).not.toMatch(/^exit \d$/m);
 
   const forgeries: readonly Forgery[] = [
-    ["word", "index.html", "trials agree", "trials differ"],
-    ["number", "index.html", "All 5 trials", "All 8 trials"],
+    ["word", "posts/primes/index.html", "trials agree", "trials differ"],
+    ["number", "posts/primes/index.html", "All 5 trials", "All 8 trials"],
     ["script", "total.js", "5", "8"],
     ["picture", "bar.svg", "5", "8"],
   ];
@@ -133,7 +158,7 @@ npm run build -- --site "$address" --base "$basePath"`;
 test("the starter's pull request check passes in a fresh clone", async () => {
   await runScript(starter, `git init --quiet; ${commit}`);
   expect(await runWorkflow(starter, "receipts-check.yml", await startHost())).toContain(
-    "1 run, 1 good",
+    "2 runs, 1 good, 1 recorded",
   );
 });
 

@@ -1,0 +1,20 @@
+import { getCollection } from "astro:content";
+
+export const blog = {
+  title: "Working notes",
+  description: "Small experiments, each with the commands behind its numbers.",
+  language: "en",
+};
+
+/** GitHub Pages serves a site below the name of its repository, so every link starts with this path. */
+export const base = import.meta.env.BASE_URL.replace(/\/?$/, "/");
+
+/** Lists the posts, newest first. Only `npm run dev` includes drafts. */
+export async function listPosts() {
+  const posts = await getCollection("posts", ({ data }) => import.meta.env.DEV || !data.draft);
+  return posts.sort((a, b) => b.data.date - a.data.date || (a.id < b.id ? -1 : 1));
+}
+
+export function getPostPath({ id }) {
+  return `${base}posts/${id}/`;
+}
