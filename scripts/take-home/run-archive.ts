@@ -1,4 +1,3 @@
-import { formatCommandLines } from "@receipts/astro/reading/command.ts";
 import { mayStartProcesses } from "@receipts/formats/engine/child-processes.ts";
 import {
   encodeManifest,
@@ -9,6 +8,7 @@ import {
 import { getArchivePath, listArchivePackages } from "@receipts/formats/site/downloads.ts";
 import { getNpmRequirements, needsPostgres } from "@receipts/formats/site/run-requirements.ts";
 import { listMachineTools } from "@receipts/formats/site/run-tools.ts";
+import { formatCommandLines } from "@receipts/formats/text/command-lines.ts";
 import { build } from "esbuild";
 import {
   getContentBytes,

@@ -25,6 +25,8 @@ const excludedClasses = new Set([
   "visually-hidden",
   "numbered",
   "transcript",
+  "receipts-listing",
+  "receipts-legend",
   "untranslated",
 ]);
 /** Elements that can be part of a word. Every other element is separated from its neighbours by a space. */

@@ -1,7 +1,6 @@
-import { Figure, Picture, Table } from "@receipts/astro/components";
+import { Chart, Figure, Picture, Table } from "@receipts/astro/components";
 import Attempt from "./attempt.astro";
 import BalanceTable from "./balance-table.astro";
-import BenchmarkChart from "./benchmark-chart.astro";
 import Command from "./command.astro";
 import Correction from "./correction.astro";
 import EscrowBands from "./escrow-bands.astro";
@@ -45,7 +44,7 @@ import WriteRounds from "./write-rounds.astro";
 export const mdxComponents = {
   Attempt,
   BalanceTable,
-  BenchmarkChart,
+  Chart,
   Command,
   Correction,
   EscrowBands,

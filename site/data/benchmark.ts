@@ -1,10 +1,10 @@
-import { failBuild } from "@receipts/astro/reading/fail-build.ts";
 import {
   type BenchmarkReport,
   type BenchmarkSubject,
   decodeBenchmark,
 } from "@receipts/formats/site/benchmark.ts";
 import { fileLink } from "../i18n/links.ts";
+import { failBuild } from "./fail-build.ts";
 import { readRepositoryFile } from "./repository.ts";
 
 /** The published results, which a maintainer produces with `npm run bench` and checks in. */

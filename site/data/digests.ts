@@ -1,8 +1,8 @@
 import { isUtf8 } from "node:buffer";
 import { hash } from "node:crypto";
 import { posix } from "node:path";
-import { failBuild } from "@receipts/astro/reading/fail-build.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { failBuild } from "./fail-build.ts";
 import { memoize } from "./memoize.ts";
 import { readArtifactBytes } from "./outputs.ts";
 import { loadRepositoryFile } from "./repository.ts";

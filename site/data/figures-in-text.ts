@@ -1,9 +1,9 @@
 import { loadFigure } from "@receipts/astro/context/figure.ts";
 import { getLanguageContext } from "@receipts/astro/context/page.ts";
-import { failBuild } from "@receipts/astro/reading/fail-build.ts";
 import type { Language } from "@receipts/formats/site/languages.ts";
 import { spellNumber } from "../i18n/format.ts";
 import type { Attributes } from "../markup/markup.ts";
+import { failBuild } from "./fail-build.ts";
 import { getRuns } from "./runs.ts";
 
 type FigureContext = { readonly language: Language; readonly where: string };

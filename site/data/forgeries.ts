@@ -1,7 +1,7 @@
-import { failBuild } from "@receipts/astro/reading/fail-build.ts";
 import type { Attributes } from "../markup/markup.ts";
 import { getMemberName } from "../views/ledger-text.ts";
 import { formatSignedYen } from "../views/yen.ts";
+import { failBuild } from "./fail-build.ts";
 import { findGroup, loadSnapshot } from "./ledger.ts";
 import { createNumberMarker } from "./mark-numbers.ts";
 import { readArtifactText } from "./outputs.ts";

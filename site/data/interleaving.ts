@@ -1,4 +1,3 @@
-import { failBuild } from "@receipts/astro/reading/fail-build.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import {
   type ExecutedSchedules,
@@ -9,6 +8,7 @@ import {
   interleavingSchema,
 } from "@receipts/formats/solver/interleaving.ts";
 import { parseScenarioDatabase, type ScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
+import { failBuild } from "./fail-build.ts";
 import { loadDocument } from "./outputs.ts";
 import { readRepositoryFile } from "./repository.ts";
 import { getRun, getRuns } from "./runs.ts";

@@ -1,4 +1,3 @@
-import { failBuild } from "@receipts/astro/reading/fail-build.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { type AttemptsReport, attemptsSchema } from "@receipts/formats/ledger/attempts.ts";
 import { type RebuildReport, rebuildSchema } from "@receipts/formats/ledger/rebuild.ts";
@@ -10,6 +9,7 @@ import {
   type SnapshotJournal,
 } from "@receipts/formats/ledger/snapshot.ts";
 import { type Verification, verificationSchema } from "@receipts/formats/ledger/verification.ts";
+import { failBuild } from "./fail-build.ts";
 import { loadDocument } from "./outputs.ts";
 import { getRun } from "./runs.ts";
 

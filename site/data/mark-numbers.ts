@@ -1,10 +1,10 @@
 import { getOutputSchema } from "@receipts/astro/context/project.ts";
-import { failBuild } from "@receipts/astro/reading/fail-build.ts";
 import { escapePointerToken } from "@receipts/formats/json/json-pointer.ts";
 import { markAttribute, markInteger } from "receipts/results/marks.ts";
 import { parseJsonResult } from "receipts/results/result-value.ts";
 import { renderHtml } from "../markup/html.ts";
 import { type Attributes, element, type Markup } from "../markup/markup.ts";
+import { failBuild } from "./fail-build.ts";
 import { readArtifactBytes } from "./outputs.ts";
 import { getRun } from "./runs.ts";
 

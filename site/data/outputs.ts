@@ -1,7 +1,7 @@
 import { getOutputSchema } from "@receipts/astro/context/project.ts";
-import { failBuild } from "@receipts/astro/reading/fail-build.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import * as z from "zod/v4/core";
+import { failBuild } from "./fail-build.ts";
 import { memoize } from "./memoize.ts";
 import { loadRepositoryFile } from "./repository.ts";
 

@@ -1,4 +1,3 @@
-import { failBuild } from "@receipts/astro/reading/fail-build.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Language } from "@receipts/formats/site/languages.ts";
 import { type Race, raceSchema } from "@receipts/formats/solver/race.ts";
@@ -6,6 +5,7 @@ import { artifactLink, runLink } from "../i18n/links.ts";
 import { listStatementTemplates } from "../views/race/parameters.ts";
 import type { RaceView } from "../views/race/race-view.ts";
 import { createRaceView } from "../views/race/site-race.ts";
+import { failBuild } from "./fail-build.ts";
 import { loadDocument } from "./outputs.ts";
 import { readRepositoryFile } from "./repository.ts";
 import { getRun } from "./runs.ts";

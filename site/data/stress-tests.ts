@@ -1,4 +1,3 @@
-import { failBuild } from "@receipts/astro/reading/fail-build.ts";
 import {
   decodeFaults,
   decodeFuzz,
@@ -9,6 +8,7 @@ import {
   type MutationCounts,
 } from "@receipts/formats/site/stress-tests.ts";
 import { computeDigest } from "./digests.ts";
+import { failBuild } from "./fail-build.ts";
 import { readRepositoryFile } from "./repository.ts";
 
 /** The result files in the repository. Each is written by a command and checked in. */

@@ -9,7 +9,7 @@ const messages = copyMessages[pageLanguage];
 const placeholderOrigin = "https://receipts.example/";
 
 for (const block of document.querySelectorAll("main pre:is([tabindex], .command):not(.numbered)")) {
-  if (isInWidget(block) || block.matches(".output > pre")) continue;
+  if (isInWidget(block) || block.matches(".output > pre, :has(> .receipts-numbers)")) continue;
   replacePlaceholderOrigin(block);
   const wrapper = element("div", block.matches(".wide") ? "copyable wide" : "copyable");
   block.replaceWith(wrapper);

@@ -1,4 +1,4 @@
-import { splitAtFlags } from "@receipts/astro/reading/command.ts";
+import { splitAtFlags } from "@receipts/formats/text/command-lines.ts";
 import type { TreeNode } from "./tree.ts";
 
 /**

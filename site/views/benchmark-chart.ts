@@ -9,8 +9,6 @@ import { renderInlineCode } from "./inline-code.ts";
 type RenderContext = {
   readonly language: Language;
   readonly messages: BenchmarkMessages;
-  /** The URL of the page with each result's details, if that is not the current page; null if there is none. */
-  readonly detailsUrl?: string | null;
 };
 
 /** `speedup` is how many times as fast as its baseline the program is. It is below one for a loss. */
@@ -39,10 +37,7 @@ export function renderBenchmarkChart(
   );
 }
 
-function renderRow(
-  { figure, speedup }: ChartRow,
-  { language, messages, detailsUrl = "" }: RenderContext,
-): Markup {
+function renderRow({ figure, speedup }: ChartRow, { language, messages }: RenderContext): Markup {
   const isWin = speedup >= 1;
   const length = 50 * Math.min(1, Math.abs(Math.log(speedup)) / extent);
   const bar = {
@@ -59,9 +54,7 @@ function renderRow(
     element(
       "span",
       {},
-      detailsUrl === null
-        ? element("span", { class: "name" }, title)
-        : element("a", { href: `${detailsUrl}#${getFigureAnchor(figure.id)}` }, title),
+      element("a", { href: `#${getFigureAnchor(figure.id)}` }, title),
       element("span", { class: "beside" }, messages.baselinePrefix, baseline),
     ),
     element(

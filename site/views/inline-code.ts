@@ -1,4 +1,4 @@
-import { splitAtFlags } from "@receipts/astro/reading/command.ts";
+import { splitAtFlags } from "@receipts/formats/text/command-lines.ts";
 import { element, type Markup } from "../markup/markup.ts";
 
 /** Renders the parts between backticks as code. */

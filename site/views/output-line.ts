@@ -1,10 +1,10 @@
+import { getAtPointer } from "@receipts/formats/json/json-pointer.ts";
 import {
   findSourceLine,
   getLinesAround,
   parseOutput,
   type SourceLine,
-} from "@receipts/astro/reading/source-line.ts";
-import { getAtPointer } from "@receipts/formats/json/json-pointer.ts";
+} from "@receipts/formats/json/source-line.ts";
 import { element, type Markup } from "../markup/markup.ts";
 
 /** The lines of a run's output that contain a number, split around the number. */

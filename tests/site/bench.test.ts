@@ -109,7 +109,9 @@ test("bench.json is published as checked in, and is excluded from the checksums 
   expect(readSiteFile("SHA256SUMS").toString()).not.toMatch(/ bench/);
   const manifest = decodeManifest(readSiteFile("deploy-manifest.json").toString());
   const inputNames = manifest.runs.flatMap((run) =>
-    run.recorded ? [] : run.materials.map(({ name }) => name),
+    run.recorded
+      ? []
+      : run.materials.filter(({ from }) => from === undefined).map(({ name }) => name),
   );
   expect(inputNames.filter((name) => name.startsWith("bench/"))).toEqual([]);
 });
@@ -123,10 +125,14 @@ test.for([
     const readPage = (page: string) => readSiteFile(`${language}/${page}/index.html`).toString();
     const badge = `<span class="mark recorded">${label}</span>`;
     expect(readPage("bench").split('<h2 id="yichus"')[0]).toContain(badge);
-    for (const part of [badge, origin])
-      expect(readPage("blog/admission-without-locks")).toContain(part);
+    const article = readPage("blog/admission-without-locks");
+    const [chart] = /<figure class="receipts-chart.*?<\/figure>/s.exec(article) ?? [];
+    expect(chart).toContain('class="receipts-recorded"');
+    expect(article).toContain(origin);
     expect(readPage("runs/admission/throughput")).toContain(`receipts-verdict recorded">${label}<`);
-    expect(readSiteFile("SHA256SUMS").toString()).not.toContain("archives/admission/throughput");
+    expect(readSiteFile("SHA256SUMS").toString()).not.toMatch(
+      /archives\/admission\/throughput[./]/,
+    );
   },
 );
 

@@ -246,7 +246,7 @@ describe("the documentation in a browser", () => {
   test("the copy button of a transcript copies the command without its output", async () => {
     const page = await openFreshTab();
     await page.goto(site.url("en/blog/admission-without-locks/"));
-    const transcript = page.locator(".transcript:visible").first();
+    const transcript = page.locator(".receipts-transcript:visible").first();
     await transcript.getByRole("button", { name: "Copy" }).press("Enter");
     await transcript.getByText("Copied").waitFor();
     const copied = await page.evaluate(() => navigator.clipboard.readText());

@@ -1,4 +1,5 @@
 import { settings } from "virtual:receipts/settings";
+import { findSourceLine } from "@receipts/formats/json/source-line.ts";
 import { type MarkAttributes, markFigure } from "receipts/results/marks.ts";
 import { getValueAnchor } from "../reading/anchor.ts";
 import { failBuild } from "../reading/fail-build.ts";
@@ -7,7 +8,6 @@ import { type FigureKind, getKindFormat } from "../reading/figure-kind.ts";
 import { memoizeByBytes } from "../reading/memoize.ts";
 import { getPreviewText, previewBytesMax } from "../reading/preview.ts";
 import { type LoadedFile, selectFigureOutput } from "../reading/results.ts";
-import { findSourceLine } from "../reading/source-line.ts";
 import { findSourceRow } from "../reading/table.ts";
 import type { PageContext } from "./page.ts";
 import { getRunById, readBytes } from "./project.ts";

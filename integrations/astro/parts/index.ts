@@ -2,8 +2,7 @@ import BuildRecord from "./build-record.astro";
 import CommandLines from "./command-lines.astro";
 import CommandText from "./command-text.astro";
 import Digest from "./digest.astro";
-import Input from "./input.astro";
 import Verdict from "./verdict.astro";
 
 // The parts that this repository's site also uses outside the public components.
-export { BuildRecord, CommandLines, CommandText, Digest, Input, Verdict };
+export { BuildRecord, CommandLines, CommandText, Digest, Verdict };

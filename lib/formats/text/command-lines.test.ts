@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { formatCommandLines } from "./command.ts";
+import { formatCommandLines } from "./command-lines.ts";
 
 const cases: readonly (readonly [readonly string[], string])[] = [
   [["yichus", "check"], "yichus check"],

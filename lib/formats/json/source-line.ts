@@ -1,5 +1,5 @@
-import { locateJsonPointer } from "@receipts/formats/json/json-location.ts";
-import { getAtPointer } from "@receipts/formats/json/json-pointer.ts";
+import { locateJsonPointer } from "./json-location.ts";
+import { getAtPointer } from "./json-pointer.ts";
 
 /** The lines of an output that contain a figure, split around it. */
 export type SourceLine = {
