@@ -41,6 +41,12 @@ test("a logarithmic axis refuses zero instead of dropping it", () => {
   );
 });
 
+test("a logarithmic axis has decimal labels that enclose the values", () => {
+  const svg = drawChart(parse("a,0.53 b,8.6"), { ...options, type: "line", yScale: "log" });
+  const labels = [...svg.matchAll(/>([\d.]+\w?)<\/text>/g)].map(([, label]) => label);
+  expect(labels).toEqual(["0.5", "1", "2", "5", "10"]);
+});
+
 test("bars start at zero, so their heights are proportional to the values", () => {
   const svg = drawChart(parse("a,50 b,100", "bar"), { ...options, type: "bar" });
   const [low = 0, high = 0] = [...svg.matchAll(/<rect[^>]* height="([\d.]+)"/g)].map(([, height]) =>

@@ -144,16 +144,32 @@ function getValueAxis(
   return { type: yScale, label: yLabel, labelArrow: "none", grid: true, nice: count, ...ticks };
 }
 
-/** A logarithmic axis gets Plot's own labels, which leave out crowded ticks. Integers get no fractional ticks. */
+/** Integers get no fractional ticks. */
 function getNumberTicks(
   values: readonly number[],
   scale: ChartScale,
   count: number,
 ): Plot.ScaleOptions {
-  if (scale === "log") return { ticks: count };
+  if (scale === "log") return getLogTicks(values, count);
   const span = Math.max(...values) - Math.min(...values);
   const ticks = values.every(Number.isInteger) ? Math.min(count, Math.max(span, 1)) : count;
   return { ticks, tickFormat: formatTick };
+}
+
+/** Plot would label 0.5 as "500m". These ticks are at 1, 2 and 5 if there is room, and otherwise at powers of ten. */
+function getLogTicks(values: readonly number[], count: number): Plot.ScaleOptions {
+  const [low, high] = [Math.min(...values), Math.max(...values)];
+  const first = Math.floor(Math.log10(low)) - 1;
+  const length = Math.ceil(Math.log10(high)) + 2 - first;
+  const digits = Math.log10(high / low) * 3 <= count ? [1, 2, 5] : [1];
+  const all = Array.from({ length }, (_, index) => first + index).flatMap((power) =>
+    digits.map((digit) => Number(`${digit}e${power}`)),
+  );
+  const start = all.findLastIndex((tick) => tick <= low);
+  const end = all.findIndex((tick) => tick >= high);
+  const step = Math.ceil((end - start) / (count + 2)) || 1;
+  const ticks = all.slice(start, end + 1).filter((_, index) => index % step === 0);
+  return { domain: [all[start], all[end]], nice: false, ticks, tickFormat: formatTick };
 }
 
 /** Four digits stay as they are, because they may be a year. */
