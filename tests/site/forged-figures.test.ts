@@ -3,8 +3,13 @@ import { audit, folderPlace } from "receipts/audit/standalone/index.ts";
 import { expect, test } from "vitest";
 import { dist, listContentPages, readSiteFile } from "../support/built-site.ts";
 
-/** Matches the text of a figure's link, whether or not it has a mark, and that of any other marked element. */
-const figurePattern = /(?:class="receipts-figure"|data-receipts-mark=)[^>]*>([^<]+)/g;
+/** Matches the text of a figure's link, whether or not it has a mark, and that of any other marked value. */
+const figurePattern =
+  /(?:class="receipts-figure"|data-receipts-mark=(?!"\{&quot;kind&quot;:&quot;(?:input|stream|command)\b))[^>]*>([^<]+)/g;
+
+/** Matches the start tag of a marked source, command or output. */
+const listingPattern =
+  /data-receipts-mark="\{&quot;kind&quot;:&quot;(?:input|stream|command)\b[^>]*>/g;
 
 const pages = ["en", "ja"].flatMap((language) =>
   ["blog/the-append-only-ledger", "demos/admission", "notes/how-admission-decides"].map(
@@ -21,7 +26,7 @@ test.each(pages)(
     // The digest is forged well enough to hide a change to other text.
     expect(await auditForged(page, html.replace("<h1", "<h2"))).toMatchObject({
       problems: [],
-      figures: figures.length,
+      figures: figures.length + [...html.matchAll(listingPattern)].length,
     });
     const forge = (text: string) =>
       text.replace(/[\da-z](?=[^\da-z]*$)/i, (last) => (last === "7" ? "8" : "7"));
@@ -33,6 +38,15 @@ test.each(pages)(
     expect(report.problems.filter(({ sentence }) => !sentence.includes(page))).toEqual([]);
   },
 );
+
+test("the audit reports each changed source and transcript of an article", async () => {
+  const page = "en/blog/the-append-only-ledger/index.html";
+  const html = readSiteFile(page).toString();
+  const count = [...html.matchAll(listingPattern)].length;
+  expect(count).toBeGreaterThan(4);
+  const { problems } = await auditForged(page, html.replaceAll(listingPattern, "$& 7"));
+  expect(problems.filter(({ sentence }) => sentence.includes("line 1 of"))).toHaveLength(count);
+});
 
 test.each(pages)("every amount in the tables and escrow charts of %s has a mark", (page) => {
   // A table's footer has totals that the page computes.

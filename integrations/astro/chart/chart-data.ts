@@ -30,10 +30,11 @@ const isoDate = /^\d{4}-\d\d(?:-\d\d(?:T[\d:.]+(?:Z|[+-]\d\d:\d\d))?)?$/;
 
 /** Converts the cells of the columns x, y and series, the heading first. Fails the build if they cannot be drawn. */
 export function parseChartData(
-  [[xName, yName] = [], ...cells]: readonly (readonly string[])[],
+  [heading = [], ...cells]: readonly (readonly string[])[],
   type: ChartType,
   usage?: string,
 ): ChartData {
+  const [xName, yName] = heading;
   if (cells.length > rowsMax)
     failBuild(
       usage,

@@ -14,3 +14,14 @@ declare module "virtual:receipts/theme" {
   export const Header: (props: object) => unknown;
   export const Footer: (props: object) => unknown;
 }
+
+/** Astro ships this component as source, which the compiler cannot read. */
+declare module "astro/components/Code.astro" {
+  const Code: (props: {
+    code: string;
+    lang: string | object;
+    theme: string;
+    transformers: readonly object[];
+  }) => unknown;
+  export default Code;
+}
