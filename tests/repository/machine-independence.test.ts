@@ -25,7 +25,7 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
     "crypto.getRandomValues(bytes)",
     // Used for the names of temporary cache files and directories, the ids of entries that a user appends (which no
     // run in the manifest does), the tag by which an admitter finds its statements on the server, and the ports and
-    // password of an application race.
+    // secrets of an application race.
     [
       "ledger/journal/random-bits.ts",
       "lib/disk/cache.ts",
@@ -33,6 +33,7 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
       "solver/admission/postgres/backends.ts",
       "race/front-ends/applications/ports.ts",
       "race/front-ends/proxy/listen.ts",
+      "race/front-ends/scan/adapters/forced-login.ts",
     ],
   ],
   [

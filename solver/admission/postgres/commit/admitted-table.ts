@@ -47,7 +47,7 @@ export function selectAdmitted(
   });
   const legs = `jsonb_array_elements(${parameter}::jsonb) as legs (leg)`;
   // A limit that drops no row tells the planner the size. Powers of two keep the prepared statements few.
-  const limit = 2 ** Math.ceil(Math.log2(Math.max(legCount, 1)));
+  const limit = 2 ** (32 - Math.clz32(Math.max(legCount, 1) - 1));
   const source =
     limit < assumedLegCount ? `(select leg from ${legs} limit ${limit}) as legs` : legs;
   return `select ${columns.join(", ")} from ${source}`;
