@@ -45,7 +45,7 @@ test.for<readonly [string, string, Case]>([
   ["a trigger with dynamic SQL", 'function "run"', { setup: onUpdate("execute 'select'") }],
   ["a later trigger on the history", 'function "run"', { later: trigger("after insert on history", spend) }],
   ["a default that writes", 'function "f"', { setup: `create function f() returns int language sql as '${spend} returning 1'; alter table history add n int default f()` }],
-  ["a foreign key's action", "foreign key", { setup: "create table levels (n int primary key); insert into levels values (0); alter table accounts add level int references levels on update cascade", sql: "level is null", writes: ["update levels set n = 0"] }],
+  ["a foreign key's action", 'foreign key "accounts_level_fkey"', { setup: "create table levels (n int primary key); insert into levels values (0); alter table accounts add level int references levels on update cascade", sql: "level is null", writes: ["update levels set n = 0"] }],
   ["an immutable function with a query", 'function "cap"', { setup: immutable("(select count(*) from history)"), sql: "cap(1) < 9" }],
   ["a function that gets a query later", 'function "cap"', { setup: immutable("n"), later: immutable("(select count(*) from history)").replace("create", "create or replace"), sql: "cap(spent) < 9" }],
 ])("with %s, the reason to decide one at a time is: %s", async ([, reason, { setup = "", later = "", sql = "spent < 9", writes = [history] }]) => {

@@ -1,7 +1,13 @@
 import type { AdmissionMode } from "../../decide/decide.ts";
 import type { WritesPer } from "../../rules/rules.ts";
 import { findBalanceWriteWarning } from "../inspect/balance-writes.ts";
-import { type Changes, findChanges, findSources, listWritten } from "../inspect/changes.ts";
+import {
+  type Changes,
+  findChanges,
+  findSources,
+  listWritten,
+  type Writer,
+} from "../inspect/changes.ts";
 import { findSerialCause, listReadColumns } from "../inspect/serial-cause.ts";
 import type { QuerySession } from "../session.ts";
 import { type AdmitterLocks, chooseReadLocks } from "../table/admitter-locks.ts";
@@ -11,7 +17,7 @@ import {
   readCatalogVersion,
 } from "../table/catalog-version.ts";
 import type { IdsTable } from "../table/ids-table.ts";
-import { findFilteredTables, findReads, inspectInTransaction } from "../table/reach.ts";
+import { findFilteredTables, findReads, inspectInTransaction, type Reads } from "../table/reach.ts";
 import type { BalanceTable } from "../table/table.ts";
 import type { TableModel } from "./model.ts";
 import { toEmbeddedInsert, type UserWrites } from "./user-writes.ts";
@@ -84,12 +90,14 @@ async function inspect(
     writes.map(({ text }) => text).join("\n"),
   );
   const writePlan = await chooseWritePlan(session, writes, { writesPer, mode, ownTables, changes });
-  const serialCause = findSerialCause({ ...table, oid }, reads, changes) ?? writePlan.serialCause;
   const hasCallback = userWrites?.callback !== undefined;
+  const serialCause =
+    findSerialCause({ ...table, oid }, reads, changes) ??
+    writePlan.serialCause ??
+    findCallbackCause(hasCallback, writePlan);
   const ruleTables = [...reads.relations, ...(listReadColumns(table).length > 0 ? [oid] : [])];
   const watchedTables = hasCallback ? await findSources(session, ruleTables) : [];
-  const readTables =
-    reads.opaque === undefined ? await findSources(session, reads.relations) : "all";
+  const readTables = await findReadTables(session, reads, writePlan);
   const { exclusive, shared } = chooseReadLocks(readTables, model.program.rules?.lock === "tables");
   const relations = [
     ...[reads, ...writes].flatMap((each) => each.relations),
@@ -107,9 +115,7 @@ async function inspect(
   const objects = { names, relations: [...new Set(relations)], functions, enums: resolved.enums };
   const [version] = await session(readCatalogVersion(objects));
   const takesTurns = serialCause !== undefined || watchedTables.length > 0 || writePlan.isRepeated;
-  const repeated = writes.filter(
-    (_, index) => writePlan.isRepeated && !writePlan.isBatchable[index],
-  );
+  const repeated = listRepeatedTables(writes, writePlan, changes);
   const hasWritingCode =
     hasCallback || changes.opaque !== undefined || changes.writers.length > writes.length;
   return {
@@ -120,10 +126,10 @@ async function inspect(
     watchedTables,
     locks: {
       // Writes may keep a total in every row. Two transactions would then compute it from stale rows, or deadlock.
-      exclusive: takesTurns ? [...exclusive, oid, ...listWritten(repeated)] : exclusive,
-      shared: [...shared, ...ownTables, ...listWritten(writes)],
+      exclusive: takesTurns ? [...exclusive, oid, ...repeated.changed] : exclusive,
+      shared: [...shared, ...ownTables, ...listWritten(changes.writers), ...repeated.read],
     },
-    changesOtherTables: hasWritingCode || changes.tables.some((each) => each.isThroughForeignKey),
+    changesOtherTables: hasWritingCode || changes.tables.some((each) => each.foreignKey !== null),
     blindInsert: writePlan.isRepeated ? undefined : findBlindInsert(writes, ownTables, changes),
     warnings: [
       ...writePlan.warnings,
@@ -133,6 +139,41 @@ async function inspect(
       ),
     ],
     catalog: { ...objects, version: version?.[0]?.[0] ?? "" },
+  };
+}
+
+/** Returns the tables that the rules read, or all tables if the rules or the writes for each operation reach unknown ones. */
+async function findReadTables(
+  session: QuerySession,
+  reads: Reads,
+  { isRepeated, isOpaque }: WritePlan,
+): Promise<readonly string[] | "all"> {
+  if (reads.opaque !== undefined || (isRepeated && isOpaque)) return "all";
+  return findSources(session, reads.relations);
+}
+
+/** An operation's deferred triggers follow its callback and precede the next operation's writes, which a shared callback cannot do. */
+function findCallbackCause(
+  hasCallback: boolean,
+  { isRepeated, hasDeferredTriggers }: WritePlan,
+): string | undefined {
+  return hasCallback && isRepeated && hasDeferredTriggers
+    ? "a deferred trigger or constraint may have to run after each operation's write callback"
+    : undefined;
+}
+
+/** Lists the oids of the tables that the writes for each operation can reach, also through functions, triggers and foreign keys. */
+function listRepeatedTables(
+  writes: readonly PlannedWrite[],
+  { isRepeated, isBatchable }: WritePlan,
+  { tables, writers, functions }: Changes,
+): Record<"changed" | "read", readonly string[]> {
+  if (!isRepeated) return { changed: [], read: [] };
+  const batched = new Set<Writer>(writes.filter((_, index) => isBatchable[index]));
+  const roots = listWritten(writers.filter((writer) => !batched.has(writer)));
+  return {
+    changed: tables.filter(({ root }) => roots.includes(root)).map(({ oid }) => oid),
+    read: [...writes, ...functions].flatMap(({ relations }) => relations),
   };
 }
 

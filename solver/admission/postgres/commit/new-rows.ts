@@ -7,12 +7,17 @@ import { findNewBalance, type RowSnapshot } from "./decide-rows.ts";
 import { TransactionConflict } from "./retry.ts";
 import type { CommitTarget } from "./target.ts";
 
-/** Inserts rows, and restarts the transaction if another one has just inserted one of them. */
-export function createRows(table: BalanceTable, rows: sql.NewRows): QueryRequest {
+/** Inserts rows. If one of them has just been inserted, calls `onCollision` and restarts the transaction. */
+export function createRows(
+  table: BalanceTable,
+  rows: sql.NewRows,
+  onCollision?: () => void,
+): QueryRequest {
   return {
     ...sql.createRows(table, rows),
     onRows: ([row]) => {
       if (Number(row?.[0]) === rows.keys.length) return;
+      onCollision?.();
       throw new TransactionConflict(
         `new rows of ${table.sql} collide with rows that this role cannot see, or a trigger alters them`,
       );

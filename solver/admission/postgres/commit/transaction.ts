@@ -23,7 +23,7 @@ export type BatchNeeds = {
   readonly keys: Set<string>;
   /** Set once an operation had to be undone. Until then, one that seems to fit pays for no subtransaction. */
   savepoints: boolean;
-  /** Set if the clock, the callback or another writer has changed a rule's value, a new row starts beyond a limit, or an update has matched a row twice. */
+  /** Set if the clock, the callback or another writer has changed a rule's value, a new row starts beyond a limit or comes from a write, or an update has matched a row twice. */
   serialCause: string | undefined;
   /** The operation whose update has dropped a match in an earlier attempt. It fails if that happens again. */
   recheckedId: string | undefined;

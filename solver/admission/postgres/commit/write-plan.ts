@@ -67,7 +67,7 @@ export async function chooseWritePlan(
 ): Promise<WritePlan> {
   const isolation =
     writes.length === 0
-      ? { isBatchable: [], observesBalances: false, hasDeferredTriggers: false }
+      ? { isBatchable: [], observesBalances: false, hasDeferredTriggers: false, isOpaque: false }
       : await findWriteIsolation(session, ownTables, writes, changes);
   const unproven = writes.filter((_, index) => !isolation.isBatchable[index]);
   const [hazard] = declared === undefined ? unproven.flatMap(describeHazard) : [];

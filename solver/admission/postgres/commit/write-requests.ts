@@ -64,7 +64,7 @@ export function listWriteRequests(
 
 /** Runs the statements for each operation, after its own changes if those are given. */
 function repeatStatements(
-  { target: { table }, dependencies: { writePlan } }: Transaction,
+  { target: { table }, dependencies: { writePlan }, needs }: Transaction,
   statements: readonly UserStatement[],
   { ids, operations }: OrderedWrites,
   writeSets: readonly WriteSet[] | undefined,
@@ -76,11 +76,17 @@ function repeatStatements(
     (legCount > 1 && statements.some(({ legCheck }) => legCheck !== undefined)) ||
     writeSets?.some(({ created }) => created.keys.length > 0);
   if (needsResults || !writePlan.repeatsOnServer) {
+    // The same batch would collide with its own row again.
+    const onCollision = () => {
+      needs.serialCause = "a write may have created the row of a later operation";
+    };
     return operations.flatMap((operation, index) => {
       const own = writeSets?.[index];
       return [
         ...(index > 0 && separator !== undefined ? [{ text: separator }] : []),
-        ...(own?.created.keys.length ? [createRows(table, own.created)] : []),
+        ...(own?.created.keys.length
+          ? [createRows(table, own.created, index > 0 ? onCollision : undefined)]
+          : []),
         ...(own === undefined ? [] : [changeRows(table, ids, own)]),
         ...statements.flatMap((statement) => bindStatement(statement, [operation])),
       ];

@@ -237,6 +237,21 @@ describe("a callback beside a limit from the row", () => {
     expect(sizes).toEqual([3, 1, 1, 1]);
   });
 
+  test.for([
+    [undefined, [63, 63, 63]],
+    [1, [61, 62, 63]],
+  ] as const)("with batchMax %s, reads the balances %j", async ([batchMax, balances]) => {
+    const db = await createDatabase(setup);
+    const write: WriteCallback = async (operations, client) => {
+      for (const _ of operations)
+        await client.query("insert into outbox select balance from accounts where account = 'bo'");
+    };
+    const sources = [createRulesFile({ limits: { floor: { atLeast: { sql: "floor" } } } })];
+    const { submit } = await db.open({ sources, write, batchMax });
+    await Promise.all(transfers.map((each) => submit(each)));
+    expect((await db.sql("select id::int from outbox order by 1")).flat()).toEqual(balances);
+  });
+
   test("runs for each operation without track_counts", async () => {
     const { sizes } = await run("floor", outbox, async (role) => {
       await admin.query(`alter role ${role} set track_counts = off`);

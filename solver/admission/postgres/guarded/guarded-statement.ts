@@ -5,6 +5,7 @@ import type { SqlStatement } from "../session.ts";
 import { formatTryLocks } from "../table/admitter-locks.ts";
 import {
   formatColumnVersions,
+  formatDefaultVersions,
   formatEnumVersions,
   formatFunctionVersions,
   operatorAndCastVersions,
@@ -63,7 +64,9 @@ function formatStamp(
   { catalog: { relations, functions, enums }, blindInsert = "" }: Dependencies,
 ): string {
   const triggers = "array(select xmin from pg_trigger where tgrelid = id and not tgisinternal)";
-  const relation = `concat(xmin, pg_table_is_visible(id), case when relhastriggers then ${triggers} end)`;
+  // Only an insert of the user's evaluates defaults.
+  const defaults = blindInsert === "" ? "" : `, ${formatDefaultVersions("id")}`;
+  const relation = `concat(xmin, pg_table_is_visible(id), case when relhastriggers then ${triggers} end${defaults})`;
   const parts = [
     "current_setting('transaction_isolation')",
     `array(select (select ${relation} from pg_class where oid = id) from (select unnest('{${relations.join()}}'::oid[])) as wanted (id))`,

@@ -16,10 +16,11 @@ type ChangedTable = {
   readonly name: string;
   /** The oid of the written table that leads here. */
   readonly root: string;
-  readonly isThroughForeignKey: boolean;
+  /** The name of the last foreign key on the way, if there is one. */
+  readonly foreignKey: string | null;
   /** Whether it is a view or a foreign table, or has a rewrite rule. */
   readonly isRedirected: boolean;
-  /** Its defaults, checks and policies. */
+  /** Its defaults, including those of its domains, and its checks and policies. */
   readonly expressions: string;
   /** The definitions of its triggers. */
   readonly calls: string | null;
@@ -91,10 +92,10 @@ select oid::text from sources`;
  * that takes a delete or a new primary key, which only the user's writes can make.
  */
 const edgesSql = `
-with recursive edges (cause, effect, is_key, is_direct) as (
-  select inhparent, inhrelid, false, true from pg_inherits
-  union all select inhrelid, inhparent, false, true from pg_inherits
-  union all select confrelid, conrelid, true, confupdtype in ('c', 'n', 'd') and not exists (
+with recursive edges (cause, effect, key_name, is_direct) as (
+  select inhparent, inhrelid, null::name, true from pg_inherits
+  union all select inhrelid, inhparent, null, true from pg_inherits
+  union all select confrelid, conrelid, conname, confupdtype in ('c', 'n', 'd') and not exists (
       select from pg_constraint p where p.conrelid = f.confrelid and p.contype = 'p' and p.conkey @> f.confkey)
     from pg_constraint f where confupdtype in ('c', 'n', 'd') or confdeltype in ('c', 'n', 'd'))`;
 
@@ -103,14 +104,15 @@ with recursive edges (cause, effect, is_key, is_direct) as (
  * for INSERT and UPDATE, and 3 those for BEFORE and ROW.
  */
 const changedTablesSql = `${edgesSql},
-changed (oid, root, cascades, is_through_key) as (
-  select id, id, id = any($2::oid[]), false from unnest($1::oid[]) as id
-  union select effect, root, cascades, is_through_key or is_key
+changed (oid, root, cascades, last_key) as (
+  select id, id, id = any($2::oid[]), null::name from unnest($1::oid[]) as id
+  union select effect, root, cascades, coalesce(key_name, last_key)
     from edges join changed on cause = oid where is_direct or cascades)
-select c.oid::text, c.oid::regclass::text as name, root::text, is_through_key as "isThroughForeignKey",
+select c.oid::text, c.oid::regclass::text as name, root::text, last_key as "foreignKey",
   r.relkind = 'f' or exists (select from pg_rewrite where ev_class = c.oid) as "isRedirected",
   fired.calls, concat_ws(' ',
     (select string_agg(pg_get_expr(adbin, adrelid), ' ') from pg_attrdef where adrelid = c.oid),
+    (select string_agg(pg_get_expr(typdefaultbin, 0), ' ') from pg_attribute join pg_type t on t.oid = atttypid where attrelid = c.oid),
     (select string_agg(pg_get_expr(conbin, conrelid), ' ') from pg_constraint where conrelid = c.oid),
     (select string_agg(concat_ws(' ', pg_get_expr(polqual, polrelid), pg_get_expr(polwithcheck, polrelid)), ' ')
       from pg_policy where polrelid = c.oid)) as expressions,
@@ -121,4 +123,4 @@ from changed c join pg_class r on r.oid = c.oid, lateral (
     'sql', prosrc || ' ' || substring(pg_get_triggerdef(t.oid) from 'EXECUTE FUNCTION [^(]*(.*)')) order by tgname) as triggers
   from pg_trigger t join pg_proc p on p.oid = tgfoid
   where tgrelid = c.oid and not tgisinternal and tgenabled <> 'D' and (cascades or tgtype & 20 <> 0)) as fired
-order by name`;
+order by name, last_key`;

@@ -62,13 +62,15 @@ function findColumnWriter(
   { tables, writers }: Changes,
 ): string | undefined {
   if (column === versionColumn) return "each operation";
-  const family = tables.filter((each) => each.root === oid && !each.isThroughForeignKey);
+  const family = tables.filter((each) => each.root === oid && each.foreignKey === null);
   const trigger = family
     .flatMap(({ triggers }) => triggers)
     .find(({ canEditRow, sql }) => canEditRow && (mentions(sql, column) || mayReplaceRow(sql)));
   if (trigger !== undefined) return `the trigger ${quoteIdentifier(trigger.name)}`;
   const ways = tables.filter((each) => each.oid === oid);
-  if (ways.some(({ isThroughForeignKey }) => isThroughForeignKey)) return "a foreign key's action";
+  const [foreignKey] = ways.flatMap((each) => each.foreignKey ?? []);
+  if (foreignKey !== undefined)
+    return `an action of the foreign key ${quoteIdentifier(foreignKey)}`;
   return writers.find(
     ({ sql, written }) =>
       ways.some(({ root }) => written.includes(root)) &&

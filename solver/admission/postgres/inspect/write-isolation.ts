@@ -12,6 +12,8 @@ export type WriteIsolation = {
   readonly observesBalances: boolean;
   /** Whether a trigger or a constraint may wait for the commit. */
   readonly hasDeferredTriggers: boolean;
+  /** Whether the writes can reach tables that the inspection cannot name. */
+  readonly isOpaque: boolean;
 };
 
 type InspectedWrite = Reach & Writer & { readonly isPlainInsert: boolean };
@@ -24,7 +26,7 @@ type RelationFacts = {
   readonly hasDeferredTrigger: boolean;
   /** The tables that a foreign key joins to it, in either direction. */
   readonly neighbors: readonly string[];
-  /** The names of the sequences of its identity columns and its defaults. */
+  /** The names of the sequences of its identity columns, its defaults and its domains' defaults. */
   readonly sequences: readonly string[];
 };
 
@@ -89,6 +91,7 @@ export async function findWriteIsolation(
   const written = listFamily(changes.writers.flatMap((each) => each.written)).map(({ oid }) => oid);
   return {
     isBatchable,
+    isOpaque,
     observesBalances:
       isOpaque ||
       balanceTables.some(({ oid }) => reached.includes(oid) || written.includes(oid)) ||
@@ -97,7 +100,7 @@ export async function findWriteIsolation(
   };
 }
 
-/** In `tgtype`, 4 is the bit for INSERT. An identity column's sequence depends on its table, and a default on its sequence. */
+/** In `tgtype`, 4 is the bit for INSERT. An identity column's sequence depends on its table, and a default or a domain on its sequence. */
 const factsSql = `
 select r.oid::text, relkind in ('v', 'f') or relrowsecurity as "isIndirect",
   exists (select from pg_trigger where tgrelid = r.oid and not tgisinternal and tgenabled <> 'D' and tgtype & 4 <> 0) as "hasInsertTrigger",
@@ -107,5 +110,7 @@ select r.oid::text, relkind in ('v', 'f') or relrowsecurity as "isIndirect",
   array(select relname from pg_class where relkind = 'S' and oid in (
     select objid from pg_depend where classid = 'pg_class'::regclass and refclassid = 'pg_class'::regclass and refobjid = r.oid
     union select refobjid from pg_attrdef d join pg_depend on classid = 'pg_attrdef'::regclass and objid = d.oid
-      where refclassid = 'pg_class'::regclass and adrelid = r.oid)) as sequences
+      where refclassid = 'pg_class'::regclass and adrelid = r.oid
+    union select refobjid from pg_attribute join pg_depend on classid = 'pg_type'::regclass and objid = atttypid
+      where refclassid = 'pg_class'::regclass and attrelid = r.oid)) as sequences
 from pg_class r where r.oid = any($1::oid[])`;

@@ -54,6 +54,12 @@ export function formatColumnVersions(oid: string): string {
   return `array(select xmin from pg_attribute where attrelid = ${oid}::oid and attnum > 0)`;
 }
 
+/** Returns SQL for a value that changes with the defaults of a relation's columns and of their domains. */
+export function formatDefaultVersions(oid: string): string {
+  return `array(select xmin from pg_attrdef where adrelid = ${oid}
+    union all select (select xmin from pg_type where oid = atttypid) from pg_attribute where attrelid = ${oid} and attnum > 0 and atttypid >= 16384)`;
+}
+
 /** Returns SQL for a value that changes with the definition of these functions, and with their overloads. */
 export function formatFunctionVersions(oids: string): string {
   const overloads = "array(select oid from pg_proc where proname = p.proname)";
@@ -80,6 +86,6 @@ select concat($1::regclass[]::oid[], ${formatColumnVersions("(select ($1::regcla
       case when relhasrules then array(select xmin from pg_rewrite where ev_class = id) end,
       case when relrowsecurity then array(select xmin from pg_policy where polrelid = id) end,
       case when relhassubclass then array(select inhrelid from pg_inherits where inhparent = id) end,
-      relforcerowsecurity, relispartition, array(select xmin from pg_attrdef where adrelid = id))
+      relforcerowsecurity, relispartition, ${formatDefaultVersions("id")})
     from pg_class where oid = id) from unnest((select $2::oid[])) as id),
   ${formatFunctionVersions("$3")}, ${formatEnumVersions("$4")}, ${operatorAndCastVersions})`;

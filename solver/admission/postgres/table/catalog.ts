@@ -19,7 +19,7 @@ export type CatalogColumn = {
   readonly modifier: number;
   readonly isEnum: boolean;
   readonly isGenerated: boolean;
-  /** Whether the column rejects NULL and has no default. */
+  /** Whether the column rejects NULL, and neither a default nor a trigger can fill it. */
   readonly isRequired: boolean;
   /** The expression of a generated column. */
   readonly generation: string | null;
@@ -33,7 +33,11 @@ export type CatalogColumn = {
 
 export type Privilege = "select" | "update" | "insert";
 
+/** In `tgtype`, 7 has the bits for ROW, BEFORE and INSERT. */
 const describeRelationSql = `
+with recursive family (oid) as (
+  select to_regclass($1)::oid
+  union select inhrelid from pg_inherits join family on inhparent = family.oid)
 select json_build_object(
   'schema', n.nspname, 'name', c.relname, 'isTable', c.relkind in ('r', 'p'),
   'comment', obj_description(c.oid, 'pg_class'),
@@ -42,7 +46,8 @@ select json_build_object(
       'name', a.attname, 'type', base.typname, 'cast', format_type(base.oid, -1),
       'modifier', greatest(a.atttypmod, t.typtypmod),
       'isGenerated', a.attgenerated <> '' or a.attidentity = 'a',
-      'isRequired', (a.attnotnull or t.typnotnull) and not a.atthasdef and a.attidentity = '' and t.typdefaultbin is null,
+      'isRequired', (a.attnotnull or t.typnotnull) and not a.atthasdef and a.attidentity = '' and t.typdefaultbin is null
+        and not exists (select from pg_trigger join family on tgrelid = family.oid where tgenabled in ('O', 'A') and tgtype & 7 = 7),
       'isEnum', base.typtype = 'e',
       'generation', (select pg_get_expr(adbin, adrelid) from pg_attrdef
         where adrelid = c.oid and adnum = a.attnum and a.attgenerated <> ''),

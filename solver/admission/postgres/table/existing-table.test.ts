@@ -56,7 +56,9 @@ describe("triggers and constraints", () => {
       alter table accounts add constraint cap check (balance < 999), add check (note <> '')`);
     expect((await db.admit(rent)).stderr).toContain('each operation: constraint "cap". ');
     await db.sql(afterSql);
-    expect((await db.admit(rent)).stderr).toContain('each operation: trigger "fee". ');
+    expect((await db.admit(rent)).stderr).toContain(
+      `may see a batch's net change, not each operation: trigger "fee". `,
+    );
     // Only the warning about its unchecked write is repeated.
     expect((await db.admit(rent)).stderr).toMatch(
       /^Warning: the function "fee" may change a balance.*\n$/,

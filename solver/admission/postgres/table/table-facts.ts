@@ -43,7 +43,7 @@ export async function readTableFacts(
   return JSON.parse(rows?.[0]?.[0] ?? "");
 }
 
-/** Lists the triggers, constraints and policies that see a batch's net change instead of each operation. */
+/** Lists the triggers, constraints and policies that may see a batch's net change instead of each operation. */
 export function listNetChangeObservers(facts: TableFacts): readonly string[] {
   const label = (kind: string, names: readonly string[]) =>
     names.map((name) => `${kind} ${quoteIdentifier(name)}`);
@@ -55,5 +55,5 @@ export function listNetChangeObservers(facts: TableFacts): readonly string[] {
 }
 
 export function formatNetChangeNotice({ sql }: BalanceTable, observers: readonly string[]): string {
-  return `Each row of ${sql} is written once per batch, so these see only a batch's net change, not each operation: ${observers.join(", ")}. Put limits in the rules, and history rows in "writes".`;
+  return `Each row of ${sql} may be written only once per batch, so these may see a batch's net change, not each operation: ${observers.join(", ")}. Put limits in the rules, and history rows in "writes".`;
 }

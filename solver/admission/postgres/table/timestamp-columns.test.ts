@@ -38,6 +38,20 @@ test("a timestamp column that has a default or allows NULL is left to the server
   ]);
 });
 
+// biome-ignore format: one case per line.
+test.for([
+  ["the table", "", "accounts"],
+  ["a partition", "partition by list (account); create table rest partition of accounts default", "rest"],
+])("a trigger on %s still fills a required timestamp", async ([, partitions, table]) => {
+  const db = await createDatabase(`
+    create table accounts (account text primary key, balance int not null, created_at timestamp not null) ${partitions};
+    create function fill() returns trigger language plpgsql as $$begin new.created_at = coalesce(new.created_at, '2001-02-03'); return new; end$$;
+    create trigger fill before insert on ${table} for each row execute function fill()`);
+  const { submit } = await db.open({ sources: [createRulesFile({ newKeys: 10 })] });
+  await submit(transfer("t", "ann", "bo", 1));
+  expect(await db.sql("select distinct created_at::text from accounts")).toEqual([["2001-02-03 00:00:00"]]);
+});
+
 test.for(["expires_at timestamptz", "created_at bigint"])(
   "no value is invented for the required column %s",
   async (column) => {
