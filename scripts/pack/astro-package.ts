@@ -10,6 +10,9 @@ import { createNpmPackage, type NpmPackage, readPackageJson } from "./npm-packag
 /** Matches the `.ts` extension of a relative import in an Astro file. */
 const relativeImportExtension = /(?<= from "\.{1,2}\/[^"]+)\.ts(?=";)/g;
 
+/** Matches the package name in an Astro file's import of `lib/formats/`, which is not installed in a user's site. */
+const formatsImport = /(?<= from ")@receipts\/formats(?=\/)/g;
+
 /**
  * Keeps two kinds of import external: the engine, which is installed beside the integration, and Vite's virtual
  * modules, which exist only in a site.
@@ -31,7 +34,10 @@ export async function buildAstroPackage(): Promise<NpmPackage> {
   const texts = new Map<string, string>();
   const modules = new Set(["index.ts"]);
   for (const page of pages) {
-    const text = await readFile(path.join(directory, page), "utf8");
+    const text = (await readFile(path.join(directory, page), "utf8")).replaceAll(
+      formatsImport,
+      "../formats",
+    );
     for (const [, module = ""] of text.matchAll(
       /^import (?!type)[^;]* from "(\.{1,2}\/[^"]+\.ts)";$/gm,
     )) {
@@ -41,8 +47,10 @@ export async function buildAstroPackage(): Promise<NpmPackage> {
   }
   const { outputFiles, metafile } = await build({
     absWorkingDir: inRoot(),
-    entryPoints: [...modules].sort().map((module) => path.join(directory, module)),
-    outbase: directory,
+    entryPoints: [...modules].sort().map((module) => ({
+      in: path.join(module.startsWith("formats/") ? inRoot("lib") : directory, module),
+      out: module.replace(/\.ts$/, ""),
+    })),
     outdir: directory,
     outExtension: { ".js": ".mjs" },
     chunkNames: "shared/[hash]",
