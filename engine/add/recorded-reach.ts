@@ -95,6 +95,7 @@ function listOutsidePaths(run: Run, { copy, runtime }: Observation, accesses: Ac
     ...findInstallations(directories, listHiddenDirectories()),
     ...[...copy.libraries, ...(run.dependencies ?? [])].map(getDependencyPath),
     ...Object.values(getNetworkVariables(run)),
+    process.env["NODE_COMPILE_CACHE"] ?? "",
   ]
     .filter((file) => path.isAbsolute(file) && existsSync(file))
     .flatMap((file) => [file, resolveRealPath(file)]);
