@@ -92,10 +92,12 @@ test("a URL fragment opens a schedule at a step and highlights the handler's lin
   const figure = page.locator("#schedule-interleaving-lost-update");
   const { status, currentRow } = getStepControls(figure);
   await expect.poll(() => status.textContent()).toContain("violates “no withdrawal is lost”");
-  expect(await page.locator(".line.now").textContent()).toContain("def withdraw(");
+  const line = Number(await page.locator(".receipts-numbers > .now").textContent());
+  expect(accountSource.split("\n")[line - 1]).toContain("def withdraw(");
   await figure.getByText("Previous").press("Enter");
   expect(await currentRow.getAttribute("data-step")).toBe("3");
   expect(await status.textContent()).toContain("writes balance = 80");
+  expect(await page.locator(".receipts-numbers > .now").count()).toBe(1);
 });
 
 const readSource = (path: string): string =>
