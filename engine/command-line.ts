@@ -301,6 +301,11 @@ A comparison with a rebuild is incomplete if a run was unavailable, or if files 
       valueName: "directory",
       description: "also compare every file with this directory, which you built from the sources",
     },
+    "allow-link": {
+      valueName: "address",
+      description: "with --against, accept a link to this address, which is not part of the site",
+      many: "repeated",
+    },
     manifest: {
       valueName: "sha256",
       description:
@@ -320,7 +325,14 @@ A comparison with a rebuild is incomplete if a run was unavailable, or if files 
 
 const audit = command({
   ...auditEntry,
-  flags: { ...auditEntry.flags, ...format },
+  flags: {
+    ...auditEntry.flags,
+    save: {
+      valueName: "directory",
+      description: "only in audit.mjs: node audit.mjs URL --save DIR",
+    },
+    ...format,
+  },
   run: async ({ place: copy, format: as, ...options }) =>
     (await import("./commands/audit.ts")).audit(copy, { ...options, json: as === "json" }),
 });

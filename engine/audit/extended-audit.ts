@@ -54,6 +54,8 @@ export type ExtendedAuditOptions = {
   readonly allowPartial?: boolean;
   /** A directory with the reviewer's build of the site, which the copy must match. */
   readonly against?: string | undefined;
+  /** Linked addresses at which the reviewer expects something that is not part of the site. */
+  readonly allowedLinks?: readonly string[];
   readonly digests: TrustedDigests;
   /** The required signer. If undefined, no signature is verified. */
   readonly signatures: SignatureOptions | undefined;
@@ -70,7 +72,9 @@ export async function runExtendedAudit(
   const rebuild = await openRebuild(options.against);
   const copy = rememberDigests(await openSite(start));
   const report = await auditCopy(copy, options);
-  return report.manifest === null ? report : compareWithRebuild(copy, rebuild, report);
+  return report.manifest === null
+    ? report
+    : compareWithRebuild(copy, rebuild, report, options.allowedLinks ?? []);
 }
 
 async function auditCopy(copy: PublishedCopy, options: ExtendedAuditOptions): Promise<AuditReport> {

@@ -12,6 +12,9 @@ export type AuditOptions = {
   readonly "allow-partial"?: boolean;
   /** A directory with the reviewer's build of the site, which the copy must match. */
   readonly against?: string | undefined;
+  readonly "allow-link"?: readonly string[];
+  /** Always refused, with the command that has this option. */
+  readonly save?: string | undefined;
   readonly manifest: string | undefined;
   readonly execution: string | undefined;
   readonly json: boolean;
@@ -34,6 +37,15 @@ export async function audit(location: string, options: AuditOptions): Promise<nu
       "--allow-partial needs --rerun. To check only the files, leave it out.",
     );
   }
+  if (options.save !== undefined) {
+    throw new CannotRunError(
+      "--save is an option of the site's own script. Run: node audit.mjs URL --save DIR",
+    );
+  }
+  const allowedLinks = options["allow-link"] ?? [];
+  if (allowedLinks.length > 0 && (options.against === undefined || !/^https?:/.test(location))) {
+    throw new CannotRunError("--allow-link needs a URL and --against. Otherwise, leave it out.");
+  }
   const digests = trustedDigests(options);
   if (typeof digests === "string") throw new CannotRunError(digests);
   if (wait !== undefined && !/^https?:/.test(location)) {
@@ -50,6 +62,7 @@ export async function audit(location: string, options: AuditOptions): Promise<nu
       rerun,
       allowPartial,
       against: options.against,
+      allowedLinks,
       digests,
       signatures,
       log: printError,

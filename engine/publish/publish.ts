@@ -62,6 +62,8 @@ export type ProjectFiles = {
    * audit rejects a file under `sources/` that is in `SHA256SUMS` but belongs to no run.
    */
   readonly formerFiles?: ReadonlyMap<string, Buffer>;
+  /** The files that describe one build, if it has them. A comparison with a rebuild leaves them out. */
+  readonly records?: readonly string[];
   /** The npm packages whose versions `execution.json` records. */
   readonly packages: readonly string[];
 };
@@ -135,6 +137,7 @@ export async function publish(
       checksummedBytes,
       checkedMarkers: true,
       ...(unserved.length > 0 && { unserved }),
+      ...(own.records && { records: [...own.records] }),
       ...splitFiles(listed, copyPath),
     }),
   );

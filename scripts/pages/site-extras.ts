@@ -36,6 +36,8 @@ export async function collectSiteExtras(
       ...formerDownloads,
     ]),
     formerFiles: new Map(await Promise.all(movedSourceFiles)),
+    // It depends on the publisher's browser, which a rebuild does not need.
+    records: ["evidence/accessibility.json"],
     packages: ["astro", "esbuild", "zod", "@electric-sql/pglite"],
   };
 }

@@ -23,13 +23,15 @@ export type BuildRecord = {
   readonly notRun: readonly string[];
   /** The files that `.assetsignore` excludes. */
   readonly unserved: ReadonlySet<unknown>;
+  /** The files that the project adds as records of one build. */
+  readonly records: readonly string[];
   readonly files: readonly { readonly name: string; readonly isRetained: boolean }[];
 };
 
 /** Reads the record of a build. The check of the files reports one that is missing or damaged. */
 export async function readBuildRecord(copy: PublishedCopy): Promise<BuildRecord> {
   const bytes = await copy.read(executionName).catch(() => undefined);
-  const { commit, settings, tools, site, notRun, files, unserved } = Object(
+  const { commit, settings, tools, site, notRun, files, unserved, records } = Object(
     bytes && parseObject(bytes),
   );
   const { sha, clean } = Object(commit);
@@ -52,6 +54,7 @@ export async function readBuildRecord(copy: PublishedCopy): Promise<BuildRecord>
     sitePath: toText(Object(site).path),
     notRun: toObjectList(notRun).flatMap(({ id }) => toText(id) ?? []),
     unserved: new Set([unserved].flat()),
+    records: [records].flat().flatMap((name) => toText(name) ?? []),
     files: [...listFiles(files, ""), ...listFiles(Object(site).files, "/")],
   };
 }
@@ -70,13 +73,21 @@ export function listCauses(published: BuildRecord, rebuilt: BuildRecord): string
 /** Returns a sentence for each build that could not execute some of its runs. */
 export function listUnavailable(
   published: BuildRecord,
-  rebuild: { readonly record: BuildRecord; readonly recordedRuns: ReadonlySet<string> },
+  rebuild: {
+    readonly record: BuildRecord;
+    readonly recordedRuns: ReadonlySet<string>;
+    readonly withheldRuns: ReadonlySet<string>;
+  },
 ): string[] {
-  const [theirs = [], ours = []] = [published, rebuild.record].map(({ notRun }) =>
+  const [theirs = [], skipped = []] = [published, rebuild.record].map(({ notRun }) =>
     notRun.filter((id) => !rebuild.recordedRuns.has(id)),
   );
+  const withheld = skipped.filter((id) => rebuild.withheldRuns.has(id));
+  const ours = skipped.filter((id) => !rebuild.withheldRuns.has(id));
   return [
     theirs.length > 0 && `The published build did not run ${formatNames(theirs)}.`,
+    withheld.length > 0 &&
+      `The rebuild did not run ${formatNames(withheld)}, whose inputs are withheld, and used the accepted outputs. Every file was still compared. Only someone who has those inputs can complete the audit.`,
     ours.length > 0 &&
       `The rebuild did not run ${formatNames(ours)}. Install the requirements that its ${executionName} names under "notRun", and build again.`,
   ].filter((sentence) => sentence !== false);

@@ -1,33 +1,34 @@
 import { createProblem } from "../published-copy.ts";
 import { errorPage, unknownAddress } from "../standalone/check-addresses.ts";
-import { attestations } from "../standalone/check-files.ts";
 import { readEach, readOrReport } from "../standalone/copy.ts";
 import { isHtml } from "../standalone/find-figures.ts";
-import { getAttribute, tokenizeHtml } from "../standalone/html.ts";
-import type { Problem } from "../standalone/index.ts";
+import type { AuditReport, Problem } from "../standalone/index.ts";
+import { formatNames } from "../standalone/names.ts";
 import { toAuditedName } from "../standalone/site.ts";
 import type { AddressResponse, DigestedCopy } from "./digested-copy.ts";
-import { buildRecords, type Rebuild, toPath } from "./rebuild.ts";
+import { type Link, listLinks } from "./links.ts";
+import { isBuildRecord, type Rebuild, toPath } from "./rebuild.ts";
 
 type Host = {
   /** The digests of the rebuild's files, by their path from the top. */
   readonly files: ReadonlyMap<string, string>;
   readonly digests: ReadonlySet<string>;
-  readonly links: ReadonlySet<string>;
-  /** The digest of the page that the host serves at an unknown address, if it serves one. */
-  readonly fallback: string | undefined;
+  /** The answer at an address that does not exist. */
+  readonly unknown: AddressResponse | undefined;
   /** Reports an error, and then returns undefined. */
-  readonly read: (address: string) => Promise<AddressResponse | undefined>;
+  readonly read: (address: string, search?: string) => Promise<AddressResponse | undefined>;
 };
 
 /**
  * Requests the addresses that readers open: that of each page, such as `a/` for `a/index.html`, and each link within
- * the site. An intact file proves nothing if the host answers there with another page.
+ * the site. An intact file proves nothing if the host answers there with another page. `allowedLinks` are the addresses
+ * at which the reviewer expects something that is not part of the site.
  */
 export async function compareAddresses(
   copy: DigestedCopy,
   rebuild: Rebuild,
-  problems: Problem[],
+  allowedLinks: readonly string[],
+  { problems, notChecked }: Pick<AuditReport, "problems" | "notChecked">,
 ): Promise<void> {
   const { readAddress } = copy;
   if (readAddress === undefined) return;
@@ -36,52 +37,107 @@ export async function compareAddresses(
   const host: Host = {
     files,
     digests: new Set(files.values()),
-    links: await listLinks(copy.address, rebuild),
-    fallback: (await readAddress(unknownAddress).catch(() => undefined))?.digest,
-    read: (address) => readOrReport({ read: readAddress }, address, { problems }),
+    unknown: await readAddress(unknownAddress).catch(() => undefined),
+    read: (address, search = "") =>
+      readOrReport({ read: () => readAddress(address, search) }, address + search, { problems }),
   };
-  const pages = [...files.keys()].filter(
-    (file) => isHtml(file) && !errorPage.test(file) && !rebuild.record.unserved.has(toName(file)),
-  );
-  const addresses = new Set([
-    ...pages.map((file) => file.replace(/(?<=^|\/)index\.html$|\.html$/, "")),
-    ...host.links,
-  ]);
+  const links = await listLinks(copy.address, rebuild);
+  const linked = new Set(links.flatMap(({ address, search }) => (search ? [] : address)));
+  const unlinked = [...files.keys()]
+    .filter(
+      (file) => isHtml(file) && !errorPage.test(file) && !rebuild.record.unserved.has(toName(file)),
+    )
+    .map((file) => file.replace(/(?<=^|\/)index\.html$|\.html$/, ""))
+    .filter((address) => !linked.has(address));
+  const targets: Link[] = [
+    ...links,
+    ...[...new Set(unlinked)].map((address) => ({ address, search: "" })),
+  ];
   const reported = new Set(problems.map(({ name }) => name));
-  await readEach([...addresses], async (address) => {
-    const name = toName(address);
-    if (files.has(address) || buildRecords.includes(name) || attestations.test(name)) return;
-    if (listPagesAt(address, host).some((page) => reported.has(toName(page)))) return;
-    const problem = await compareAddress(address, host);
-    if (problem !== undefined) problems.push({ ...problem, name: toName(problem.name) });
+  const dead: string[] = [];
+  const allowed = new Set<string>();
+  await readEach(targets, async (link) => {
+    const { address, search } = link;
+    if (isBuildRecord(toName(address), rebuild)) {
+      // The report names the records that were found.
+      await copy.readDigest(toName(address)).catch(() => undefined);
+      return;
+    }
+    if (files.has(address) && search === "") return;
+    const pages = listPagesAt(address, host);
+    if (
+      (pages.length > 0 ? pages : listCandidates(address)).some((file) =>
+        reported.has(toName(file)),
+      )
+    )
+      return;
+    const found = await compareAddress(link, host);
+    if (found === undefined) return;
+    if (found === "dead") dead.push(`${address}${search} in ${link.page}`);
+    else if (found.kind === "extra" && allowedLinks.includes(address || "/"))
+      allowed.add(address || "/");
+    else problems.push({ ...found, name: toName(found.name) });
   });
+  const lists = [
+    ["Dead links to pages of the rebuild, at which the host returns HTTP 404", dead],
+    ["Addresses outside the rebuild that you allowed with --allow-link", [...allowed]],
+    [
+      "--allow-link had no effect on these addresses, which are not links to an extra file",
+      allowedLinks.filter((address) => !allowed.has(address)),
+    ],
+  ] as const;
+  for (const [subject, names] of lists) {
+    if (names.length > 0)
+      notChecked.push({ gap: "addresses", sentence: `${subject}: ${formatNames(names)}.` });
+  }
 }
 
-/** Returns the pages of the rebuild that a host may serve at an address. */
-function listPagesAt(address: string, { files }: Host): string[] {
+/** Returns the files that a host may serve at an address. */
+function listCandidates(address: string): string[] {
   const stem = address.replace(/\/$/, "");
-  const candidates = stem === "" ? ["index.html"] : [`${stem}/index.html`, `${stem}.html`];
-  return candidates.filter((file) => files.has(file));
+  return stem === "" ? ["index.html"] : [address, `${stem}/index.html`, `${stem}.html`];
 }
 
-async function compareAddress(address: string, host: Host): Promise<Problem | undefined> {
-  const response = await host.read(address);
+/** Returns those of the files that the rebuild has. */
+function listPagesAt(address: string, { files }: Host): string[] {
+  return files.has(address) ? [address] : listCandidates(address).filter((file) => files.has(file));
+}
+
+async function compareAddress(link: Link, host: Host): Promise<Problem | "dead" | undefined> {
+  const { address, search } = link;
+  const response = await host.read(address, search);
   if (response === undefined || isPageAt(address, response.digest, host)) return undefined;
   const { digest, obstacle } = response;
   const isForeign = digest !== undefined && !host.digests.has(digest);
   const [page] = listPagesAt(address, host);
-  const shown = address || "/";
+  const shown = (address || "/") + search;
   if (page === undefined) {
-    const message = `A page links to ${shown}, where the host serves a file that is not in the rebuild.`;
+    const message = `${link.page} links to ${shown}, where the host serves a file that is not in the rebuild. If you know that it is not part of this site, pass --allow-link ${JSON.stringify(address || "/")}.`;
     return isForeign ? createProblem("extra", address, message) : undefined;
   }
-  if (obstacle === undefined && (isForeign || digest !== host.fallback)) {
+  if (obstacle === undefined && (isForeign || digest !== host.unknown?.digest)) {
     const message = `The host serves another page than the rebuild's ${page} at ${shown}.`;
     return createProblem("changed", page, message);
   }
-  if (!isForeign && !(await isInUse(address, host))) return undefined;
+  if (!isForeign && !(await isInUse(link, host))) return undefined;
+  if (isDeadLink(address, page, response, host)) return "dead";
   const message = `${page} could not be compared at its address ${shown}, where the host ${obstacle ?? "serves its fallback page"}.`;
   return createProblem("could not check", page, message);
+}
+
+/**
+ * Returns whether HTTP 404 means that a link is misspelled for this host. Every host serves a file under its name, and
+ * `a/index.html` at `a/`. Many serve `a.html` at `a`, so the error page there must be the host's usual one.
+ */
+function isDeadLink(
+  address: string,
+  page: string,
+  { errorDigest }: AddressResponse,
+  host: Host,
+): boolean {
+  if (errorDigest === undefined || page === address || page === `${address}index.html`)
+    return false;
+  return page !== `${address}.html` || errorDigest === host.unknown?.errorDigest;
 }
 
 function isPageAt(address: string, digest: string | undefined, host: Host): boolean {
@@ -89,35 +145,8 @@ function isPageAt(address: string, digest: string | undefined, host: Host): bool
 }
 
 /** Returns whether readers need an address. A host need not serve `a` for `a.html`, or `a/` if it serves `a`. */
-async function isInUse(address: string, host: Host): Promise<boolean> {
-  if (address === "" || host.links.has(address)) return true;
+async function isInUse({ address, page }: Link, host: Host): Promise<boolean> {
+  if (address === "" || page !== undefined) return true;
   if (!address.endsWith("/")) return false;
   return !isPageAt(address, (await host.read(address.slice(0, -1)))?.digest, host);
-}
-
-/** Returns the targets of the rebuild's links within the site at `base`, as paths from its top. */
-async function listLinks(base: string, rebuild: Rebuild): Promise<ReadonlySet<string>> {
-  const top = new URL(base);
-  const origins = [top.origin, rebuild.record.facts.address];
-  const links = new Set<string>();
-  for (const name of [...rebuild.digests.keys()].filter(isHtml)) {
-    const page = new URL(`./${toPath(name, rebuild)}`, top);
-    for (const token of tokenizeHtml(new TextDecoder().decode(await rebuild.copy.read(name)))) {
-      if (token.kind !== "tag") continue;
-      const target = getAttribute(token, "href") ?? getAttribute(token, "src");
-      // A link within a page has the address at which the page was opened.
-      const url = target && !/^[#?]/.test(target) ? URL.parse(target, page.href) : null;
-      if (url !== null && origins.includes(url.origin) && url.pathname.startsWith(top.pathname))
-        links.add(decodePath(url.pathname.slice(top.pathname.length)));
-    }
-  }
-  return links;
-}
-
-function decodePath(path: string): string {
-  try {
-    return decodeURIComponent(path);
-  } catch {
-    return path;
-  }
 }

@@ -1,6 +1,8 @@
+import { execFile } from "node:child_process";
 import { once } from "node:events";
 import fs from "node:fs";
 import { createServer } from "node:http";
+import { promisify } from "node:util";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { runReceipts } from "../../command-line.testing.ts";
 import { publishInto, type Rerun, refresh } from "../../index.ts";
@@ -16,6 +18,7 @@ import {
 import { loadProjectProvider } from "../../runs/programs/provider.ts";
 import { runExtendedAudit } from "../extended-audit.ts";
 import { auditText, placeOf } from "../standalone/index.ts";
+import { type BuildRecord, listUnavailable } from "./build-record.ts";
 
 let rerun: Rerun;
 const prepare = shareProject(async () => {
@@ -39,9 +42,13 @@ const sources: Files = {
 };
 
 /** Publishes `rebuilt`, and `live` with some changes. Every digest in `live` agrees with its files. */
-async function publishBoth(changes: Files = {}, options: { path?: string } = {}): Promise<void> {
+async function publishBoth(
+  changes: Files = {},
+  options: { path?: string } = {},
+  shared: Files = {},
+): Promise<void> {
   await prepare();
-  const sites = { rebuilt: sources, live: { ...sources, ...changes } };
+  const sites = { rebuilt: { ...sources, ...shared }, live: { ...sources, ...shared, ...changes } };
   for (const [at, [directory, files]] of Object.entries(sites).entries()) {
     for (const [name, text] of Object.entries(files))
       if (text !== undefined) write(`${directory}/${name}`, text);
@@ -65,7 +72,7 @@ async function serve(overrides: Readonly<Record<string, string | number>> = {}):
     if (typeof override === "number") return response.writeHead(override).end("<p>Eight");
     if (override?.startsWith("/")) return response.writeHead(302, { location: override }).end();
     if (override !== undefined) return response.end(override);
-    const file = inRoot(`live${url.replace(/\/$/, "/index.html")}`);
+    const file = inRoot(`live${url.replace(/\?.*/, "").replace(/\/$/, "/index.html")}`);
     return fs.readFile(file, (error, bytes) =>
       error || /^\/(?:_headers|404\.html)$/.test(url)
         ? response.writeHead(404).end(read("live/404.html"))
@@ -77,12 +84,13 @@ async function serve(overrides: Readonly<Record<string, string | number>> = {}):
   return `http://127.0.0.1:${Object(server.address()).port}/`;
 }
 
-async function compare(location = inRoot("live")) {
+async function compare(location = inRoot("live"), allowedLinks: readonly string[] = []) {
   const report = await runExtendedAudit(await placeOf(location), {
     provider: await loadProjectProvider(),
     checks: [],
     rerun: false,
     against: inRoot("rebuilt"),
+    allowedLinks,
     digests: {},
     signatures: undefined,
     log: () => undefined,
@@ -104,8 +112,25 @@ describe.for([{}, { path: "receipts" }])("a site published with %j", (options) =
         /^clean: the site matches your rebuild\n {2}files +passed .*\n {2}reruns +not done .*\n {2}rebuild +passed /,
       );
       expect(text).toMatch(/records.*execution\.json.*ro-crate-metadata\.json/);
+      expect(text).not.toMatch(/accessibility|attestations\//);
       expect(status).toBe(0);
     }
+  });
+
+  test("passes after --save from a host that does not serve _headers", async () => {
+    await publishBoth({}, options, { "404.html": "" });
+    const program = inRoot("live", options.path ?? "", "audit.mjs");
+    const host = await serve({ "/404.html": "" });
+    await promisify(execFile)(process.execPath, [program, host, "--save", inRoot("saved")]);
+    expect(await compare(inRoot("saved"))).toMatchObject({
+      status: 0,
+      text: expect.stringContaining("_headers"),
+    });
+    fs.appendFileSync(inRoot("saved/receipts-download.txt"), "Eight");
+    expect((await compare(inRoot("saved"))).found).toEqual([
+      "missing _headers",
+      "extra receipts-download.txt",
+    ]);
   });
 
   test.for([
@@ -132,8 +157,12 @@ describe.for([{}, { path: "receipts" }])("a site published with %j", (options) =
 });
 
 test.for([
-  ["Five", "Eight", 'published "Eight of these eight The fee is 12 ", rebuilt "Five of these'],
-  ["12", "13", 'The fee is 13 cents.", rebuilt "'],
+  [
+    "Five",
+    "Eight",
+    'published "<h1>Eight of these eight</h1><p class=\\"", rebuilt "<h1>Five of these',
+  ],
+  ["12", "13", 'The fee is 13 cents.</p>", rebuilt "'],
   ['class="a"', "hidden", "<p hidden>"],
 ] as const)(
   "the report shows the text of a page in which %s became %s",
@@ -257,4 +286,145 @@ test.for([
     status: code,
     output: expect.stringContaining(message),
   });
+});
+
+test("a harmless first difference does not hide the others, and the rest are counted", async () => {
+  const page = (time: string, script: string, value: number) =>
+    `<p>Built at ${time} by the generator.</p>${script}${`<p>The value is <b id="v${value}">here</b>.`.repeat(12)}`;
+  await publishBoth(
+    { "a.html": page("10:31:07", "<script>steal()</script>", 8) },
+    {},
+    { "a.html": page("09:12:44", "", 5) },
+  );
+  const { text } = await compare();
+  expect(text).toMatch(/10:31:07.*steal\(\).*v8.*; and 4 more\./);
+  expect(text).toMatch(/rebuild +failed +1 file different, \d+ files identical/);
+  expect(text).toContain("TZ=UTC");
+});
+
+test.for(["evidence/accessibility.json", "attestations/a.sigstore.json"])(
+  "%s from the sources is compared, whatever the copy declares",
+  async (name) => {
+    await publishBoth({ [name]: "[8]" }, {}, { [name]: "[5]" });
+    editRecord("live", (record) => Object.assign(record, { records: [name] }));
+    const { found, text } = await compare();
+    expect(found).toEqual([`changed ${name}`]);
+    expect(text.match(/The records.*/)?.[0]).not.toContain(name);
+  },
+);
+
+test("only the rebuild can declare a further record", async () => {
+  const records = ["evidence/accessibility.json"];
+  await publishBoth({ "evidence/accessibility.json": "[8]" });
+  editRecord("live", (record) => Object.assign(record, { records }));
+  expect((await compare()).status).toBe(1);
+  editRecord("rebuilt", (record) => Object.assign(record, { records }));
+  expect(await compare()).toMatchObject({
+    status: 0,
+    text: expect.stringMatching(/records.*accessibility/),
+  });
+});
+
+test.for([
+  ['<img srcset="chart.png, a,b.svg 2x,c.svg 3x">', "/a,b.svg", "extra a,b.svg"],
+  ['<link imagesrcset="chart.png 1x,c.svg 3x">', "/c.svg", "extra c.svg"],
+  ['<video src="chart.png" poster="p.png">', "/p.png", "extra p.png"],
+  ['<object data="o.svg">', "/o.svg", "extra o.svg"],
+  ['<form action="find">', "/find", "extra find"],
+  ['<meta http-equiv="Refresh" content="0; URL=next">', "/next", "extra next"],
+  ['<base href="/post/"><a href="next">', "/post/next", "extra post/next"],
+  ['<a href="post/?ref=a&amp;b">', "/post/?ref=a&b", "changed post/index.html"],
+  ['<a href="?page=2">', "/?page=2", "changed index.html"],
+  [
+    '<script src="_astro/page.1.js?v=1"></script>',
+    "/_astro/page.1.js?v=1",
+    "changed _astro/page.1.js",
+  ],
+] as const)("the URL in %s is requested", async ([html, url, found]) => {
+  await publishBoth({}, {}, { "index.html": html });
+  expect((await compare(await serve())).status).toBe(0);
+  expect(await compare(await serve({ [url]: "Eight" }))).toMatchObject({
+    status: 1,
+    found: [found],
+  });
+});
+
+test("the reviewer can allow a link to another project, but not a changed page", async () => {
+  await publishBoth();
+  const host = await serve({ "/draft/": "<p>Another project" });
+  expect((await compare(host)).text).toMatch(
+    /index\.html links to draft\/.*--allow-link "draft\/"/,
+  );
+  expect(await compare(host, ["draft/"])).toMatchObject({
+    status: 0,
+    text: expect.stringContaining("--allow-link: draft/"),
+  });
+  expect(await compare(await serve({ "/post/": "<p>Eight" }), ["post/"])).toMatchObject({
+    status: 1,
+    text: expect.stringContaining("had no effect"),
+  });
+});
+
+test.for([
+  ["about/", {}, 0, "about/ in index.html"],
+  ["about", {}, 0, "about in index.html"],
+  ["about", { "/about": 404 }, 2, "about.html could not be compared"],
+] as const)(
+  "a dead link to %s on a host with %j exits with %i",
+  async ([link, overrides, status, message]) => {
+    await publishBoth({}, {}, { "index.html": `<a href="${link}">`, "about.html": "<p>About" });
+    expect(await compare(await serve(overrides))).toMatchObject({
+      status,
+      text: expect.stringContaining(message),
+    });
+  },
+);
+
+test.for([
+  [403, 0],
+  [sources["index.html"] ?? "", 0],
+  ["<p>Eight", 1],
+] as const)(
+  "a host that answers %j for its configuration exits with %i",
+  async ([answer, status]) => {
+    await publishBoth({}, {}, { ".nojekyll": "" });
+    expect((await compare(await serve({ "/_headers": answer, "/.nojekyll": answer }))).status).toBe(
+      status,
+    );
+  },
+);
+
+test("an extra file is one problem, although it is unlisted and linked", async () => {
+  await publishBoth({ "draft/index.html": "<p>Eight" });
+  expect((await compare(await serve())).text).toMatch(/^failed: 1 problem found/);
+  write("live/news.html", "<p>Eight");
+  expect((await compare()).text).toMatch(/^failed: 2 problems found/);
+});
+
+test("a clean report names the reviewer's commit, and another that the copy claims", async () => {
+  await publishBoth();
+  editRecord("rebuilt", (record) => Object.assign(record, { commit: { sha: "aaa" } }));
+  editRecord("live", (record) => Object.assign(record, { commit: { sha: "bbb" } }));
+  expect((await compare()).text).toMatch(
+    /rebuild +passed .*commit aaa; the copy claims commit bbb/,
+  );
+});
+
+test("a reviewer who lacks a withheld input is not told to install it", () => {
+  const record = { notRun: ["a/b"] } as unknown as BuildRecord;
+  const rebuild = { record, recordedRuns: new Set<string>(), withheldRuns: new Set(["a/b"]) };
+  expect(listUnavailable({ ...record, notRun: [] }, rebuild)).toEqual([
+    expect.stringContaining("whose inputs are withheld"),
+  ]);
+});
+
+test("the report advises no option that was passed, and each command points to the other", async () => {
+  await publishBoth();
+  expect((await compare(inRoot("accepted"))).text).not.toContain("--against");
+  expect((await runReceipts(".", ["audit", "live", "--save", "saved"])).output).toContain(
+    "node audit.mjs URL --save",
+  );
+  await expect(
+    promisify(execFile)(process.execPath, [inRoot("live/audit.mjs"), "--against", "rebuilt"]),
+  ).rejects.toThrow("Pass it to receipts audit");
 });

@@ -1,15 +1,14 @@
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { createProblem } from "../published-copy.ts";
-import { attestations } from "../standalone/check-files.ts";
 import { type PublishedCopy, readEach, readOrReport } from "../standalone/copy.ts";
 import { type AuditReport, type Gap, type Problem, statusOf } from "../standalone/index.ts";
 import { executionName, formatNames, siteLinkName } from "../standalone/names.ts";
-import { isTopChecksums } from "../standalone/saved-checksums.ts";
+import { isFromHost, isSavedFile } from "../standalone/saved-files.ts";
 import { type BuildRecord, listCauses, listUnavailable, readBuildRecord } from "./build-record.ts";
 import { compareAddresses } from "./compare-addresses.ts";
 import { describeChange } from "./describe-change.ts";
 import type { DigestedCopy } from "./digested-copy.ts";
-import { buildRecords, isHostFile, type Rebuild, toPath } from "./rebuild.ts";
+import { isBuildRecord, isHostFile, type Rebuild, toPath } from "./rebuild.ts";
 import { findRetainedAssets } from "./retained-assets.ts";
 
 // The publisher controls every byte of the copy, so the rebuild alone decides which files are compared. The copy's
@@ -17,6 +16,9 @@ import { findRetainedAssets } from "./retained-assets.ts";
 
 /** The questions that a matching rebuild answers. */
 const closedGaps: readonly Gap[] = ["origin", "pages not held"];
+
+const unfindable =
+  "Whether the server has other files. The audit requested the files of the rebuild, those that the site's own lists name, and the URLs in the HTML attributes of the rebuilt pages. It reads no directory listing, and does not follow references in styles, scripts or SVG files to files that the rebuild lacks. To find every extra file, audit a directory.";
 
 /** Further changed files are named without their differing text, which takes a second download. */
 const describedFilesMax = 50;
@@ -28,6 +30,7 @@ export async function compareWithRebuild(
   copy: DigestedCopy,
   rebuild: Rebuild,
   report: AuditReport,
+  allowedLinks: readonly string[],
 ): Promise<AuditReport> {
   const findings: Findings = { problems: [], notChecked: [] };
   const record = await readBuildRecord(copy);
@@ -39,26 +42,38 @@ export async function compareWithRebuild(
     findings.problems.push(describeOtherLayout(copy, rebuild));
   } else {
     files = await compareFiles(copy, rebuild, findings);
-    await compareAddresses(copy, rebuild, findings.problems);
     await findExtraFiles(copy, rebuild, record, findings);
+    await compareAddresses(copy, rebuild, allowedLinks, findings);
   }
   const own = explain(findings.problems, record, rebuild);
   const problems = [
     ...report.problems,
     ...own.map((each) => ({ ...each, level: "rebuild" as const })),
   ];
-  const records = buildRecords.map((name) => toPath(name, rebuild));
-  const sentence = `The records of the publisher's build, which differ in every build: ${records.join(", ")} and any signatures in attestations/. What a page shows from them is the publisher's word.`;
+  const records = [...(await listNames(copy, record))]
+    .filter((name) => isBuildRecord(name, rebuild))
+    .map((name) => toPath(name, rebuild))
+    .sort();
+  const differing = findings.problems.filter(({ kind }) => kind !== "could not check");
+  const sentence = `The records of the publisher's build, which differ in every build: ${records.join(", ")}. What a page shows from them is the publisher's word.`;
   return {
     ...report,
     status: statusOf(problems),
     problems,
     notChecked: [
-      ...report.notChecked.filter(({ gap }) => own.length > 0 || !closedGaps.includes(gap)),
+      ...report.notChecked
+        .filter(({ gap }) => own.length > 0 || !closedGaps.includes(gap))
+        .map((each) => (each.gap === "unlisted" ? { ...each, sentence: unfindable } : each)),
       ...findings.notChecked,
       { gap: "records", sentence },
     ],
-    rebuild: { place: rebuild.address, files },
+    rebuild: {
+      place: rebuild.address,
+      files,
+      differing: new Set(differing.map(({ name }) => name)).size,
+      commit: rebuild.record.facts.commit ?? null,
+      claimedCommit: record.facts.commit ?? null,
+    },
   };
 }
 
@@ -76,6 +91,7 @@ async function compareFiles(
 ): Promise<number> {
   const changed: string[] = [];
   const unserved: string[] = [];
+  const isHosted = await isFromHost(copy);
   let identical = 0;
   await readEach([...rebuild.digests], async ([name, expected]) => {
     const file = toPath(name, rebuild);
@@ -84,8 +100,16 @@ async function compareFiles(
     if (actual === expected) identical += 1;
     else if (actual !== undefined) changed.push(name);
     else if (await isErrorPage(copy, file, expected)) identical += 1;
-    else if (isHostFile(name, copy, rebuild)) unserved.push(file);
+    else if (isHostFile(name, isHosted, rebuild)) unserved.push(file);
     else if (unreadable.length > 0) problems.push(...unreadable);
+    else if (file === "404.html" && isHosted && copy.list !== undefined)
+      problems.push(
+        createProblem(
+          "could not check",
+          name,
+          `This download lacks ${file}. Audit the URL to compare it.`,
+        ),
+      );
     else
       problems.push(
         createProblem("missing", name, `${file} is in the rebuild, but is not published.`),
@@ -110,6 +134,15 @@ async function isErrorPage(copy: DigestedCopy, file: string, expected: string): 
   return response?.errorDigest === expected;
 }
 
+/** Returns the files that the copy has or lists. */
+async function listNames(copy: DigestedCopy, record: BuildRecord): Promise<ReadonlySet<string>> {
+  return new Set([
+    ...((await copy.list?.()) ?? []),
+    ...copy.listFound(),
+    ...record.files.map(({ name }) => name),
+  ]);
+}
+
 /** Reports the files that the copy has or lists, and the rebuild lacks. */
 async function findExtraFiles(
   copy: DigestedCopy,
@@ -117,18 +150,12 @@ async function findExtraFiles(
   record: BuildRecord,
   { problems, notChecked }: Findings,
 ): Promise<void> {
-  const names = new Set([
-    ...((await copy.list?.()) ?? []),
-    ...copy.listFound(),
-    ...record.files.map(({ name }) => name),
-  ]);
-  const extra = [...names].filter(
-    (name) =>
-      !rebuild.digests.has(name) && !buildRecords.includes(name) && !attestations.test(name),
+  const extra = [...(await listNames(copy, record))].filter(
+    (name) => !rebuild.digests.has(name) && !isBuildRecord(name, rebuild),
   );
   const retained = await findRetainedAssets(extra, record, rebuild);
   for (const name of extra) {
-    if (retained.has(name) || (await isTopChecksums(copy, name))) continue;
+    if (retained.has(name) || (await isSavedFile(copy, name))) continue;
     const message = `${toPath(name, rebuild)} is published, but is not in the rebuild.`;
     problems.push(createProblem("extra", name, message));
   }

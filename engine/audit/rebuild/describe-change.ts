@@ -1,14 +1,14 @@
 import { diffArrays } from "diff";
 import type { PublishedCopy } from "../standalone/copy.ts";
-import { isHtml } from "../standalone/find-figures.ts";
-import { getText, tokenizeHtml } from "../standalone/html.ts";
 
 /** A message counts further passages. */
-const passagesMax = 5;
+const passagesMax = 10;
 /** With more changed words, only the first difference is shown. */
 const changedWordsMax = 1000;
 /** A longer passage is cut. */
 const passageLengthMax = 160;
+/** Changes with no more characters between them are one passage, such as the parts of a time. */
+const gapLengthMax = 5;
 const contextLength = 30;
 
 /** Returns the differing text of two versions of a file, as the end of a sentence. Empty for a binary file. */
@@ -19,8 +19,9 @@ export async function describeChange(
 ): Promise<string> {
   const [theirs, ours] = [await readText(published, name), await readText(rebuilt, name)];
   if (theirs === undefined || ours === undefined || theirs === ours) return "";
-  const passages = isHtml(name) ? listChangedPassages(theirs, ours) : [];
-  if (passages.length === 0) return `: ${formatFirstDifference(theirs, ours)}`;
+  const passages = listChangedPassages(theirs, ours);
+  if (passages === undefined)
+    return `: ${formatFirstDifference(theirs, ours)}; and too many further differences to count`;
   const more = passages.length - passagesMax;
   return `: ${[...passages.slice(0, passagesMax), ...(more > 0 ? [`and ${more} more`] : [])].join("; ")}`;
 }
@@ -34,22 +35,24 @@ async function readText(copy: PublishedCopy, name: string): Promise<string | und
   }
 }
 
-/** Compares the visible text of two pages, word by word. */
-function listChangedPassages(theirs: string, ours: string): string[] {
+/** Compares two files word by word, markup included, so that every difference is in a passage. */
+function listChangedPassages(theirs: string, ours: string): string[] | undefined {
   const [published = [], rebuilt = []] = [theirs, ours].map(
-    (html) => getText(tokenizeHtml(html), " ").match(/\p{Lo}|[^\s\p{Lo}]+|\s/gu) ?? [],
+    (text) => text.match(/[\p{Lu}\p{Ll}\p{N}]+|./gsu) ?? [],
   );
   const changes = diffArrays(rebuilt, published, { maxEditLength: changedWordsMax });
-  if (changes === undefined) return [formatFirstDifference(published.join(""), rebuilt.join(""))];
+  if (changes === undefined) return undefined;
   const passages: string[] = [];
   let [before, added, removed] = ["", "", ""];
   for (const [at, change] of [...changes, undefined].entries()) {
     const text = change?.value.join("") ?? "";
-    // A space between two changed words does not end the passage.
-    const isInside = text === " " && added + removed !== "" && at < changes.length - 1;
-    if (change?.added || isInside) added += text;
-    if (change?.removed || isInside) removed += text;
-    if (change?.added || change?.removed || isInside) continue;
+    const isInside =
+      text.length <= gapLengthMax && added + removed !== "" && at < changes.length - 1;
+    if (change?.added || change?.removed || isInside) {
+      if (!change?.removed) added += text;
+      if (!change?.added) removed += text;
+      continue;
+    }
     const after = text.slice(0, contextLength);
     if (added !== removed)
       passages.push(formatPair(before + added + after, before + removed + after));
@@ -66,6 +69,10 @@ function formatFirstDifference(theirs: string, ours: string): string {
 }
 
 function formatPair(theirs: string, ours: string): string {
-  const quote = (text: string) => JSON.stringify(text.slice(0, passageLengthMax));
+  const quote = (text: string) =>
+    JSON.stringify(text.slice(0, passageLengthMax)) +
+    (text.length > passageLengthMax
+      ? ` and ${text.length - passageLengthMax} more characters`
+      : "");
   return `published ${quote(theirs)}, rebuilt ${quote(ours)}`;
 }

@@ -12,7 +12,7 @@ export type AddressResponse = {
 export type DigestedCopy = PublishedCopy & {
   readonly readDigest: (name: string) => Promise<string | undefined>;
   /** Reads an address such as `guide/`, from the top of the site. A directory has no addresses. */
-  readonly readAddress?: (address: string) => Promise<AddressResponse>;
+  readonly readAddress?: (address: string, search?: string) => Promise<AddressResponse>;
   /** Returns the names that have been read and exist. */
   readonly listFound: () => readonly string[];
 };
@@ -38,14 +38,14 @@ export function rememberDigests(copy: PublishedCopy): DigestedCopy {
   const { site } = copy;
   const { readPage } = site?.top ?? copy;
   if (readPage === undefined) return digested;
-  const request = async (address: string) => {
-    const page = await readPage(address);
+  const request = async (address: string, search = "") => {
+    const page = await readPage(address, search);
     const response = {
       digest: await toDigest(page.bytes),
       errorDigest: await toDigest(page.errorPage),
       obstacle: page.obstacle,
     };
-    responses.set(address, response);
+    if (search === "") responses.set(address, response);
     return { page, response };
   };
   return {
@@ -54,6 +54,7 @@ export function rememberDigests(copy: PublishedCopy): DigestedCopy {
       const below = name.startsWith("/") ? name.slice(1) : `${site?.path}/${name}`;
       return (await request(site === undefined ? name : below)).page;
     },
-    readAddress: async (address) => responses.get(address) ?? (await request(address)).response,
+    readAddress: async (address, search) =>
+      (search ? undefined : responses.get(address)) ?? (await request(address, search)).response,
   };
 }

@@ -1,22 +1,25 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { sha256Of } from "../standalone/bytes.ts";
-import { isHostConfiguration } from "../standalone/check-files.ts";
+import { attestations } from "../standalone/check-files.ts";
 import { folderPlace, type PublishedCopy } from "../standalone/copy.ts";
 import { isHtml } from "../standalone/find-figures.ts";
 import { manifestRows } from "../standalone/manifest.ts";
-import { executionName, isGeneratorDotfile, manifestName } from "../standalone/names.ts";
+import {
+  executionName,
+  isGeneratorDotfile,
+  isHostConfiguration,
+  manifestName,
+} from "../standalone/names.ts";
 import { openSite } from "../standalone/site.ts";
 import { type BuildRecord, readBuildRecord } from "./build-record.ts";
 
-/** The files beside the manifest that describe one build, and so are not compared. No page or script belongs here. */
-export const buildRecords: readonly string[] = [
+/** The records of one build that `publish` itself writes beside the manifest. No page or script belongs here. */
+const publishedRecords: readonly string[] = [
   executionName,
   "builders.json",
   "diff.json",
   "history.json",
   "ro-crate-metadata.json",
-  // It depends on the publisher's browser, which a rebuild does not need.
-  "evidence/accessibility.json",
 ];
 
 /** A site that the reviewer built from the sources. Unlike the published copy, it is trusted. */
@@ -29,6 +32,8 @@ export type Rebuild = {
   readonly record: BuildRecord;
   /** The IDs of the recorded runs, which no build executes. */
   readonly recordedRuns: ReadonlySet<string>;
+  /** The IDs of the runs with a withheld input. */
+  readonly withheldRuns: ReadonlySet<string>;
 };
 
 /** Reads a built site. Throws `CannotRunError` if the directory is not one. */
@@ -48,7 +53,7 @@ export async function openRebuild(directory: string): Promise<Rebuild> {
   }
   const digests = new Map<string, string>();
   for (const name of (await copy.list?.()) ?? []) {
-    if (buildRecords.includes(name)) continue;
+    if (publishedRecords.includes(name) || record.records.includes(name)) continue;
     const bytes = await copy.read(name);
     if (bytes === undefined) {
       throw new CannotRunError(
@@ -57,14 +62,24 @@ export async function openRebuild(directory: string): Promise<Rebuild> {
     }
     digests.set(name, await sha256Of(bytes));
   }
+  const runs = manifestRows(manifest);
   return {
     address: copy.address,
     copy,
     digests,
     executionDigest: await sha256Of(execution),
     record,
-    recordedRuns: new Set(manifestRows(manifest).flatMap((run) => (run.recorded ? run.id : []))),
+    recordedRuns: new Set(runs.flatMap((run) => (run.recorded ? run.id : []))),
+    withheldRuns: new Set(runs.flatMap((run) => (run.withheld.length > 0 ? run.id : []))),
   };
+}
+
+/** Returns whether a file describes one build, and so is not compared. Signatures are made after a build. */
+export function isBuildRecord(name: string, { digests, record }: Rebuild): boolean {
+  if (digests.has(name)) return false;
+  return (
+    publishedRecords.includes(name) || record.records.includes(name) || attestations.test(name)
+  );
 }
 
 /** Returns the path from the top of the site for an audited name. */
@@ -74,9 +89,9 @@ export function toPath(name: string, { copy: { site } }: Rebuild): string {
 }
 
 /** Returns whether a file of the rebuild is one that uploads or hosts leave out, such as `_headers`. */
-export function isHostFile(name: string, published: PublishedCopy, rebuild: Rebuild): boolean {
+export function isHostFile(name: string, isFromHost: boolean, rebuild: Rebuild): boolean {
   if (rebuild.record.unserved.has(name)) return true;
   if (isHtml(name)) return false;
   if (isGeneratorDotfile(name)) return true;
-  return published.list === undefined && isHostConfiguration(name);
+  return isFromHost && isHostConfiguration(name);
 }

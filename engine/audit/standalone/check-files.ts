@@ -1,25 +1,14 @@
 import { type Bytes, parseObject, sha256Of, withoutCarriageReturns } from "./bytes.ts";
 import type { Claim, Claims } from "./claims.ts";
 import { isInside, type PublishedCopy, readOrReport } from "./copy.ts";
-import { executionName, isGeneratorDotfile, sumsName } from "./names.ts";
+import { executionName, isGeneratorDotfile, isHostConfiguration, sumsName } from "./names.ts";
 import { type AuditReport, addProblem } from "./report.ts";
-import { isTopChecksums } from "./saved-checksums.ts";
+import { isFromHost, isSavedFile } from "./saved-files.ts";
 
 /** Directories in which every file must be listed. */
 export const ownDirectories = /^(artifacts|sources|schemas)\//;
 /** Signatures are made after the build, so no list includes them. */
 export const attestations = /^attestations\/[\w-]+\.sigstore\.json$/;
-/** Files that many hosts use as configuration and do not serve. */
-const hostFiles =
-  /^\/?(?:_headers|_redirects|_routes\.json|_worker\.js(?:\/.*\.m?js)?|CNAME|404\.html)$/;
-/** Apache answers with HTTP 403 for these. */
-const apacheFiles = /^(?!artifacts\/|sources\/)(?:.*\/)?\.htaccess$/;
-
-/** Returns whether a file has a name that hosts read as their configuration, and do not serve. */
-export function isHostConfiguration(name: string): boolean {
-  return hostFiles.test(name) || apacheFiles.test(name);
-}
-
 /** Compares one file with every claim about it. */
 export async function checkFile(
   copy: PublishedCopy,
@@ -33,11 +22,10 @@ export async function checkFile(
     return undefined;
   }
   const before = report.problems.length;
-  const mayBeRefused = copy.list === undefined && apacheFiles.test(name);
-  const bytes = await readOrReport(copy, name, mayBeRefused ? { problems: [] } : report);
+  const bytes = await readOrReport(copy, name, report);
   if (bytes === undefined) {
     const isReported = report.problems.slice(before).some((problem) => problem.name === name);
-    if (!isReported) reportAbsent(copy, name, claims, report);
+    if (!isReported) await reportAbsent(copy, name, claims, report);
     return undefined;
   }
   report.files += 1;
@@ -57,13 +45,13 @@ export async function checkFile(
   return bytes;
 }
 
-function reportAbsent(
+async function reportAbsent(
   copy: PublishedCopy,
   name: string,
   claims: readonly Claim[],
   report: AuditReport,
-): void {
-  if (copy.list === undefined && isHostConfiguration(name)) {
+): Promise<void> {
+  if (isHostConfiguration(name) && (await isFromHost(copy))) {
     const message = `${name}: this host does not serve it. Audit a directory to check it.`;
     report.notChecked.push({ gap: "kept by the host", sentence: message });
   } else if (claims.every(({ isUnserved }) => isUnserved)) {
@@ -139,7 +127,7 @@ export async function findExtraFiles(
   for (const name of await copy.list()) {
     if (claims.has(name) || name === executionName || name === sumsName) continue;
     if (attestations.test(name) || (!pagesListed && !ownDirectories.test(name))) continue;
-    if (await isTopChecksums(copy, name)) continue;
+    if (await isSavedFile(copy, name)) continue;
     addProblem(report, "extra", name, `${name} is not in any published file list.`);
   }
 }

@@ -1,5 +1,6 @@
-import type { Bytes } from "./bytes.ts";
+import { type Bytes, sha256Of } from "./bytes.ts";
 import { type Download, download } from "./download.ts";
+import { isGeneratorDotfile, isHostConfiguration } from "./names.ts";
 import type { AuditReport } from "./report.ts";
 
 /** A host may answer a burst of requests with HTTP 429. */
@@ -13,8 +14,8 @@ export type PublishedCopy = {
   address: string;
   /** Returns `undefined` for a file that does not exist. Throws when that cannot be determined. */
   read: (name: string) => Promise<Bytes | undefined>;
-  /** Reads the address of a page, such as `a/`. */
-  readPage?: (address: string) => Promise<PageResponse>;
+  /** Reads the address of a page, such as `a/`. `search` is a query string with its question mark. */
+  readPage?: (address: string, search?: string) => Promise<PageResponse>;
   /** Lists every file by its path, with forward slashes. A URL has no listing. */
   list?: () => Promise<readonly string[]>;
   /** Opens the directory in which this one is at `path`, if its address ends with that path. */
@@ -74,7 +75,16 @@ export function addressPlace(
   query = "",
 ): PublishedCopy {
   const base = address.endsWith("/") ? address : `${address}/`;
-  const request = (path: string) => download(new URL(`./${path}${query}`, base), abortSignal);
+  const request = (path: string, search = "") =>
+    download(
+      new URL(`./${path}${search}${search ? query.replace("?", "&") : query}`, base),
+      abortSignal,
+    );
+  /** Some hosts refuse a file that they do not serve, and others answer with the home page. */
+  const isDeclined = async ({ status, bytes }: Download) => {
+    if (status !== 200 || !new TextDecoder().decode(bytes).includes("<")) return status === 403;
+    return (await sha256Of(bytes)) === (await sha256Of((await request("index.html")).bytes));
+  };
   return {
     address: base,
     openAbove(path) {
@@ -86,6 +96,8 @@ export function addressPlace(
     async read(name) {
       const [usual, ...others] = listSpellings(name);
       const response = await request(usual);
+      const isForHost = isHostConfiguration(name) || isGeneratorDotfile(name);
+      if (isForHost && !name.endsWith(".html") && (await isDeclined(response))) return undefined;
       for (const path of [403, 404].includes(response.status) ? others : []) {
         const other = await request(path);
         // A redirect leads to a page of that name, or to an error page.
@@ -93,9 +105,9 @@ export function addressPlace(
       }
       return getBody(response);
     },
-    async readPage(name) {
+    async readPage(name, search) {
       const [path] = listSpellings(name);
-      const response = await request(path);
+      const response = await request(path, search);
       const { status } = response;
       const asked = new URL(`./${path}`, base).pathname;
       // A host may drop the final slash. If it adds one, it serves a directory of the same name.

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/performance/noBarrelFile: audit.mjs is both a program and a module.
 import { folderPlace, saveWhileReading } from "./copy.ts";
 import { audit, auditText, placeOf, trustedDigests } from "./index.ts";
-import { saveTopChecksums } from "./saved-checksums.ts";
+import { finishDownload } from "./saved-files.ts";
 import { openSite } from "./site.ts";
 
 export * from "./index.ts";
@@ -29,6 +29,8 @@ async function main(): Promise<number> {
       manifest: { type: "string" },
       execution: { type: "string" },
       save: { type: "string" },
+      against: { type: "string" },
+      rerun: { type: "boolean" },
       json: { type: "boolean", default: false },
       help: { type: "boolean", short: "h", default: false },
     },
@@ -38,6 +40,10 @@ async function main(): Promise<number> {
     (help ? process.stdout : process.stderr).write(`${usage}\n`);
     return help ? 0 : 2;
   }
+  for (const flag of ["against", "rerun"] as const) {
+    if (values[flag] !== undefined)
+      throw new Error(`--${flag} needs the receipts package. Pass it to receipts audit instead.`);
+  }
   const digests = trustedDigests(values);
   if (typeof digests === "string") throw new Error(digests);
   const copy = await openSite(await placeOf(positionals[0] ?? new URL(".", import.meta.url).href));
@@ -45,7 +51,7 @@ async function main(): Promise<number> {
     save === undefined ? copy : await saveWhileReading(copy.site?.top ?? copy, save),
     digests,
   );
-  if (save !== undefined) await saveTopChecksums(await openSite(await folderPlace(save)));
+  if (save !== undefined) await finishDownload(await openSite(await folderPlace(save)), report);
   process.stdout.write(json ? `${JSON.stringify(report, null, 2)}\n` : auditText(report));
   return report.status;
 }

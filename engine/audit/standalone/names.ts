@@ -22,6 +22,17 @@ export function isGeneratorDotfile(name: string): boolean {
   return dotfile.test(name) && !/^(?:artifacts|sources)\//.test(name);
 }
 
+/** Files that many hosts use as configuration and do not serve. */
+const hostFiles =
+  /^\/?(?:_headers|_redirects|_routes\.json|_worker\.js(?:\/.*\.m?js)?|CNAME|404\.html)$/;
+/** Apache answers with HTTP 403 for these. */
+const apacheFiles = /^(?!artifacts\/|sources\/)(?:.*\/)?\.htaccess$/;
+
+/** Returns whether a file has a name that hosts read as their configuration, and do not serve. */
+export function isHostConfiguration(name: string): boolean {
+  return hostFiles.test(name) || apacheFiles.test(name);
+}
+
 /** A message counts further names. */
 const listedNamesMax = 10;
 

@@ -38,7 +38,7 @@ export function listGaps(
     all.push({
       gap: "unlisted",
       sentence:
-        "Whether the server has other files: an extra or unlisted file can only be found if the host lists it or a page links to it.",
+        "Whether the server has other files: at a URL, the audit requests only the files that the site's own lists name, and reads no directory listing. To find every extra file, audit a directory.",
     });
   }
   if (!pagesListed) {

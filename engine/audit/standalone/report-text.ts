@@ -17,9 +17,15 @@ const outcomes = ["passed", "failed", "not done"] as const;
 export function auditText(report: AuditReport): string {
   // The line about reruns says that none was requested.
   const gaps = report.notChecked.filter(({ gap }) => gap !== "rerun" || report.reran !== undefined);
+  const problems = withoutRepeats(report.problems);
   const sections = [
-    [formatVerdict(report), formatFiles(report), formatReruns(report), formatRebuild(report)],
-    formatProblems(report.problems),
+    [
+      formatVerdict({ ...report, problems }),
+      formatFiles(report),
+      formatReruns(report),
+      formatRebuild(report),
+    ],
+    formatProblems(problems),
     formatCoverage(report),
     gaps.length === 0 ? [] : ["Not checked:", ...gaps.map(({ sentence }) => `- ${sentence}`)],
   ];
@@ -28,6 +34,15 @@ export function auditText(report: AuditReport): string {
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.map((line) => `${line.replaceAll(/\p{Cc}/gu, " ")}\n`).join(""))
     .join("\n");
+}
+
+/** A file that is extra or missing at two levels is one problem. */
+function withoutRepeats(problems: readonly Problem[]): Problem[] {
+  const toKey = ({ kind, name }: Problem) => `${kind} ${name}`;
+  const known = new Set(
+    problems.filter(({ kind, level }) => !level && ["extra", "missing"].includes(kind)).map(toKey),
+  );
+  return problems.filter((each) => each.level !== "rebuild" || !known.has(toKey(each)));
 }
 
 function formatVerdict({ status, problems, rebuild, trusted }: AuditReport): string {
@@ -52,9 +67,18 @@ function formatReruns(report: AuditReport): string {
 }
 
 function formatRebuild(report: AuditReport): string {
-  const { rebuild } = report;
+  const { rebuild, manifest } = report;
+  if (manifest === null) return formatLine("rebuild", 2, `needs ${manifestName}`);
   if (rebuild === undefined) return formatLine("rebuild", 2, "use receipts audit --against DIR");
-  const details = `${formatCount(rebuild.files, "file")} identical to ${rebuild.place}`;
+  const { place, files, differing, commit, claimedCommit } = rebuild;
+  const details = [
+    differing > 0 ? `${formatCount(differing, "file")} different, ` : "",
+    `${formatCount(files, "file")} identical to ${place}`,
+    commit === null ? "" : `, built from commit ${commit}`,
+    claimedCommit === null || claimedCommit === commit
+      ? ""
+      : `; the copy claims commit ${claimedCommit}`,
+  ].join("");
   return formatLine("rebuild", getStatus(report, "rebuild"), details);
 }
 
@@ -82,6 +106,15 @@ function formatProblems(problems: readonly Problem[]): string[] {
   if (wrong.some(({ kind, name }) => kind === "extra" || (kind === "changed" && isHtml(name)))) {
     lines.push(
       "If this is your site and a build step ran after publishing, publish again after that step: npx --no -- receipts publish DIRECTORY",
+    );
+  }
+  if (
+    problems.some(
+      ({ kind, level, name }) => level === "rebuild" && kind === "changed" && isHtml(name),
+    )
+  ) {
+    lines.push(
+      "If only dates or times differ, the pages may depend on the time zone or on the time of the build. Rebuild with the publisher's zone, such as TZ=UTC. A build time never matches: the publisher must remove it.",
     );
   }
   return lines;

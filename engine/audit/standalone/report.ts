@@ -85,8 +85,18 @@ export type AuditReport = {
   reproduced?: number;
   /** The subjects of the project's own checks, such as "certificates", if those checks passed. */
   verified?: Gap[];
-  /** The directory that the copy was compared with, and the number of identical files. */
-  rebuild?: { place: string; files: number };
+  /** The directory that the copy was compared with, and the outcome. */
+  rebuild?: {
+    place: string;
+    /** The number of identical files. */
+    files: number;
+    /** The number of changed, missing and extra files. */
+    differing: number;
+    /** The commit that the reviewer built. */
+    commit: string | null;
+    /** The commit that the copy names. */
+    claimedCommit: string | null;
+  };
 };
 
 /** Records a problem with the file called `name`. */

@@ -62,7 +62,7 @@ function joinSite(top: PublishedCopy, path: string): PublishedCopy {
     address,
     site: { top, path },
     read: (name) => top.read(fromTop(name)),
-    ...(readPage && { readPage: (name) => readPage(fromTop(name)) }),
+    ...(readPage && { readPage: (name, search) => readPage(fromTop(name), search) }),
     ...(list && { list: async () => (await list()).map((name) => toAuditedName(name, path)) }),
   };
 }

@@ -1,3 +1,4 @@
+import { build } from "astro:config/client";
 import { getCollection } from "astro:content";
 
 export const blog = {
@@ -9,6 +10,11 @@ export const blog = {
 /** GitHub Pages serves a site below the name of its repository, so every link starts with this path. */
 export const base = import.meta.env.BASE_URL.replace(/\/?$/, "/");
 
+/** Returns the address of a page, such as `about`, in the site's `build.format`. */
+export function getPagePath(page) {
+  return `${base}${page}${build.format === "directory" ? "/" : ".html"}`;
+}
+
 /** Lists the posts, newest first. Only `npm run dev` includes drafts. */
 export async function listPosts() {
   const posts = await getCollection("posts", ({ data }) => import.meta.env.DEV || !data.draft);
@@ -16,5 +22,5 @@ export async function listPosts() {
 }
 
 export function getPostPath({ id }) {
-  return `${base}posts/${id}/`;
+  return getPagePath(`posts/${id}`);
 }

@@ -94,6 +94,8 @@ export const executionSchema = z.strictObject({
     .optional(),
   /** The files that the site's `.assetsignore` keeps off the host. A path from the top of a larger site starts with a slash. */
   unserved: z.array(z.string()).optional(),
+  /** The project's own files that describe one build. An audit reads this list only in the reviewer's rebuild. */
+  records: z.array(z.string()).optional(),
   /** Whether the Markdown markers in the pages were compared with the outputs. An audit then compares them too. */
   checkedMarkers: z.boolean().optional(),
 });
