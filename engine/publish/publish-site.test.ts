@@ -329,12 +329,8 @@ test("publishing into a subdirectory warns that the site around it is not checke
 test("a site passes with a colon in a file name, on a host that refuses to serve .htaccess", async () => {
   await prepare();
   await publishDist({ "Help:Rows.html": page, "x/.htaccess": "" });
-  const copy = await placeOf(`${await serve()}dist`);
-  const report = await audit({
-    ...copy,
-    read: (name) =>
-      name === "x/.htaccess" ? Promise.reject(new Error("HTTP 403")) : copy.read(name),
-  });
+  const host = await serve({ "/dist/x/.htaccess": 403 });
+  const report = await audit(await placeOf(`${host}dist`));
   expect(auditText(report)).toMatch(/^clean.*^1 figure.*htaccess: this host does not serve/ms);
 });
 

@@ -56,27 +56,23 @@ export async function compareAddresses(
   const reported = new Set(problems.map(({ name }) => name));
   const dead: string[] = [];
   const allowed = new Set<string>();
-  await readEach(targets, async (link) => {
-    const { address, search } = link;
-    if (isBuildRecord(toName(address), rebuild)) {
-      // The report names the records that were found.
-      await copy.readDigest(toName(address)).catch(() => undefined);
-      return;
-    }
-    if (files.has(address) && search === "") return;
+  const isSettled = ({ address, search }: Link) => {
+    if (files.has(address) && search === "") return true;
     const pages = listPagesAt(address, host);
-    if (
-      (pages.length > 0 ? pages : listCandidates(address)).some((file) =>
-        reported.has(toName(file)),
-      )
-    )
-      return;
+    const candidates = pages.length > 0 ? pages : listCandidates(address);
+    return candidates.some((file) => reported.has(toName(file)));
+  };
+  const isRecord = ({ address }: Link) => isBuildRecord(toName(address), rebuild);
+  // The report names the records that were found.
+  for (const { address } of targets.filter(isRecord))
+    await copy.readDigest(toName(address)).catch(() => undefined);
+  const open = targets.filter((link) => !isRecord(link) && !isSettled(link));
+  await readEach(open, async (link) => {
     const found = await compareAddress(link, host);
-    if (found === undefined) return;
-    if (found === "dead") dead.push(`${address}${search} in ${link.page}`);
-    else if (found.kind === "extra" && allowedLinks.includes(address || "/"))
-      allowed.add(address || "/");
-    else problems.push({ ...found, name: toName(found.name) });
+    const shown = link.address || "/";
+    if (found === "dead") dead.push(`${shown}${link.search} in ${link.page}`);
+    else if (found?.kind === "extra" && allowedLinks.includes(shown)) allowed.add(shown);
+    else if (found !== undefined) problems.push({ ...found, name: toName(found.name) });
   });
   const lists = [
     ["Dead links to pages of the rebuild, at which the host returns HTTP 404", dead],

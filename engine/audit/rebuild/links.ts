@@ -29,21 +29,27 @@ export async function listLinks(base: string, rebuild: Rebuild): Promise<Link[]>
   for (const name of [...rebuild.digests.keys()].filter(isHtml)) {
     const page = toPath(name, rebuild);
     const html = new TextDecoder().decode(await rebuild.copy.read(name));
-    const tags = tokenizeHtml(html).filter((token) => token.kind === "tag");
     const own = new URL(`./${page.replace(/(?<=^|\/)index\.html$/, "")}`, top).href;
-    const baseTag = tags.find((tag) => tag.name === "base" && getAttribute(tag, "href"));
-    const start = (baseTag && URL.parse(getAttribute(baseTag, "href") ?? "", own)?.href) ?? own;
-    for (const target of tags.filter((tag) => tag !== baseTag).flatMap(listUrls)) {
-      // A link within a page has the address at which the page was opened.
-      const url = /^(?:#|$)/.test(target) ? null : URL.parse(target, start);
-      if (url === null || !origins.includes(url.origin) || !url.pathname.startsWith(top.pathname))
-        continue;
+    for (const url of resolveUrls(html, own)) {
+      if (!origins.includes(url.origin) || !url.pathname.startsWith(top.pathname)) continue;
       const address = decodePath(url.pathname.slice(top.pathname.length));
       const key = JSON.stringify([address, url.search]);
       if (!links.has(key)) links.set(key, { address, search: url.search, page });
     }
   }
   return [...links.values()];
+}
+
+function resolveUrls(html: string, pageUrl: string): URL[] {
+  const tags = tokenizeHtml(html).filter((token) => token.kind === "tag");
+  const baseTag = tags.find((tag) => tag.name === "base" && getAttribute(tag, "href"));
+  const base = baseTag && URL.parse(getAttribute(baseTag, "href") ?? "", pageUrl)?.href;
+  // A link within a page has the address at which the page was opened.
+  return tags
+    .filter((tag) => tag !== baseTag)
+    .flatMap(listUrls)
+    .filter((target) => target !== "" && !target.startsWith("#"))
+    .flatMap((target) => URL.parse(target, base ?? pageUrl) ?? []);
 }
 
 function listUrls(tag: Tag): string[] {
