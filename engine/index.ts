@@ -111,7 +111,12 @@ export async function publishInto(
     /** The directory of the site that gets these files, such as `receipts`. Default: the previous one, or the top. */
     readonly path?: string;
     /** The origin and base path that the site was built for, which `execution.json` records for a rebuild. */
-    readonly location?: { readonly address: string | null; readonly basePath: string };
+    readonly location?: {
+      /** The site's origin, such as `https://example.org`, or `null` if it has none yet. */
+      readonly address: string | null;
+      /** The path of the site below its origin, such as `/blog/`. */
+      readonly basePath: string;
+    };
     /** Receives each warning. Default: standard error. */
     readonly warn?: (line: string) => void;
   },

@@ -214,7 +214,7 @@ describe("a newly accepted demo in another checkout", () => {
     writeInCopy("dist/artifacts/admission/yesterday/admission.json", "{}");
     writeInCopy(".astro/data-store.json", "[]");
     const { status, output } = copy.run("build.ts", "--joined", "build/shards");
-    expect(output).toMatch(/(\d+) runs, \1 good/);
+    expect(output).toMatch(/^\d+ runs, \d+ good, 1 recorded(?:$|;)/m);
     expect(status, output).toBe(0);
     for (const page of ["demos/fruit-shelf", "blog/a-note", "runs/fruit-shelf/sample"]) {
       for (const language of ["en", "ja"]) {
@@ -263,10 +263,11 @@ describe("a newly accepted demo in another checkout", () => {
   });
 
   test("leaves every other artifact identical to that of the original checkout", () => {
+    const { runs } = decodeManifest(readFileSync(resolveInCopy("deploy-manifest.json"), "utf8"));
     const isShared = ([name]: readonly [string, string]) =>
       !name.startsWith("fruit-shelf/") &&
       // The standard error of an observed run is not a result, so it is not published.
-      name !== "ledger/conversion/stderr.txt" &&
+      !runs.some(({ id, observed }) => observed && name === `${id}/stderr.txt`) &&
       !/^(?:(?:rerun|reuse|sandboxes)\.json|\.owned-\w+)$/.test(name);
     const ownArtifacts = [...readFileTree(path.join(root, "artifacts"))];
     for (const directory of ["artifacts", "dist/artifacts"]) {

@@ -29,10 +29,11 @@ function rerun(cwd: string, selection: string) {
 }
 
 test.for(["admission/", "ledger/"])("the manifest's runs under %s reproduce", (prefix) => {
-  const { length } = runs.filter(({ id }) => id.startsWith(prefix));
+  const selected = runs.filter(({ id }) => id.startsWith(prefix));
+  const executed = selected.filter(({ recorded }) => !recorded);
   expect(rerun(copyProject(), prefix)).toEqual({
     status: 0,
-    output: expect.stringContaining(`${length} runs, ${length} good`),
+    output: expect.stringContaining(`${selected.length} runs, ${executed.length} good`),
   });
 });
 
