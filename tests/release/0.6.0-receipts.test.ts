@@ -93,7 +93,9 @@ describe("a project created by release 0.6.0", () => {
     await runWorkflow(project, "receipts-check.yml", host);
     await runWorkflow(project, "receipts-pages.yml", host);
     const listPages = (cwd: string) => globSync("**/index.html", { cwd }).sort();
-    expect(listPages(served)).toEqual(listPages(storedPath("published")));
+    expect(listPages(served)).toEqual(
+      [...listPages(storedPath("published")), "receipts/build-record/index.html"].sort(),
+    );
     // This file belongs to the server, so the audit would report it.
     rmSync(path.join(served, "404.html"));
     expect(JSON.parse(receipts(`audit ${served} --format json`))).toMatchObject({ figures: 11 });
