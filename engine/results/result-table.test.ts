@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { fillMarkers } from "../markdown/fill-markers.ts";
-import { readResultTable, type TableSelection } from "./result-table.ts";
+import { findJsonStrings, readResultTable, type TableSelection } from "./result-table.ts";
 
 const read = (name: string, text: string, selection?: TableSelection) =>
   readResultTable(name, Buffer.from(text), selection).map((row) => row.join("|"));
@@ -12,9 +12,15 @@ test.for([
   ["pads no string", '[{"a": "1.1"}, {"a": "1.10"}, {"a": 2}]', ["a", "1.1", "1.10", "2"]],
   ["keeps extreme numbers as written", '[{"a": 1e300}, {"a": 1e-30}, {"a": NaN}]', ["a", "1e300", "1e-30", "NaN"]],
   ["leaves missing values empty", '[{"a": null}, {"b": true}]', ["a|b", "|", "|true"]],
-  ["leaves out nested fields", '[{"a": 1, "b": [2]}]', ["a", "1"]],
+  ["pads no unrounded column", '[{"a": 0.0859106529209622}, {"a": 0.014058106841611996}]', ["a", "0.0859106529209622", "0.014058106841611996"]],
+  ["pads no column of very different magnitudes", '[{"a": 1.10}, {"a": 2.5e-10}]', ["a", "1.10", "2.5e-10"]],
 ] as const)("a table from JSON %s", ([, json, rows]) => {
   expect(read("a.json", json)).toEqual(rows);
+});
+
+test("a JSON string differs from the number with the same digits", () => {
+  const bytes = Buffer.from('[{"v": "3.10"}, {"v": 3.10}, {}]');
+  expect(findJsonStrings("a.json", bytes, "", "v")).toEqual([true, false, false]);
 });
 
 test("a table from CSV has the selected columns in order, with their numbers as written", () => {
@@ -30,6 +36,7 @@ test.for([
   ["a.json", '{"r": [{"a": 1}]}', {}, "no list of records at the top level. It has one at: /r"],
   ["a.json", '[{"a": 1, "b": 2}]', { columns: [["c", "C"]] }, "no column c. Available columns: a, b"],
   ["a.json", '[{"a": [1]}]', { columns: [["a", "A"]] }, "with a pointer, such as /a/0"],
+  ["a.json", '[{"a": 1, "v": 1}, {"a": 2, "v": {"err": "x"}}]', {}, "column v of a.json has a list or an object in row 2"],
   ["a.csv", "a,b\n1,2\n", { columns: [["c", "C"]] }, "no column c. Available columns: a, b"],
   ["a.csv", "a,a\n1,2\n", { columns: [["a", "A"]] }, "several columns named a"],
   ["a.csv", "a\n1\n", { pointer: "/0" }, "Remove the pointer /0"],
@@ -38,13 +45,13 @@ test.for([
 });
 
 test.for([
-  ["a.json /r", "| n | s |\n| --- | --- |\n| x | 1.0 |\n| y | 2.5 |"],
+  ["a.json /p", "| n | s |\n| --- | --- |\n| x | 1.0 |\n| y | 2.5 |"],
   ["a.json /r as table s=Steps taken, /t/0", "| Steps taken | /t/0 |\n| --- | --- |\n| 1.0 | 7 |"],
   ["b.json as table", "| a |\n| --- |\n| 1 |"],
   ["b.json", '```\n[{"a": 1}]\n```'],
 ] as const)("the marker %s is filled once, and is then current", async ([target, expected]) => {
   const files = new Map([
-    ["a.json", Buffer.from('{"r": [{"n": "x", "s": 1, "t": [7]}, {"n": "y", "s": 2.5}]}')],
+    ["a.json", Buffer.from('{"r": [{"n": "x", "s": 1, "t": [7]}, {"n": "y", "s": 2.5}], "p": [{"n": "x", "s": 1}, {"n": "y", "s": 2.5}]}')],
     ["b.json", Buffer.from('[{"a": 1}]')],
   ]);
   const fill = (page: string) => fillMarkers(page, async () => files);

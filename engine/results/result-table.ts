@@ -9,7 +9,7 @@ export type TableColumn = readonly [key: string, heading: string];
 export type TableSelection = {
   /** The JSON pointer of a list of records. */
   readonly pointer?: string | undefined;
-  /** Default: every column that has only single values, under its own name. */
+  /** Default: every column, under its own name. */
   readonly columns?: readonly TableColumn[] | undefined;
 };
 
@@ -20,6 +20,9 @@ const stringPrefix = '"';
 
 /** Longer numbers are shown as they are written. */
 const digitsMax = 20;
+
+/** A column with more decimal places was not rounded to a common precision, so zeros would claim one. */
+const paddedDecimalsMax = 6;
 
 /**
  * Returns the cells of a CSV file or of a JSON list of records, the heading first. Throws `UnreadableResultError`,
@@ -52,6 +55,23 @@ export function hasRecordsAt(name: string, bytes: Uint8Array, pointer: string): 
   return isReadAsJson(name, pointer) && isRecordList(getAtPointer(parse(name, bytes), pointer));
 }
 
+/** Returns for each record whether its value in a column is a string. The result is empty for CSV, which has no types. */
+export function findJsonStrings(
+  name: string,
+  bytes: Uint8Array,
+  pointer: string,
+  key: string,
+): readonly boolean[] {
+  const records = isTableName(name) ? [] : getAtPointer(parse(name, bytes), pointer);
+  if (!isRecordList(records)) return [];
+  return records.map((record) => String(getField(record, key)).startsWith(stringPrefix));
+}
+
+function getField(record: Readonly<Record<string, unknown>>, key: string): unknown {
+  if (Object.hasOwn(record, key)) return record[key];
+  return key.startsWith("/") ? getAtPointer(record, key) : undefined;
+}
+
 function readRecords(
   name: string,
   bytes: Uint8Array,
@@ -69,23 +89,19 @@ function readRecords(
     throw new UnreadableResultError(`${name} has no list of records at ${place}. ${advice}`);
   }
   const keys = [...new Set(records.flatMap((record) => Object.keys(record)))];
-  const getValues = (key: string) =>
-    records.map((record) => {
-      if (Object.hasOwn(record, key)) return record[key];
-      return key.startsWith("/") ? getAtPointer(record, key) : undefined;
-    });
-  const columns =
-    selected ??
-    keys.filter((key) => !getValues(key).some(isNested)).map((key): TableColumn => [key, key]);
+  const columns = selected ?? keys.map((key): TableColumn => [key, key]);
   if (columns.length === 0)
     throw new UnreadableResultError(`${source} has no column of single values. Name its columns`);
   const cells = columns.map(([key]) => {
-    const values = getValues(key);
+    const values = records.map((record) => getField(record, key));
     if (records.length > 0 && values.every((value) => value === undefined))
       throw createUnknownColumnError(source, key, keys);
-    if (!values.some(isNested)) return formatColumn(values);
+    const row = values.findIndex(isNested);
+    if (row === -1) return formatColumn(values);
+    const [child = "0"] = Object.keys(values[row] ?? {});
+    const example = `/${key.replace(/^\//, "")}/${escapePointerToken(child)}`;
     throw new UnreadableResultError(
-      `the column ${key} of ${source} has lists or objects. Select a value in them with a pointer, such as /${key.replace(/^\//, "")}/0`,
+      `the column ${key} of ${source} has a list or an object in row ${row + 1}. Name the columns to show, and select a value in this one with a pointer, such as ${example}. Available columns: ${keys.join(", ")}`,
     );
   });
   const rows = records.map((_, row) => cells.map((column) => column[row] ?? ""));
@@ -103,7 +119,7 @@ function formatColumn(values: readonly unknown[]): readonly string[] {
   });
   return values.map((value, row) => {
     const text = String(value ?? "");
-    if (counts[row] !== undefined) return format(text as Intl.StringNumericLiteral);
+    if (counts[row] !== undefined && decimals <= paddedDecimalsMax) return format(text as Intl.StringNumericLiteral);
     return text.startsWith(stringPrefix) ? stripColors(text.slice(1)) : text;
   });
 }

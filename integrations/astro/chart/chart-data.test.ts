@@ -1,11 +1,13 @@
 import { expect, test } from "vitest";
+import { checkPropsStrictly, oneOf } from "../context/props.ts";
+import { listColumns } from "../reading/table.ts";
 import { type ChartType, parseChartData } from "./chart-data.ts";
 import { drawChart } from "./draw-chart.ts";
 
 const parse = (rows: string, type: ChartType = "line") =>
   parseChartData(
     `size,steps ${rows}`.split(" ").map((row) => row.split(",")),
-    type,
+    { type },
   );
 
 const options = {
@@ -19,8 +21,8 @@ const options = {
 test.for([
   ["1,2 2.5,3", "number"],
   ["2024-01,2 2024-02-03,3", "date"],
-  ["2024-01-01T10:00,2", "category"],
-  ["1,2 many,3", "category"],
+  ["2024-01-01T10:00,2", "date"],
+  ["few,2 many,3", "category"],
 ] as const)("the x values of %s are of the kind %s", ([rows, kind]) => {
   expect(parse(rows).xKind).toBe(kind);
 });
@@ -29,6 +31,13 @@ test.for([
   ["1,fast", 'steps is "fast" in row 1'],
   ["1,2 ,3", "row 2 has no size"],
   ["1,2 1,3", "several rows have the size 1"],
+  ["1,2 1.0,3", "several rows have the size 1.0"],
+  ["1,2 NA,3", 'has a number, "1" in row 1, and text, "NA" in row 2'],
+  ["2024-01-01,2 soon,3", 'xScale="category"'],
+  ["2023-02-30,2", "not a valid ISO date"],
+  ["1/2/2020,2 1/3/2020,3", "not a valid ISO date"],
+  ["2024-01-01T10:00Z,2 2024-01-01T11:00,3", "Give each time a zone"],
+  ["3.9,2 3.10,3", "may be a version"],
   ["1,", "steps has no number to draw"],
   [[..."abcdefg"].map((name) => `1,2,${name}`).join(" "), "takes 6 series, not 7"],
 ] as const)("a chart refuses the rows %s", ([rows, message]) => {
@@ -63,3 +72,94 @@ test.for(["bar", "line", "point"] as const)(
     expect(svg).not.toMatch(/<script|<b>|<size|<style/);
   },
 );
+
+const parseColumn = (values: readonly string[], request: Parameters<typeof parseChartData>[1]) =>
+  parseChartData([["x", "y"], ...values.map((x, row) => [x, String(row + 1)])], request);
+
+const listLabels = (svg: string) =>
+  [...svg.matchAll(/>([^<>]+)<\/(?:text|tspan)>/g)].map(([, label]) => label);
+
+const labelLine = (values: readonly string[]) =>
+  listLabels(drawChart(parseColumn(values, { type: "line" }), { ...options, type: "line" }));
+
+test.for([
+  [{ isXString: [true, true] }, ["3.9", "3.10"]],
+  [{ xScale: "category" }, ["3.9", "3.10"]],
+  [{ xScale: "linear" }, [3.9, 3.1]],
+] as const)("with %j, 3.9 and 3.10 are %j", ([request, positions]) => {
+  expect(parseColumn(["3.9", "3.10"], { type: "line", ...request }).positions).toEqual(positions);
+});
+
+// biome-ignore format: one case per line
+test.for([
+  [["2015-03-08 00:00:00", "2015-03-08 04:00:00.5"], "2015-03-08T04:00:00.500Z", "<size>"],
+  [["2015-03-08T00:00:00-08:00", "2015-03-08T04:00:00-08:00"], "2015-03-08T04:00:00.000Z", "<size> (UTC−08:00)"],
+  [["2015-03-08 00:00:00-08", "2015-03-08 04:00:00-07"], "2015-03-08T11:00:00.000Z", "<size> (UTC)"],
+] as const)("the times %j end at %s on the axis %s", ([values, end, label]) => {
+  expect(parseColumn(values, { type: "line" }).positions.at(-1)).toEqual(new Date(end));
+  expect(labelLine(values)).toContain(label.replace("<size>", "&lt;size&gt;"));
+});
+
+// biome-ignore format: one case per line
+test.for([
+  [["2001-01-01", "2017-01-01"], ["2005", "2010", "2015"]],
+  [["2015-03-08 01:00", "2015-03-08 11:00"], ["03:00", "2015-03-08", "09:00"]],
+  [["a", "b", "c"], ["0", "1", "2", "3"]],
+  [[..."abcdefghijkl"].map((name) => name.repeat(9)), ["bbbbbbbbb", "lllllllll"]],
+] as const)("a line over %j has the labels %j", ([values, labels]) => {
+  expect(labelLine(values)).toEqual(expect.arrayContaining([...labels]));
+});
+
+test.for([
+  ["Feb,2,A Mar,3,A Jan,1,B Feb,2.5,B Mar,3.5,B", ["Jan", "Feb", "Mar"]],
+  ["a,1,A b,2,A c,3,A c,1,B a,2,B b,3,B", ["a", "b", "c"]],
+] as const)("no line through %s doubles back", ([rows, categories]) => {
+  expect(parse(rows).positions).toEqual(categories);
+  const svg = drawChart(parse(rows), { ...options, type: "line" });
+  const lines = [...svg.matchAll(/<path stroke="var[^>]* d="([^"]*)"/g)].map(([, path = ""]) =>
+    [...path.matchAll(/[ML]([\d.]+)/g)].map(([, x]) => Number(x)),
+  );
+  expect(lines).toHaveLength(2);
+  for (const xs of lines) expect(xs).toEqual(xs.toSorted((a, b) => a - b));
+});
+
+test.for(["", "-with-a-very-long-name"])("a missing bar%s does not repeat the axis", (suffix) => {
+  const data = parse(`a${suffix},10 b${suffix}, c${suffix},30`, "bar");
+  const svg = drawChart(data, { ...options, type: "bar" });
+  expect(listLabels(svg).filter((label) => label === "0")).toHaveLength(1);
+  expect(svg.match(/<rect/g)).toHaveLength(2);
+});
+
+test("bars over many years stay vertical, with some labels", () => {
+  const years = Array.from({ length: 144 }, (_, index) => String(1880 + index));
+  const svg = drawChart(parseColumn(years, { type: "bar" }), { ...options, type: "bar" });
+  expect(svg).toContain('viewBox="0 0 340 252"');
+  expect(listLabels(svg).filter((label) => years.includes(label ?? ""))).toHaveLength(7);
+  expect(svg).not.toContain('width="0"');
+});
+
+test("an axis takes the unit of a format, but not its rounding", () => {
+  const yFormat = { style: "percent", maximumFractionDigits: 0 } as const;
+  const svg = drawChart(parse("a,0.01 b,0.025"), { ...options, type: "line", yFormat });
+  expect(listLabels(svg)).toContain("2.5%");
+});
+
+test("a point without an x value is not drawn, and a row without a series is refused", () => {
+  expect(parse("1,2 ,3 2,4", "point").positions).toEqual([1, 2]);
+  const cells = ["x,y,kind", "1,2,"].map((row) => row.split(","));
+  expect(() => parseChartData(cells, { type: "point" })).toThrow("row 1 has no kind");
+});
+
+test.for([
+  [{ color: "s" }, '<Chart>: unknown attribute "color". Available attributes: type'],
+  [{ type: "area" }, "<Chart>: The option type must be one of bar"],
+] as const)("a chart refuses the attributes %j", ([props, message]) => {
+  const page = { url: new URL("file:///post"), props: props as { type?: string } };
+  expect(() => checkPropsStrictly(page, "Chart", { type: oneOf(["bar"]) })).toThrow(message);
+});
+
+test("pairs keep the order of columns that are named by numbers", () => {
+  expect(listColumns(["country", ["2020", "Now"], "2019"]).join(" ")).toBe(
+    "country,country 2020,Now 2019,2019",
+  );
+});

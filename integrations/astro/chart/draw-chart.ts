@@ -1,18 +1,20 @@
 import * as Plot from "@observablehq/plot";
 import { parseHTML } from "linkedom";
 import { failBuild } from "../reading/fail-build.ts";
-import type { ChartData, ChartPoint, ChartType } from "./chart-data.ts";
+import { formatDates, formatTick, getLabelStep, measure } from "./axis-labels.ts";
+import type { ChartData, ChartType } from "./chart-data.ts";
+import type { XScale, yScales } from "./x-values.ts";
 
-export const chartScales = ["linear", "log"] as const;
-
-export type ChartScale = (typeof chartScales)[number];
+export type ChartScale = (typeof yScales)[number];
 
 type ChartOptions = {
   readonly type: ChartType;
   readonly xLabel: string;
   readonly yLabel: string;
-  readonly xScale: ChartScale;
+  readonly xScale?: XScale | undefined;
   readonly yScale: ChartScale;
+  readonly xFormat?: Intl.NumberFormatOptions | undefined;
+  readonly yFormat?: Intl.NumberFormatOptions | undefined;
   /** In CSS pixels. */
   readonly width: number;
 };
@@ -22,8 +24,10 @@ const symbols = ["circle", "square", "triangle", "diamond2", "star", "cross"] as
 
 const fontSize = 13;
 
-/** An estimate, because the build has no fonts to measure. */
-const characterWidth = 7.5;
+const marginBottom = 46;
+
+/** A longer sequence of numbers or dates is drawn as vertical bars, even if only some of them get a label. */
+const labelledBarsMax = 24;
 
 /** Draws a chart as SVG without styles. Fails the build if a logarithmic scale cannot show the data. */
 export function drawChart(data: ChartData, options: ChartOptions, usage?: string): string {
@@ -33,9 +37,9 @@ export function drawChart(data: ChartData, options: ChartOptions, usage?: string
     document: parseHTML("<html></html>").document,
     className: "receipts-plot",
     width: options.width,
-    height: Math.round(options.width * 0.3 + 150),
+    height: getHeight(options.width),
     marginTop: 30,
-    marginBottom: 46,
+    marginBottom,
     color: { type: "categorical", domain: data.series, range: colors },
     ...(options.type === "bar" ? layOutBars(data, options) : layOutPoints(data, options)),
   });
@@ -56,33 +60,22 @@ export function drawChart(data: ChartData, options: ChartOptions, usage?: string
 }
 
 function layOutPoints(data: ChartData, options: ChartOptions): Plot.PlotOptions {
-  const { points, series, xKind } = data;
-  const { type, width, xLabel, xScale } = options;
-  const positions = [...new Set(points.map(({ x }) => x))];
-  const ticks = Math.floor(width / 90);
-  const step = Math.ceil((positions.length * (measure(positions) + 12)) / (width - 70));
-  const axes: Record<ChartData["xKind"], Plot.ScaleOptions> = {
-    number: {
-      type: xScale,
-      ...(xScale === "log" && positions.length <= 2 * ticks
-        ? { ticks: positions, tickFormat: formatTick }
-        : getNumberTicks(positions.map(Number), xScale, ticks)),
-    },
-    date: { type: "utc", ticks: Math.floor(width / 130), tickFormat: formatDate },
-    category: {
-      type: "point",
-      domain: positions,
-      ticks: positions.filter((_, index) => index % step === 0),
-    },
-  };
-  const ordered =
-    xKind === "category" ? points : points.toSorted((a, b) => Number(a.x) - Number(b.x));
+  const { points, positions, series, xKind, zone } = data;
+  const { type, width, xLabel } = options;
+  const marginLeft = getValueMargin(data, options);
+  const marginRight = xKind === "number" ? 20 : 40;
+  const { axis, extraHeight = 0 } = getPositionAxis(data, options, width - marginLeft - marginRight);
+  const ranks = new Map(positions.map((x, rank) => [x, xKind === "category" ? rank : Number(x)]));
+  const ordered = points.toSorted((a, b) => Number(ranks.get(a.x)) - Number(ranks.get(b.x)));
+  const label = zone === undefined ? xLabel : `${xLabel} (${zone})`;
   const dot = { x: "x", y: "y", fill: "series", symbol: "series", r: 3.5 };
   const hasDots = type === "point" || points.length <= 40 * series.length;
   return {
-    marginLeft: getValueMargin(points),
-    marginRight: xKind === "number" ? 20 : 40,
-    x: { ...axes[xKind], label: xLabel, labelAnchor: "center", labelArrow: "none", inset: 8 },
+    height: getHeight(width) + extraHeight,
+    marginBottom: marginBottom + extraHeight,
+    marginLeft,
+    marginRight,
+    x: { ...axis, label, labelAnchor: "center", labelArrow: "none", inset: 8 },
     y: { ...getValueAxis(data, options, 5), zero: type === "line" && options.yScale === "linear" },
     symbol: { domain: series, range: symbols },
     marks: [
@@ -94,22 +87,67 @@ function layOutPoints(data: ChartData, options: ChartOptions): Plot.PlotOptions 
   };
 }
 
+function getHeight(width: number): number {
+  return Math.round(width * 0.3 + 150);
+}
+
+/** Returns the x axis of lines and points, and the further height that its labels need. `room` is its length. */
+function getPositionAxis(
+  { positions, xKind }: ChartData,
+  { width, xScale, xFormat }: ChartOptions,
+  room: number,
+): { axis: Plot.ScaleOptions; extraHeight?: number } {
+  const count = Math.floor(width / 90);
+  if (xKind === "category") {
+    const axis = { type: "point", domain: positions } as const;
+    const step = getLabelStep(positions, room + 40);
+    if (step > 1 && positions.length * (fontSize + 2) <= room)
+      return { axis: { ...axis, tickRotate: -90 }, extraHeight: measure(positions) };
+    return { axis: { ...axis, ticks: positions.filter((_, index) => index % step === 0) } };
+  }
+  const values = positions.map(Number);
+  if (xKind === "date") {
+    const tickFormat = labelTicks(formatDates, room);
+    // Ticks are less than a day apart only on a short axis.
+    const hasTimes = Math.max(...values) - Math.min(...values) < count * 86_400_000;
+    return { axis: { type: "utc", ticks: count, tickFormat }, extraHeight: hasTimes ? 14 : 0 };
+  }
+  const format = (value: number) => formatTick(value, xFormat);
+  if (xScale === "log") {
+    const ticks = values.length <= 2 * count ? { ticks: values } : getLogTicks(values, count);
+    return { axis: { type: "log", ...ticks, tickFormat: format } };
+  }
+  const tickFormat = labelTicks((ticks: readonly number[]) => ticks.map(format), room);
+  return { axis: { type: "linear", ...getNumberTicks(values, "linear", count), tickFormat } };
+}
+
+/** Returns a tick format that labels as many of the evenly spaced ticks as fit into `room`. */
+function labelTicks<Tick>(format: (ticks: readonly Tick[]) => readonly string[], room: number) {
+  return (tick: Tick, index: number, ticks: readonly Tick[] = [tick]) => {
+    const step = getLabelStep(format(ticks), room);
+    return format(ticks.filter((_, at) => at % step === 0))[index / step] ?? "";
+  };
+}
+
 /** Bars are horizontal if their labels do not fit side by side. The bars of one category form a facet. */
 function layOutBars(data: ChartData, options: ChartOptions): Plot.PlotOptions {
-  const { points, series } = data;
+  const { points, series, positions: domain } = data;
   const { width, xLabel } = options;
-  const domain = [...new Set(points.map(({ x }) => x))];
   const bars = { domain: series, axis: null, padding: 0.05 };
   const categories = { domain, label: xLabel, padding: 0.2 };
-  const present = points.filter(({ y }) => y !== undefined);
-  const marginLeft = getValueMargin(points);
-  if (domain.length * (measure(domain) + 8) <= width - marginLeft) {
+  const marginLeft = getValueMargin(data, options);
+  const fits = domain.length * (measure(domain) + 8) <= width - marginLeft;
+  // Rows without a value stay in the marks, because Plot repeats the axis beside an empty facet.
+  if (fits || (domain.length > labelledBarsMax && isSequence(domain.map(String)))) {
+    const step = fits ? 1 : getLabelStep(domain, width - marginLeft - 40);
+    const ticks = domain.filter((_, index) => index % step === 0);
     return {
       marginLeft,
-      fx: { ...categories, axis: "bottom" },
-      x: bars,
+      ...(!fits && { marginRight: 40 }),
+      fx: { ...categories, axis: "bottom", ticks, round: fits },
+      x: { ...bars, round: fits },
       y: getValueAxis(data, options, 5),
-      marks: [Plot.barY(present, { fx: "x", x: "series", y: "y", fill: "series" })],
+      marks: [Plot.barY(points, { fx: "x", x: "series", y1: 0, y2: "y", fill: "series" })],
     };
   }
   const labelWidth = Math.min(measure(domain), width * 0.4);
@@ -129,19 +167,37 @@ function layOutBars(data: ChartData, options: ChartOptions): Plot.PlotOptions {
         label: xLabel,
         labelAnchor: "top",
       }),
-      Plot.barX(present, { fy: "x", y: "series", x: "y", fill: "series" }),
+      Plot.barX(points, { fy: "x", y: "series", x1: 0, x2: "y", fill: "series" }),
     ],
   };
 }
 
+/** Returns whether labels are consecutive integers, months or days, so that a reader can infer those that are left out. */
+function isSequence(labels: readonly string[]): boolean {
+  const indexes = labels.map((label) => {
+    const [, year, month, day] = /^(\d{4})-(\d\d)(-\d\d)?$/.exec(label) ?? [];
+    if (year === undefined) return Number(label);
+    return day === undefined ? Number(year) * 12 + Number(month) : Date.parse(label) / 86_400_000;
+  });
+  return indexes.every((index, at) => index - at === indexes[0]);
+}
+
 function getValueAxis(
   { points }: ChartData,
-  { yLabel, yScale }: ChartOptions,
+  { type, yLabel, yScale, yFormat }: ChartOptions,
   count: number,
 ): Plot.ScaleOptions {
   const values = points.flatMap(({ y }) => y ?? []);
-  const ticks = getNumberTicks(values, yScale, count);
-  return { type: yScale, label: yLabel, labelArrow: "none", grid: true, nice: count, ...ticks };
+  const hasZero = type !== "point" && yScale === "linear";
+  return {
+    type: yScale,
+    label: yLabel,
+    labelArrow: "none",
+    grid: true,
+    nice: count,
+    ...getNumberTicks(hasZero ? [0, ...values] : values, yScale, count),
+    tickFormat: (value: number) => formatTick(value, yFormat),
+  };
 }
 
 /** Integers get no fractional ticks. */
@@ -153,7 +209,7 @@ function getNumberTicks(
   if (scale === "log") return getLogTicks(values, count);
   const span = Math.max(...values) - Math.min(...values);
   const ticks = values.every(Number.isInteger) ? Math.min(count, Math.max(span, 1)) : count;
-  return { ticks, tickFormat: formatTick };
+  return { ticks };
 }
 
 /** Plot would label 0.5 as "500m". These ticks are at 1, 2 and 5 if there is room, and otherwise at powers of ten. */
@@ -169,36 +225,17 @@ function getLogTicks(values: readonly number[], count: number): Plot.ScaleOption
   const end = all.findIndex((tick) => tick >= high);
   const step = Math.ceil((end - start) / (count + 2)) || 1;
   const ticks = all.slice(start, end + 1).filter((_, index) => index % step === 0);
-  return { domain: [all[start], all[end]], nice: false, ticks, tickFormat: formatTick };
-}
-
-/** Four digits stay as they are, because they may be a year. */
-function formatTick(value: number): string {
-  const notation = Math.abs(value) >= 1e4 ? "compact" : "standard";
-  return value
-    .toLocaleString("en", { notation, useGrouping: false, maximumSignificantDigits: 10 })
-    .replace("-", "−");
-}
-
-function formatDate(date: Date): string {
-  const [day = "", time = ""] = date.toISOString().split("T");
-  return time.startsWith("00:00:00") ? day : time.slice(0, 8).replace(/:00$/, "");
+  return { domain: [all[start], all[end]], nice: false, ticks };
 }
 
 /** Returns the room for the labels of the value axis, whose ticks have about two significant digits. */
-function getValueMargin(points: readonly ChartPoint[]): number {
+function getValueMargin({ points }: ChartData, { yFormat }: ChartOptions): number {
   const values = points.flatMap(({ y }) => y ?? []);
   const [low, high] = [Math.min(...values), Math.max(...values)];
   const samples = [low, high, (high - low) / 5].map((value) =>
-    formatTick(Number(value.toPrecision(2))),
+    formatTick(Number(value.toPrecision(2)), yFormat),
   );
-  return Math.min(measure(samples), 70) + 22;
-}
-
-/** Estimates the width of the widest label. East Asian characters count twice. */
-function measure(labels: readonly unknown[]): number {
-  const lengths = labels.map((label) => String(label).replaceAll(/[\u2e80-\uffef]/g, "xx").length);
-  return Math.max(...lengths) * characterWidth;
+  return Math.min(measure(samples), 110) + 22;
 }
 
 function checkScales(

@@ -33,10 +33,36 @@ export function checkProps<Props extends object>(
   component: string,
   table: NoInfer<OptionTable<Props>>,
 ): void {
-  // Astro itself passes these to a component in a named slot, or on a page with scoped styles.
-  const ownProps = Object.entries(props).filter(([name]) => !/^(slot$|data-astro-)/.test(name));
-  const problem = checkOptions(`<${component}>`, Object.fromEntries(ownProps) as Props, table);
+  const ownProps = Object.fromEntries(listOwnProps(props)) as Props;
+  const problem = checkOptions(`<${component}>`, ownProps, table);
   if (problem !== undefined) failBuild(props.where ?? decodeURI(url.pathname), problem.message);
+}
+
+/** Fails the build if a prop is unknown or invalid. Components that earlier releases had use `checkProps`. */
+export function checkPropsStrictly<Props extends object>(
+  { url, props }: { readonly url: URL; readonly props: Props & Pick<RunProps, "where"> },
+  component: string,
+  table: NoInfer<OptionTable<Props>>,
+): void {
+  const subject = `<${component}>`;
+  const fail = (message: string) =>
+    failBuild(
+      props.where ?? decodeURI(url.pathname),
+      message.startsWith(subject) ? message : `${subject}: ${message}`,
+    );
+  const ownProps = listOwnProps(props);
+  const [unknown] = ownProps.find(([name]) => !Object.hasOwn(table, name)) ?? [];
+  if (unknown !== undefined)
+    fail(`unknown attribute "${unknown}". Available attributes: ${Object.keys(table).join(", ")}`);
+  const problem = checkOptions(subject, Object.fromEntries(ownProps) as Props, table);
+  if (problem !== undefined) fail(problem.message);
+}
+
+/** Leaves out the props that Astro itself passes to a component in a named slot, or on a page with scoped styles. */
+function listOwnProps(props: object): readonly (readonly [string, unknown])[] {
+  return Object.entries(props).filter(
+    ([name, value]) => value !== undefined && !/^(slot$|data-astro-)/.test(name),
+  );
 }
 
 /** Returns the check of an optional prop that takes one of some words. */

@@ -4,6 +4,7 @@ import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { isNumeric as isPlainNumber } from "receipts/results/figure-format.ts";
 import { type MarkAttributes, markTable } from "receipts/results/marks.ts";
 import {
+  findJsonStrings,
   readResultTable,
   type TableColumn,
   type TableSelection,
@@ -28,8 +29,8 @@ export type TableView = {
   readonly attributes: MarkAttributes;
 };
 
-/** The columns to show: their names, or their headings by name. */
-export type ColumnChoice = readonly string[] | Readonly<Record<string, string>>;
+/** The columns to show: their names, pairs of a name and a heading, or their headings by name. */
+export type ColumnChoice = readonly (string | TableColumn)[] | Readonly<Record<string, string>>;
 
 type TableRequest = TableSelection & {
   readonly run: string;
@@ -63,7 +64,7 @@ export function selectTableOutput(
 /** Converts the `columns` prop. Fails the build if it has another shape. */
 export function listColumns(choice: ColumnChoice, usage?: string): readonly TableColumn[] {
   const columns = Array.isArray(choice)
-    ? choice.map((key): TableColumn => [key, key])
+    ? choice.map((key): TableColumn => (Array.isArray(key) ? [key[0], key[1]] : [key, key]))
     : Object.entries(choice);
   if (typeof choice === "object" && columns.flat().every((text) => typeof text === "string"))
     return columns;
@@ -144,6 +145,11 @@ function listColumnFormats(
   return columns.map(
     (column, index) => byColumn.get(column) ?? byColumn.get(headings[index] ?? column),
   );
+}
+
+/** Returns for each row whether its value in a column is a JSON string. Call `readCells` first, which checks the column. */
+export function findStrings({ name, bytes }: LoadedFile, pointer: string | undefined, key: string) {
+  return findJsonStrings(name, bytes, pointer ?? "", key);
 }
 
 /** Returns the unformatted cells of a table, the heading first. Fails the build if the selection does not exist. */

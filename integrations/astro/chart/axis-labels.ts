@@ -1,0 +1,43 @@
+/** An estimate, because the build has no fonts to measure. */
+const characterWidth = 7.5;
+
+/** Estimates the width of the widest line of the labels. East Asian characters count twice. */
+export function measure(labels: readonly unknown[]): number {
+  const lines = labels.flatMap((label) => String(label).split("\n"));
+  const lengths = lines.map((line) => line.replaceAll(/[\u2e80-\uffef]/g, "xx").length);
+  return Math.max(...lengths) * characterWidth;
+}
+
+/** Returns n such that every nth of some evenly spaced labels fits into a width. */
+export function getLabelStep(labels: readonly unknown[], width: number): number {
+  return Math.ceil((labels.length * (measure(labels) + 12)) / width);
+}
+
+/**
+ * Takes the unit from a column's format, but not its rounding, which would mislabel a tick. Four digits stay as they
+ * are, because they may be a year.
+ */
+export function formatTick(value: number, format: Intl.NumberFormatOptions = {}): string {
+  const unit = Object.entries(format).filter(([name]) => /^(?:style|currency|unit)/.test(name));
+  return value
+    .toLocaleString("en", {
+      ...Object.fromEntries(unit),
+      notation: Math.abs(value) >= 1e4 ? "compact" : "standard",
+      useGrouping: false,
+      maximumSignificantDigits: 15,
+    })
+    .replace("-", "−");
+}
+
+/** Leaves out the fields that no tick needs. A time has its date below it, unless the previous tick has the same one. */
+export function formatDates(dates: readonly Date[]): readonly string[] {
+  const texts = dates.map((date) => date.toISOString());
+  const start = "0000-01-01T00:00:00.000Z";
+  const length =
+    [4, 7, 10, 16, 19].find((end) => texts.every((text) => text.endsWith(start.slice(end)))) ?? 23;
+  return texts.map((text, index) => {
+    const [day = "", time] = text.slice(0, length).split("T");
+    if (time === undefined) return day;
+    return texts[index - 1]?.startsWith(day) ? time : `${time}\n${day}`;
+  });
+}
