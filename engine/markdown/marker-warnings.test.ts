@@ -25,6 +25,7 @@ test.for([
   `!!! note\n\n    It is ${value}.`,
   `\`\`\`md\n${value}\n\`\`\`\n\n\`${value}\``,
   "<!-- receipts a/b stdout.txt -->\n\n```\n42\n```\n\n<!-- /receipts -->",
+  "<!-- receipts a/b r.json /r as table n --><!-- /receipts -->",
   "    <!-- Receipts -->",
 ])("%j gets no warning", (text) => {
   expect(findMarkerWarnings(text)).toEqual([]);

@@ -20,7 +20,8 @@ function findBrokenLines(
   isMdx: boolean,
 ): readonly MarkerProblem[] {
   const values = markers.filter(
-    ({ pointer, table, block }) => pointer !== undefined && table === undefined && block === undefined,
+    ({ pointer, table, block }) =>
+      pointer !== undefined && table === undefined && block === undefined,
   );
   const losingMarkup = findMarkersThatLoseMarkup(text, { markers: values, layout }, isMdx);
   return values.flatMap((marker) => {

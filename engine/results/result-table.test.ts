@@ -12,10 +12,16 @@ test.for([
   ["pads no string", '[{"a": "1.1"}, {"a": "1.10"}, {"a": 2}]', ["a", "1.1", "1.10", "2"]],
   ["keeps extreme numbers as written", '[{"a": 1e300}, {"a": 1e-30}, {"a": NaN}]', ["a", "1e300", "1e-30", "NaN"]],
   ["leaves missing values empty", '[{"a": null}, {"b": true}]', ["a|b", "|", "|true"]],
+  ["keeps the order of its keys", '[{"land": "\\"X", "2020": 1, "2019": 2}]', ["land|2020|2019", '"X|1|2']],
   ["pads no unrounded column", '[{"a": 0.0859106529209622}, {"a": 0.014058106841611996}]', ["a", "0.0859106529209622", "0.014058106841611996"]],
   ["pads no column of very different magnitudes", '[{"a": 1.10}, {"a": 2.5e-10}]', ["a", "1.10", "2.5e-10"]],
 ] as const)("a table from JSON %s", ([, json, rows]) => {
   expect(read("a.json", json)).toEqual(rows);
+});
+
+test("a table below a pointer keeps the order of its keys", () => {
+  const json = '{"a/b": [{"7": [{"n": 1, "2": 3}]}]}';
+  expect(read("a.json", json, { pointer: "/a~1b/0/7" })).toEqual(["n|2", "1|3"]);
 });
 
 test("a JSON string differs from the number with the same digits", () => {
@@ -51,7 +57,12 @@ test.for([
   ["b.json", '```\n[{"a": 1}]\n```'],
 ] as const)("the marker %s is filled once, and is then current", async ([target, expected]) => {
   const files = new Map([
-    ["a.json", Buffer.from('{"r": [{"n": "x", "s": 1, "t": [7]}, {"n": "y", "s": 2.5}], "p": [{"n": "x", "s": 1}, {"n": "y", "s": 2.5}]}')],
+    [
+      "a.json",
+      Buffer.from(
+        '{"r": [{"n": "x", "s": 1, "t": [7]}, {"n": "y", "s": 2.5}], "p": [{"n": "x", "s": 1}, {"n": "y", "s": 2.5}]}',
+      ),
+    ],
     ["b.json", Buffer.from('[{"a": 1}]')],
   ]);
   const fill = (page: string) => fillMarkers(page, async () => files);

@@ -1,6 +1,10 @@
-import { escapePointerToken, getAtPointer } from "@receipts/formats/json/json-pointer.ts";
+import {
+  escapePointerToken,
+  getAtPointer,
+  splitPointer,
+} from "@receipts/formats/json/json-pointer.ts";
 import { isNumeric } from "./figure-format.ts";
-import { stripColors, UnreadableResultError } from "./result-text.ts";
+import { decodeResultText, stripColors, UnreadableResultError } from "./result-text.ts";
 import { isReadAsJson, isTableName, parseJsonResult, parseTableResult } from "./result-value.ts";
 
 /** A column to show. In JSON, a key that starts with a slash is a pointer into each record. */
@@ -88,7 +92,10 @@ function readRecords(
     const place = pointer || "the top level";
     throw new UnreadableResultError(`${name} has no list of records at ${place}. ${advice}`);
   }
-  const keys = [...new Set(records.flatMap((record) => Object.keys(record)))];
+  const names = [...new Set(records.flatMap((record) => Object.keys(record)))];
+  const keys = names.some((key) => /^\d+$/.test(key))
+    ? listKeysAsWritten(name, bytes, pointer)
+    : names;
   const columns = selected ?? keys.map((key): TableColumn => [key, key]);
   if (columns.length === 0)
     throw new UnreadableResultError(`${source} has no column of single values. Name its columns`);
@@ -108,6 +115,17 @@ function readRecords(
   return [columns.map(([, heading]) => heading), ...rows];
 }
 
+/** An object lists integer keys, such as years, first. So this parses the file again with a prefix on every string. */
+function listKeysAsWritten(name: string, bytes: Uint8Array, pointer: string): readonly string[] {
+  const text = decodeResultText(name, bytes).replaceAll(/"([^"\\]*(?:\\.[^"\\]*)*)"/g, '"_$1"');
+  const records = splitPointer(pointer).reduce(
+    (value, token) => Object(value)[Array.isArray(value) ? token : `_${token}`],
+    parseJsonResult(name, new TextEncoder().encode(text)),
+  );
+  const keys = isRecordList(records) ? records.flatMap((record) => Object.keys(record)) : [];
+  return [...new Set(keys)].map((key) => key.slice(1));
+}
+
 /** Pads the numbers of a column to the same decimal places, because JSON writers drop trailing zeros. Never rounds. */
 function formatColumn(values: readonly unknown[]): readonly string[] {
   const counts = values.map(countDecimals);
@@ -119,7 +137,8 @@ function formatColumn(values: readonly unknown[]): readonly string[] {
   });
   return values.map((value, row) => {
     const text = String(value ?? "");
-    if (counts[row] !== undefined && decimals <= paddedDecimalsMax) return format(text as Intl.StringNumericLiteral);
+    if (counts[row] !== undefined && decimals <= paddedDecimalsMax)
+      return format(text as Intl.StringNumericLiteral);
     return text.startsWith(stringPrefix) ? stripColors(text.slice(1)) : text;
   });
 }

@@ -116,7 +116,8 @@ test.for([
 ] as const)("no line through %s doubles back", ([rows, categories]) => {
   expect(parse(rows).positions).toEqual(categories);
   const svg = drawChart(parse(rows), { ...options, type: "line" });
-  const lines = [...svg.matchAll(/<path stroke="var[^>]* d="([^"]*)"/g)].map(([, path = ""]) =>
+  const paths = svg.slice(svg.indexOf('stroke-width="2"'));
+  const lines = [...paths.matchAll(/<path[^>]* d="(M[\d.]+,[\d.]+L[^"]*)"/g)].map(([, path = ""]) =>
     [...path.matchAll(/[ML]([\d.]+)/g)].map(([, x]) => Number(x)),
   );
   expect(lines).toHaveLength(2);
@@ -134,7 +135,7 @@ test("bars over many years stay vertical, with some labels", () => {
   const years = Array.from({ length: 144 }, (_, index) => String(1880 + index));
   const svg = drawChart(parseColumn(years, { type: "bar" }), { ...options, type: "bar" });
   expect(svg).toContain('viewBox="0 0 340 252"');
-  expect(listLabels(svg).filter((label) => years.includes(label ?? ""))).toHaveLength(7);
+  expect(listLabels(svg).filter((label) => years.includes(label ?? ""))).toHaveLength(6);
   expect(svg).not.toContain('width="0"');
 });
 

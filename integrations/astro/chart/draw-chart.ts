@@ -64,7 +64,11 @@ function layOutPoints(data: ChartData, options: ChartOptions): Plot.PlotOptions 
   const { type, width, xLabel } = options;
   const marginLeft = getValueMargin(data, options);
   const marginRight = xKind === "number" ? 20 : 40;
-  const { axis, extraHeight = 0 } = getPositionAxis(data, options, width - marginLeft - marginRight);
+  const { axis, extraHeight = 0 } = getPositionAxis(
+    data,
+    options,
+    width - marginLeft - marginRight,
+  );
   const ranks = new Map(positions.map((x, rank) => [x, xKind === "category" ? rank : Number(x)]));
   const ordered = points.toSorted((a, b) => Number(ranks.get(a.x)) - Number(ranks.get(b.x)));
   const label = zone === undefined ? xLabel : `${xLabel} (${zone})`;

@@ -96,7 +96,10 @@ function parseTime(text: string): { clock: number; offset: number | undefined } 
   if (!date.toJSON()?.startsWith(written)) return undefined;
   if (zone === undefined) return { clock: date.getTime(), offset: undefined };
   const [hours = 0, minutes = 0] = zone.match(/\d\d/g)?.map(Number) ?? [];
-  return { clock: date.getTime(), offset: (zone.startsWith("-") ? -1 : 1) * (hours * 60 + minutes) };
+  return {
+    clock: date.getTime(),
+    offset: (zone.startsWith("-") ? -1 : 1) * (hours * 60 + minutes),
+  };
 }
 
 function formatZone(offset: number): string {

@@ -65,7 +65,7 @@ export function selectTableOutput(
 export function listColumns(choice: ColumnChoice, usage?: string): readonly TableColumn[] {
   const columns = Array.isArray(choice)
     ? choice.map((key): TableColumn => (Array.isArray(key) ? [key[0], key[1]] : [key, key]))
-    : Object.entries(choice);
+    : Object.entries(choice as Readonly<Record<string, string>>);
   if (typeof choice === "object" && columns.flat().every((text) => typeof text === "string"))
     return columns;
   return failBuild(
