@@ -6,7 +6,7 @@ export const chartTypes = ["bar", "line", "point"] as const;
 export type ChartType = (typeof chartTypes)[number];
 
 /** A missing `y` leaves a gap. */
-export type ChartPoint = {
+type ChartPoint = {
   readonly x: number | Date | string;
   readonly y: number | undefined;
   readonly series: string;
