@@ -45,7 +45,9 @@ function checkHiddenCopies(run: Run, { accesses }: Observation, { view }: Execut
   if (accesses === undefined || namesAcceptedCopies(run)) return;
   for (const [name, { first, uses }] of accesses.withoutGit) {
     const isMissed = first === "absent" && !uses.has("write") && isWithin(name, acceptedDirectory);
-    if (isMissed && view.getKind(name) !== undefined)
+    // A run's own result can never be its input.
+    const isOwn = isWithin(name, `${acceptedDirectory}/${run.id}`);
+    if (isMissed && !isOwn && view.getKind(name) !== undefined)
       throw new CannotRecordError(formatHiddenCopyError(run, name));
   }
 }
