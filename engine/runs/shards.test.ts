@@ -33,6 +33,10 @@ beforeAll(async () => {
   }
 });
 
+/** A recorded run keeps its own verdict, even if a shard claims to have executed it. */
+const getUsualVerdict = ({ recorded }: Manifest["runs"][number]) =>
+  recorded ? "recorded" : "good";
+
 /** The join of the shards after something was done to them. */
 function joinedAfter(change: (directory: string) => void) {
   const directory = mkdtempSync(path.join(scratch, "copy-"));
@@ -51,7 +55,7 @@ function edit(file: string, from: string | RegExp, to: string): void {
 test("joined shards have the manifest's order and reproduce its text", async () => {
   const { comparisons, after, sameText, executions } = await joinShards(saved, () => undefined);
   expect(comparisons.map(({ run, verdict }) => [run.id, verdict])).toEqual(
-    manifest.runs.map(({ id }) => [id, "good"]),
+    manifest.runs.map((run) => [run.id, getUsualVerdict(run)]),
   );
   expect(after).toEqual(manifest);
   expect(sameText).toBe(true);
@@ -75,7 +79,7 @@ test("an output that differs in a shard is bad when the shards are joined", asyn
   const { comparisons } = await joinedAfter((directory) =>
     edit(path.join(directory, "shard-1/runs/admission/escrow/admission.json"), "{", "{ "),
   );
-  expect(comparisons.filter(({ verdict }) => verdict !== "good")).toMatchObject([
+  expect(comparisons.filter(({ run, verdict }) => verdict !== getUsualVerdict(run))).toMatchObject([
     { run: { id: "admission/escrow" }, verdict: "bad" },
   ]);
 });
@@ -84,9 +88,8 @@ test("a wrong exit code in a shard fails when the shards are joined", async () =
   const { comparisons } = await joinedAfter((directory) =>
     edit(path.join(directory, "shard-1/shard.json"), '"exitCode": 0', '"exitCode": 3'),
   );
-  expect(comparisons.map(({ verdict }) => verdict).filter((verdict) => verdict !== "good")).toEqual(
-    ["fail"],
-  );
+  const unusual = comparisons.filter(({ run, verdict }) => verdict !== getUsualVerdict(run));
+  expect(unusual.map(({ verdict }) => verdict)).toEqual(["fail"]);
 });
 
 test.for([
@@ -132,8 +135,7 @@ test("a single shard is joined from the directory into which it was unpacked", a
   const executions = new Map((await joinShards(saved, () => undefined)).executions);
   await saveShard(all, { executions, before: manifest });
   const { comparisons } = await joinShards(all, () => undefined);
-  expect(comparisons.every(({ verdict }) => verdict === "good")).toBe(true);
-  expect(comparisons).toHaveLength(manifest.runs.length);
+  expect(comparisons.map(({ verdict }) => verdict)).toEqual(manifest.runs.map(getUsualVerdict));
 });
 
 test("a shard records that a withheld input is the accepted one, but not its digest", async () => {

@@ -78,7 +78,8 @@ function markStep(figure: HTMLElement, step: number): void {
     if (row.dataset["step"] === String(step)) row.setAttribute("aria-current", "step");
     else row.removeAttribute("aria-current");
   }
-  for (const line of document.querySelectorAll(".receipts-numbers > .now")) line.classList.remove("now");
+  for (const line of document.querySelectorAll(".receipts-numbers > .now"))
+    line.classList.remove("now");
   const link = figure.querySelector<HTMLElement>(`tr[data-step="${step}"] [data-line]`);
   const line = link?.dataset["line"];
   if (line !== undefined) document.getElementById(line)?.classList.add("now");
