@@ -4,19 +4,30 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { manifestPath } from "../project.ts";
 import { isUnaccepted } from "../runs/comparison/compare.ts";
 import { hasAssumedInputs, isPackageFile } from "../runs/inputs/assumed-inputs.ts";
+import type { ProjectView } from "../runs/inputs/project-view.ts";
 import { createRunGraph } from "../runs/inputs/run-graph.ts";
 import { type ManifestFile, saveManifest } from "../runs/manifest/manifest-file.ts";
 import { openPipeline, type Pipeline } from "../runs/pipeline.ts";
 import type { RunProvider } from "../runs/programs/provider.ts";
 import { checkRecordedRun } from "../runs/recorded/check-recorded.ts";
-import { withSeal } from "../runs/recorded/seal.ts";
+import {
+  findListingChanges,
+  withConfirmedListings,
+  withListingsOf,
+} from "../runs/recorded/listings.ts";
+import { findPendingRun, updatePendingRun } from "../runs/recorded/recordings.ts";
+import { isSealed, withSeal } from "../runs/recorded/seal.ts";
 import { writeVerdicts } from "../runs/report/artifacts.ts";
-import { formatFindings } from "../runs/report/report.ts";
+import { formatFinding, formatFindings } from "../runs/report/report.ts";
+import { findDirectoriesToPin } from "./converted-listings.ts";
 import { checkMarkedFiles } from "./marked-files.ts";
 
 export type RunKind = "recorded" | "historical" | "rerun";
 
-/** Changes the kind of accepted runs, and executes nothing. Throws `CannotRunError` before any change. */
+/** `pending` replaces a recording that is not accepted yet. */
+type Conversion = { readonly run: Run; readonly notes: readonly string[]; readonly pending?: Run };
+
+/** Changes the kind of accepted runs, or confirms the listings of recorded ones. Executes nothing. Throws `CannotRunError` before any change. */
 export async function convertRuns(
   named: readonly Run[],
   kind: RunKind,
@@ -25,7 +36,10 @@ export async function convertRuns(
 ): Promise<void> {
   const pipeline = await openPipeline(createRunGraph(manifest.runs), provider, []);
   const converted = new Map(named.map((run) => [run.id, convertRun(run, kind, pipeline, text)]));
-  const after = { ...manifest, runs: manifest.runs.map((run) => converted.get(run.id) ?? run) };
+  const after = {
+    ...manifest,
+    runs: manifest.runs.map((run) => converted.get(run.id)?.run ?? run),
+  };
   // Saving the cache drops the runs that are still recorded, and no earlier verdict may outlive the conversion.
   pipeline.cache.save();
   writeVerdicts(
@@ -33,14 +47,22 @@ export async function convertRuns(
     after,
   );
   saveManifest(after);
-  for (const { id, materials } of named) {
-    const kept = converted.get(id)?.materials.map(({ name }) => name);
+  for (const entry of named) {
+    const { id, materials } = entry;
+    const { run = entry, notes = [], pending } = converted.get(id) ?? {};
+    for (const note of notes) printLine(note);
+    if (pending) {
+      updatePendingRun(entry, pending);
+      printLine(`${id} is not accepted yet. Accept it: npx --no -- receipts accept ${id}`);
+      continue;
+    }
+    const kept = run.materials.map(({ name }) => name);
     printLine(
       kind === "rerun"
         ? `${id} is rerun from now on. Execute it: npx --no -- receipts rerun ${id}`
         : `${id} is now a ${kind} run. Its accepted result stays, and is not rerun.`,
     );
-    for (const { name } of materials.filter((input) => !kept?.includes(input.name)))
+    for (const { name } of materials.filter((input) => !kept.includes(input.name)))
       printLine(`  ${name} is no longer an input, so that libraries can be upgraded.`);
   }
   const results = { after, executions: new Map(), unavailable: new Map() };
@@ -49,10 +71,19 @@ export async function convertRuns(
   printLine(`Commit ${manifestPath}${stale.length > 0 ? ", with the changed pages" : ""}.`);
 }
 
-function convertRun(entry: Run, kind: RunKind, pipeline: Pipeline, manifestText: string): Run {
+function convertRun(
+  entry: Run,
+  kind: RunKind,
+  pipeline: Pipeline,
+  manifestText: string,
+): Conversion {
   const refuse = (problem: string) =>
     new CannotRunError(`accept: ${entry.id} ${problem}\nNothing was converted.`);
-  if (kind === "rerun" && !entry.recorded) return entry;
+  if (kind === "rerun" && !entry.recorded) return { run: entry, notes: [] };
+  const view = pipeline.graph.getView(entry);
+  const pending = kind === "recorded" && !isSealed(entry) ? findPendingRun(entry) : undefined;
+  const unaccepted = pending && confirmListings(pending, pipeline.graph.getView(pending));
+  if (unaccepted?.notes.length) return { ...unaccepted, run: entry, pending: unaccepted.run };
   if (isUnaccepted(entry)) throw refuse("has no accepted result. Accept it first.");
   if (entry.browser)
     throw refuse(`is repeated in browsers. Remove "browser" from its entry in ${manifestPath}.`);
@@ -60,8 +91,9 @@ function convertRun(entry: Run, kind: RunKind, pipeline: Pipeline, manifestText:
     throw refuse(
       "has every file as an input, so any edit would fail it. Add it again with --reads.",
     );
-  // Nothing shows which commit had the tools and libraries that gave the result, so none is named.
-  const sealed = entry.recorded ? entry : withSeal(withoutPackageFiles(entry), {});
+  const pinned = entry.recorded ? undefined : pinListings(entry, pipeline, manifestText);
+  const { run: sealed, notes } =
+    pinned ?? (kind === "historical" ? { run: entry, notes: [] } : confirmListings(entry, view));
   const { historical: _, ...strict } = sealed.recorded ?? {};
   const aging = { ...sealed, recorded: { ...strict, historical: true as const } };
   // A result that is recorded already may age after its inputs have changed.
@@ -73,9 +105,37 @@ function convertRun(entry: Run, kind: RunKind, pipeline: Pipeline, manifestText:
       `has changed since it was accepted. Restore its files, or accept a new result first.\n${findings}`,
     );
   }
-  if (kind !== "rerun") return kind === "historical" ? aging : checked;
+  if (pinned?.passes === false)
+    throw refuse("gave another result when it was last executed. Accept a new result first.");
+  if (kind !== "rerun") return { run: kind === "historical" ? aging : checked, notes };
   const { recorded: _recorded, ...run } = entry;
-  return run;
+  return { run, notes: [] };
+}
+
+/** Makes an accepted run a recorded one. Nothing shows which commit had its tools and libraries, so none is named. */
+function pinListings(entry: Run, pipeline: Pipeline, manifestText: string) {
+  const { directories, passes } = findDirectoriesToPin(entry, pipeline, manifestText);
+  const run = withListingsOf(
+    withoutPackageFiles(entry),
+    directories,
+    pipeline.graph.getView(entry),
+  );
+  const names = run.recorded?.listings?.map(({ directory }) => `${directory}/`).join(", ");
+  const warning = `warning: ${entry.id} was not executed on this machine with its present files and tools. A file that was added to ${names} since it was accepted may have outdated its result. To check, convert it back with --as rerun, rerun it, and convert it again.`;
+  const notes = passes === undefined ? [warning] : [];
+  return { run: withSeal(run, run.recorded ?? {}), notes, passes };
+}
+
+/** Declares that the result does not depend on the entries that came or went. A broken seal stays broken. */
+function confirmListings(entry: Run, view: ProjectView): Conversion {
+  const changes = isSealed(entry) ? findListingChanges(entry, view) : [];
+  if (changes.length === 0) return { run: entry, notes: [] };
+  const run = withConfirmedListings(entry, view);
+  const notes = [
+    `You declare that the result of ${entry.id} does not depend on these changes:`,
+    ...changes.map(({ finding }) => `  ${formatFinding(finding)}`),
+  ];
+  return { run: withSeal(run, run.recorded ?? {}), notes };
 }
 
 /** Their digests do not belong to the accepted result: a run that is rerun passes after they change. */

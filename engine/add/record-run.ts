@@ -2,20 +2,23 @@ import { statSync } from "node:fs";
 import { discardsStderr, type Run } from "@receipts/formats/engine/manifest.ts";
 import { getOutputPath } from "../paths/outputs.ts";
 import { inRoot, root } from "../project.ts";
-import { withEntries, withUntracedPaths, withUsedFiles } from "../runs/discovery/declare.ts";
+import { withUntracedPaths, withUsedFiles } from "../runs/discovery/declare.ts";
 import { CannotRecordError, type Observation } from "../runs/discovery/observe.ts";
 import { indent } from "../runs/discovery/results.ts";
 import { withoutGitAccesses } from "../runs/discovery/unread-inputs.ts";
-import { verifyObservation } from "../runs/discovery/verify.ts";
+import { type VerifiedRun, verifyObservation } from "../runs/discovery/verify.ts";
 import type { Execution } from "../runs/execution/execution.ts";
 import { createExecutor, type Executor, type ExecutorContext } from "../runs/execution/executor.ts";
+import { UsedPlaceholderError } from "../runs/execution/placeholders.ts";
 import { hasBubblewrap } from "../runs/execution/sandbox/bubblewrap.ts";
-import { defaultSettings } from "../runs/execution/settings.ts";
+import { defaultSettings, type ExecutionSettings } from "../runs/execution/settings.ts";
 import { withCurrentInputs } from "../runs/inputs/current-inputs.ts";
 import { readInputs } from "../runs/inputs/read-inputs.ts";
+import { withListingsOf } from "../runs/recorded/listings.ts";
 import { normalizeOutput } from "../runs/variation.ts";
+import { findListedDirectories, planPlaceholders } from "./listed-directories.ts";
 import { createProjectGuard } from "./project-guard.ts";
-import { checkReach, splitListings } from "./recorded-reach.ts";
+import { checkReach } from "./recorded-reach.ts";
 import { formatRecordingNotes } from "./recording-notes.ts";
 
 type Recording = { readonly run: Run; readonly execution: Execution };
@@ -33,14 +36,15 @@ export async function recordObserved(
   context: RecordingContext,
 ): Promise<Recording> {
   checkReach(observed, observation);
-  // No comparison of outputs can show that a file is not needed, so every file that was used or listed is an input.
+  // No comparison of outputs can show that a file is not needed, so every file that was used is an input.
   const used = withUsedFiles(
     withUntracedPaths(observed, observation),
     withoutGitAccesses(observed, observation),
     executor,
   );
-  const listed = withEntries(used, splitListings(used, observation).listed, observation, executor);
-  const run = withCurrentInputs(listed, executor.view, executor.runs);
+  const { view, runs } = executor;
+  const current = withCurrentInputs(used, view, runs);
+  const run = withListingsOf(current, findListedDirectories(current, observation, view), view);
   const kept = run.recorded?.network
     ? keepObservation(run, observation, executor)
     : await executeBare(run, observation, executor, context);
@@ -55,12 +59,18 @@ async function executeBare(
   executor: Executor,
   context: RecordingContext,
 ): Promise<Recording> {
-  await checkWithoutNetwork(run, observation, executor);
+  const placeholders = planPlaceholders(run, observation, executor.view);
+  const verify = (using: Executor, settings: ExecutionSettings) => {
+    const isolate = (entry: Run) => using.isolate(entry, { ...settings, placeholders });
+    return verifyObservation(run, observation, { ...executor, isolate }).catch((error: unknown) => {
+      throw error instanceof UsedPlaceholderError ? new CannotRecordError(error.message) : error;
+    });
+  };
+  await checkWithoutNetwork(observation, () => verify(executor, defaultSettings));
   const project = createProjectGuard(run, context.warn, true);
   try {
     const bare = createExecutor(run, { ...context, guard: project?.guard });
-    const isolate = (entry: Run) => bare.isolate(entry, bareSettings);
-    const verified = await verifyObservation(run, observation, { ...executor, isolate });
+    const verified = await verify(bare, bareSettings);
     if (verified.differences.length === 0) return verified;
     const lines = [
       "the command behaves differently with only its inputs:",
@@ -74,9 +84,9 @@ async function executeBare(
 }
 
 /** The kept execution has no sandbox, so a command that opens a socket must first work in one, which has no network. */
-async function checkWithoutNetwork(run: Run, observation: Observation, executor: Executor) {
+async function checkWithoutNetwork(observation: Observation, verify: () => Promise<VerifiedRun>) {
   if (!observation.accesses?.usedNetwork || !hasBubblewrap()) return;
-  const { differences } = await verifyObservation(run, observation, executor);
+  const { differences } = await verify();
   if (differences.length === 0) return;
   const lines = [
     "the command opens a connection, and behaves differently without the network:",

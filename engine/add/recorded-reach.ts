@@ -5,8 +5,7 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { isWithin } from "../paths/globs.ts";
 import { resolveRealPath } from "../paths/real-path.ts";
 import { root } from "../project.ts";
-import { CannotRecordError, type Observation, usedMake } from "../runs/discovery/observe.ts";
-import { withoutGitAccesses } from "../runs/discovery/unread-inputs.ts";
+import { CannotRecordError, type Observation } from "../runs/discovery/observe.ts";
 import { getNetworkVariables } from "../runs/execution/fixed-settings.ts";
 import { findGitDirectory } from "../runs/execution/git-directory.ts";
 import { listHiddenDirectories } from "../runs/execution/sandbox/bubblewrap.ts";
@@ -40,27 +39,6 @@ export function checkReach(run: Run, observation: Observation): void {
   throw new CannotRecordError(
     `the command reads outside the project, where no deploy could notice a change: ${names.join(", ")}. Copy the data into the project, or pass --dependency for a directory of libraries. If these are only settings or caches, put HOME=$(mktemp -d) before the receipts command.`,
   );
-}
-
-/**
- * Returns the directories that the command listed. Python lists those of its modules and make the working directory,
- * whatever they contain: these are `searched`, and their other files are no inputs.
- */
-export function splitListings(run: Run, observation: Observation) {
-  const { accesses, used, copy } = withoutGitAccesses(run, observation);
-  const all = [".", ...copy.directories].filter((name) => used?.get(name)?.uses.has("list"));
-  const usedPython = !accesses || hasExecuted(accesses, /^python[\d.]*$/);
-  const searchesWorkingDirectory =
-    (accesses && usedMake(accesses)) || /\bpython[\d.]* -[cm]\b/.test(run.command.join(" "));
-  const modules = [...(used ?? [])].filter(([name]) => usedPython && name.endsWith(".py"));
-  const isSearched = (directory: string) =>
-    (directory === run.directory && searchesWorkingDirectory) ||
-    modules.some(
-      ([name, { openedAt = Infinity }]) =>
-        path.posix.dirname(name) === directory &&
-        (!accesses || openedAt < (used?.get(directory)?.openedAt ?? 0)),
-    );
-  return { listed: all.filter((name) => !isSearched(name)), searched: all.filter(isSearched) };
 }
 
 function hasExecuted({ machine, project }: Accesses, program: RegExp): boolean {

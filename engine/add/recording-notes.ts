@@ -1,11 +1,9 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { isText } from "../bytes.ts";
 import type { Observation } from "../runs/discovery/observe.ts";
-import { compareWithObservation } from "../runs/discovery/verify.ts";
 import type { Execution } from "../runs/execution/execution.ts";
 import { getFixedVariables, getNetworkVariables } from "../runs/execution/fixed-settings.ts";
 import { defaultSettings } from "../runs/execution/settings.ts";
-import { splitListings } from "./recorded-reach.ts";
 
 /** No trace shows the use of a variable. */
 export const variablesNote =
@@ -13,18 +11,13 @@ export const variablesNote =
 
 /** Returns the lines that say what the kept execution lacked, and no trace can show that it did not need. */
 export function formatRecordingNotes(run: Run, observation: Observation, execution: Execution) {
-  const { recorded: _, ...exact } = run;
-  const isSame = compareWithObservation(observation, exact, execution).length === 0;
-  const searched = isSame ? [] : splitListings(run, observation).searched;
   const mentioned = listMentionedVariables(run, execution);
   return [
     variablesNote,
     mentioned.length > 0 &&
       `warning: the command or an input mentions ${mentioned.join(", ")}, which you have set and the kept execution lacked.`,
-    searched.length > 0 &&
-      `warning: the command lists the directory ${searched.join(", ")}, as Python and make always do. The kept execution saw only its inputs there. If it looks for data files there, name them with --reads.`,
     observation.accesses === undefined &&
-      "warning: the command was not traced, so its use of git's history or of files outside the project cannot be noticed.",
+      "warning: the command was not traced, so its use of git's history or of files outside the project cannot be noticed. If it uses the size of a file that it does not read, name the file with --reads.",
   ].filter((note) => typeof note === "string");
 }
 

@@ -60,11 +60,12 @@ export function toPublicManifest({ runs: pinned }: Manifest, root: string): Mani
   return { schema: getManifestVersion({ runs }), runs: runs.map(withoutPrivateSeal) };
 }
 
-/** A seal covers the digests of withheld files and secrets, so it would confirm a guess as well as they would. */
+/** A seal covers the digests of withheld files, secrets and listed names, so it would confirm a guess as well as they would. */
 function withoutPrivateSeal(run: Run): Run {
   const files = [...run.materials, ...run.products, ...run.byproducts];
-  if (!run.recorded || !(files.some(isWithheld) || run.environment?.some(isSecret))) return run;
-  const { seal: _, ...recorded } = run.recorded;
+  const isPrivate = files.some(isWithheld) || run.environment?.some(isSecret);
+  if (!run.recorded || !(isPrivate || run.recorded.listings)) return run;
+  const { seal: _seal, listings: _listings, ...recorded } = run.recorded;
   return { ...run, recorded };
 }
 

@@ -96,6 +96,8 @@ export function withUntracedPaths(run: Run, { accesses, used, copy }: Observatio
 
 /** Returns the run with the entries of each directory that the command listed, for a result that depends on names. */
 export function withListings(run: Run, observation: Observation, project: Project): Run {
+  // A recorded run pins the names instead.
+  if (run.recorded) return run;
   const { view } = project;
   const { accesses, copy } = withoutGitAccesses(run, observation);
   const listed = [".", ...copy.directories].filter((name) => accesses && wasListed(name, accesses));
@@ -106,32 +108,6 @@ export function withListings(run: Run, observation: Observation, project: Projec
     .flatMap(view.listEntries)
     .filter((name) => copy.directories.includes(name));
   const files = globs.flatMap(view.findMatches).filter((name) => !observation.written.has(name));
-  const extended = withInputs(withLists(run, { globs, directories }), files, project);
-  return withUnreadInputs(extended, run, observation);
-}
-
-/** Returns the run with every entry of these directories, and with globs that notice new files in them. */
-export function withEntries(
-  run: Run,
-  listed: readonly string[],
-  observation: Observation,
-  project: Project,
-): Run {
-  const { copy, written } = observation;
-  const entries = listed
-    .flatMap(project.view.listEntries)
-    .filter((name) => !isNeverInput(name) && !isCovered(name, run.temporary ?? []));
-  const directories = entries.filter((name) => copy.directories.includes(name));
-  // A command that has listed a whole tree may also list a new directory in it.
-  const unlisted = directories.filter((name) => !listed.includes(name));
-  const isWalked = (top: string) => top !== "." && !unlisted.some((name) => isWithin(name, top));
-  const globs = listed
-    .filter((name) => !isGlob(name))
-    .filter((name) => !listParents(name).some((it) => listed.includes(it) && isWalked(it)))
-    .map((name) => path.posix.join(name, isWalked(name) ? "**" : "*"));
-  const files = entries.filter(
-    (name) => project.view.getKind(name) === "file" && !written.has(name),
-  );
   const extended = withInputs(withLists(run, { globs, directories }), files, project);
   return withUnreadInputs(extended, run, observation);
 }

@@ -1,5 +1,13 @@
+import type { Link } from "../inputs/links.ts";
 import type { OutputReader } from "../inputs/read-inputs.ts";
 import type { Environment } from "../requirements.ts";
+
+/** The entries of listed directories that are not inputs. An execution gets their names, but not their content. */
+export type Placeholders = {
+  readonly files: readonly string[];
+  readonly directories: readonly string[];
+  readonly links: readonly Link[];
+};
 
 /** The circumstances of one execution. A result must not depend on the first four. */
 export type ExecutionSettings = {
@@ -24,6 +32,8 @@ export type ExecutionSettings = {
   readonly withoutTracer?: boolean;
   /** Executes a recorded run on disk and without bubblewrap, whose temporary directory is in memory. */
   readonly isBare?: boolean;
+  /** The execution throws if the command reads one of them. */
+  readonly placeholders?: Placeholders;
   /** The directory of a published copy's inputs, in place of the project. */
   readonly inputDirectory?: string;
   /** Provides the inputs that other runs write. By default they are read like the others. */

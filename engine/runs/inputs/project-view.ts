@@ -152,7 +152,7 @@ function findMatchingFiles(
 }
 
 /** A wildcard does not lead into libraries, accepted results, published copies or nested projects. */
-function isSearchable(directory: string): boolean {
+export function isSearchable(directory: string): boolean {
   if (
     [acceptedDirectory, artifactsDirectory].includes(directory) ||
     isDependencyDirectory(directory)

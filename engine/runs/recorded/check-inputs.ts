@@ -11,6 +11,7 @@ import { getContentDigest, type InputContent, readContent } from "../inputs/cont
 import { withCurrentInputs } from "../inputs/current-inputs.ts";
 import { getKindOnDisk } from "../inputs/project-view.ts";
 import type { RunGraph } from "../inputs/run-graph.ts";
+import { findListingChanges, type ListingChange } from "./listings.ts";
 
 type Input = Run["materials"][number];
 
@@ -19,6 +20,8 @@ type CheckedInputs = {
   readonly materials: ReadonlyMap<string, InputContent>;
   /** One finding for each input or variable that has changed, appeared or disappeared. */
   readonly changes: readonly RerunFinding[];
+  /** The other entries that have appeared in a listed directory, or disappeared from it. */
+  readonly listed: readonly ListingChange[];
 };
 
 /** Compares the inputs of a run with its digests. Withheld inputs and secrets may be absent. */
@@ -58,7 +61,10 @@ export function checkInputs(run: Run, graph: RunGraph): CheckedInputs {
   const unchanged = [...contents].filter(
     ([name, it]) => getContentDigest(it) === digests.get(name),
   );
-  return { materials: new Map(unchanged), changes };
+  const listed = findListingChanges(run, graph.getView(run)).filter(
+    ({ finding }) => !changes.some(({ name }) => name === finding.name),
+  );
+  return { materials: new Map(unchanged), changes, listed };
 }
 
 /** Returns the recorded run whose withheld output an input is. A deploy does not have such an input. */

@@ -50,9 +50,10 @@ export function checkRecordedRun(entry: Run, context: RecordedContext): RunResul
 }
 
 function checkAccepted(run: Run, context: RecordedContext): RunResult {
-  const { materials, changes } = checkInputs(run, context.graph);
+  const { materials, changes, listed } = checkInputs(run, context.graph);
   const { outputs, problems, isComplete } = readOutputs(run, context);
   const findings = [...changes.filter(({ name }) => !mayChange(run, name)), ...problems];
+  if (!run.recorded?.historical) findings.push(...listed.map(({ finding }) => finding));
   const accepted = { ...outputs, materials, reason };
   if (findings.length > 0) {
     return {
@@ -60,7 +61,9 @@ function checkAccepted(run: Run, context: RecordedContext): RunResult {
       ...(problems.length === 0 && { accepted }),
     };
   }
-  const aged = changes.map(({ name }) =>
+  // These findings are published, so they name a directory and not its entries.
+  const directories = new Set(listed.map(({ directory }) => `${directory}/`));
+  const aged = [...changes.map(({ name }) => name), ...directories].map((name) =>
     createFinding("material", name, "has changed since the recording"),
   );
   const comparison = { run, verdict: "recorded", findings: aged } as const;
@@ -81,11 +84,12 @@ function mayChange(run: Run, name: string): boolean {
 
 /** A recording that is not accepted yet never passes. */
 function checkPending(entry: Run, run: Run, { graph }: RecordedContext): RunResult {
-  const { materials, changes } = checkInputs(run, graph);
-  if (changes.length > 0 && !run.recorded?.historical) {
+  const { materials, changes, listed } = checkInputs(run, graph);
+  if (changes.length + listed.length > 0 && !run.recorded?.historical) {
     const findings = changes.map(({ part, name }) =>
       createFinding(part, name, "has changed since the recording"),
     );
+    findings.push(...listed.map(({ finding }) => finding));
     return { comparison: { run: entry, verdict: "fail", findings } };
   }
   const message = `has a recording that is not accepted yet. Review ${artifactsDirectory}/${run.id}/, then run \`npx --no -- receipts accept ${run.id}\``;

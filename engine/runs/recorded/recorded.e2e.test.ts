@@ -253,7 +253,7 @@ test("an accepted run becomes recorded without its tool, and must execute after 
   write("data.txt", "40\n");
   await acceptWith(["old"], { as: "recorded" });
   expect(decodeManifest(read(manifestPath)).schema).toBe("receipts.manifest/7");
-  expect(Object.keys(runNamed("old").recorded ?? {})).toEqual(["seal"]);
+  expect(Object.keys(runNamed("old").recorded ?? {})).toEqual(["listings", "seal"]);
   vi.stubEnv("PATH", `${tools}:${original}`);
   await acceptWith(["old"], { as: "rerun" });
   expect(read(manifestPath)).toBe(before);
@@ -300,7 +300,7 @@ test.each([
   ["a tree", "find photos -type f | wc -l", "photos/new/4.jpg"],
   ["the top directory", "ls | grep -c txt", "d.txt"],
 ])(
-  "a recorded run that only lists %s has its files, and fails on a new one",
+  "a recorded run that only lists %s sees its files, and fails on a new one",
   async (_, script, name) => {
     const names = ["photos/1.jpg", "photos/.2.jpg", "photos/old/3.jpg", "a.txt", "b.txt", "c.txt"];
     newProject(Object.fromEntries(names.map((each) => [each, each])));
@@ -318,7 +318,7 @@ test("Python's search for modules makes no inputs, and add names what the kept e
   newProject({ "bench.py": script, "notes.txt": "" });
   vi.stubEnv("SIZE", "5");
   expect(await addOutput("bench", ["python3", "bench.py"], recorded)).toMatch(
-    /none of your environment variables[\s\S]*mentions SIZE,[\s\S]*lists the directory \./,
+    /none of your environment variables[\s\S]*mentions SIZE,/,
   );
   expect(listNames(runNamed("bench").materials)).toEqual(["bench.py"]);
 });
@@ -382,7 +382,8 @@ test("a recorded run fails if only some of its private inputs are absent, and th
 test("a converted run names no commit", async () => {
   await createBenchmark();
   await acceptWith(["digits"], { as: "historical" });
-  expect(Object.keys(runNamed("digits").recorded ?? {})).toEqual(["historical", "seal"]);
+  expect(runNamed("digits").recorded).toMatchObject({ historical: true });
+  expect(runNamed("digits").recorded).not.toHaveProperty("commit");
 });
 
 test("--record names a changed upstream run, and records in dependency order", async () => {

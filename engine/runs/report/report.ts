@@ -7,6 +7,7 @@ import { getProjectPathInRepository } from "../../git/git.ts";
 import { isAboutLineEndings, isPassing, type RunComparison } from "../comparison/compare.ts";
 import { isAboutUnwritableCopy } from "../comparison/output-copies.ts";
 import { findToolChanges } from "../programs/tools.ts";
+import { isAboutListing } from "../recorded/listings.ts";
 import { formatCommand } from "./format-command.ts";
 
 const shortDigestLength = 12;
@@ -93,6 +94,10 @@ export function formatExplanation(comparison: RunComparison): string {
         lines.push(`  ${name} comes from ${from}. If that run has changed, accept it first.`);
     }
     lines.push(`  To record it again: npx --no -- receipts accept ${run.id} --record`);
+    if (findings.every(isAboutListing))
+      lines.push(
+        `  If the result does not depend on that: npx --no -- receipts accept ${run.id} --as recorded`,
+      );
   } else if (verdict === "bad" && !needsOtherFix) {
     lines.push(`  To accept this change: npx --no -- receipts accept ${run.id}`);
   }

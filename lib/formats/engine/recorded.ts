@@ -23,8 +23,21 @@ export const recordedSchema = z.strictObject({
     .strictObject({ processor: z.string(), cores: z.int().positive(), system: z.string() })
     .optional(),
   /**
+   * The directories that the command listed, each with the digests of the names in it that are not inputs. An `ignored`
+   * entry may be absent. They are never published, because a name can be guessed.
+   */
+  listings: z
+    .array(
+      z.strictObject({
+        directory: z.string(),
+        entries: z.array(z.string()),
+        ignored: z.array(z.string()).optional(),
+      }),
+    )
+    .optional(),
+  /**
    * The digest of the command, the variables and the digests of all files, which `accept` writes. No execution would
-   * notice that one of them was edited or merged. It is not published if the run has a withheld file or variable.
+   * notice that one of them was edited or merged. It is not published if the run has a withheld file or variable, or a listing.
    */
   seal: digestSchema.optional(),
 });

@@ -1,0 +1,34 @@
+import type { Placeholders } from "./settings.ts";
+import type { PathUses } from "./tracing/access-times.ts";
+import type { WorkspaceLayout } from "./workspace.ts";
+
+/** The read of an empty file may leave its access time unchanged. */
+const content = Buffer.from("receipts: this file is not an input. Name it with --reads.\n");
+
+export class UsedPlaceholderError extends Error {}
+
+export function withPlaceholders(
+  layout: WorkspaceLayout,
+  { files, directories, links }: Placeholders,
+): WorkspaceLayout {
+  return {
+    ...layout,
+    files: new Map([...files.map((name) => [name, content] as const), ...layout.files]),
+    directories: [...layout.directories, ...directories],
+    links: [...layout.links, ...links],
+    watchesReads: true,
+  };
+}
+
+/** Throws `UsedPlaceholderError` if the command read or listed a placeholder. */
+export function checkPlaceholders(placeholders: Placeholders, used: PathUses | undefined): void {
+  const { files, directories, links } = placeholders;
+  const name = [...files, ...directories, ...links.map(({ name }) => name)].find((each) => {
+    const uses = used?.get(each)?.uses;
+    return uses?.has("read") || uses?.has("list");
+  });
+  if (name === undefined) return;
+  throw new UsedPlaceholderError(
+    `the command reads ${name}, which it did not read when it was observed. Name every file that it may read with --reads.`,
+  );
+}

@@ -1,0 +1,154 @@
+import fs from "node:fs";
+import { expect, test, vi } from "vitest";
+import { accept } from "../../commands/accept.ts";
+import { publish } from "../../commands/publish.ts";
+import { git } from "../../git/git.ts";
+import { inRoot, manifestPath } from "../../project.ts";
+import {
+  acceptAll,
+  added,
+  listNames,
+  newProject,
+  printed,
+  read,
+  rerunReport,
+  runNamed,
+  shareProject,
+  write,
+} from "../discovery/project.testing.ts";
+import { emptyProvider } from "../programs/provider.ts";
+
+const recorded = { recorded: true };
+
+async function convert(as: "recorded" | "historical" = "recorded"): Promise<string> {
+  const settings = { publish: [], withhold: [], as };
+  const options = { provider: emptyProvider, previewOnly: false, settings };
+  return (await printed(() => accept(["sum"], options))).output;
+}
+
+function remove(...names: string[]): void {
+  for (const name of names) fs.rmSync(inRoot(name), { recursive: true });
+}
+
+const createSum = shareProject(async () => {
+  newProject({
+    "sum.py":
+      "import glob\nprint([open(f).read() for f in sorted(glob.glob('**/*.csv', recursive=True))])\n",
+    "a.csv": "1",
+    "data/2024/b.csv": "2",
+    "private/c.csv": "3",
+    "post.md": "Text\n",
+    ".env": "KEY=1\n",
+    ".gitignore": ".receipts\n.env\ndist\n.DS_Store\nprivate\n",
+  });
+  fs.mkdirSync(inRoot("empty"));
+  git("init", "-q");
+  await added("sum", ["python3", "sum.py"], recorded);
+  await acceptAll();
+});
+
+test.each([
+  ["d.csv", "d.csv"],
+  ["data/2025/d.csv", "data/2025"],
+  ["more/deep/d.csv", "more"],
+  ["empty/d.csv", "empty"],
+  ["private/d.txt", "private/d.txt"],
+  ["private/new/d.csv", "private/new"],
+])("a recorded run fails on the new file %s until the author confirms it", async (file, entry) => {
+  await createSum();
+  const { date, machine } = runNamed("sum").recorded ?? {};
+  write(file, "4");
+  const report = await rerunReport();
+  expect(report).toMatch(/^bad sum[\s\S]*accept sum --record\n.*accept sum --as recorded/);
+  expect(report).toContain(`${entry} is new`);
+  expect(await convert()).toContain(`${entry} is new`);
+  expect(await rerunReport()).toMatch(/^recorded sum/);
+  expect(runNamed("sum").recorded).toMatchObject({ date, machine });
+});
+
+test.each<[string, () => unknown, string]>([
+  ["an edit of a listed file", () => write("post.md", "More\n"), "recorded"],
+  ["a new ignored file", () => write(".DS_Store", ""), "recorded"],
+  ["a new ignored directory", () => write("dist/index.html", ""), "recorded"],
+  ["a directory of ignored files", () => write("photos/.DS_Store", ""), "recorded"],
+  ["a new library", () => write("node_modules/a/index.js", ""), "recorded"],
+  ["a fresh clone", () => remove(".env", "private", "empty", ".receipts"), "recorded"],
+  ["a deleted entry", () => remove("post.md"), "bad"],
+])("the verdict of a run that lists the project after %s", async (_, change, verdict) => {
+  await createSum();
+  change();
+  expect(await rerunReport()).toMatch(new RegExp(`^${verdict} sum`));
+});
+
+test("a confirmation accepts neither a changed input nor an edited listing", async () => {
+  await createSum();
+  write("notes.txt", "");
+  write("a.csv", "5");
+  await expect(convert()).rejects.toThrow("a.csv differs");
+  write("a.csv", "1");
+  write(manifestPath, read(manifestPath).replace('"directory": "empty"', '"directory": "other"'));
+  await expect(convert()).rejects.toThrow("was edited or merged");
+});
+
+test("a historical run names the directory that has changed, and no listed name is published", async () => {
+  await createSum();
+  await convert("historical");
+  write("data/draft.txt", "");
+  const report = await rerunReport();
+  expect(report).toMatch(/^recorded sum[\s\S]*data\/ has changed since/);
+  expect(report).not.toContain("draft");
+  vi.stubEnv("RECEIPTS_DEPLOY", "1");
+  const { result, output } = await printed(() => publish("site", { allowUnavailable: false }));
+  expect(result, output).toBe(0);
+  expect(read("site/deploy-manifest.json")).not.toMatch(/listings|\.env|post\.md/);
+  expect(read(manifestPath)).not.toMatch(/\.env|post\.md/);
+});
+
+test("a post in a listed directory converges without git, and the kept execution sees every name", async () => {
+  newProject({
+    "a.csv": "1\n",
+    "photos/1.jpg": "",
+    "post.md": "It is <!-- receipts sum stdout.txt /0 --><!-- /receipts -->.\n",
+  });
+  await added("sum", "cat *.csv > /dev/null; set -- *.*[dv] */; echo $#", recorded);
+  await acceptAll();
+  expect(read("post.md")).toContain("-->3<!--");
+  expect(listNames(runNamed("sum").materials)).toEqual(["a.csv"]);
+  expect(await rerunReport()).toMatch(/^recorded sum/);
+});
+
+test("add refuses a command whose kept execution reads a placeholder", async () => {
+  newProject({ "data/a.txt": "1\n" });
+  const script = 'echo data/*; grep -q "TracerPid:.0" /proc/self/status && cat data/*; true';
+  await expect(added("sum", script, recorded)).rejects.toThrow(/reads data\/a.txt.*--reads/);
+});
+
+test("another run's output counts unless that run depends on this one, also before accept", async () => {
+  newProject({ "a.csv": "1\n" });
+  await added("sum", "cat *.csv > sum.txt", recorded);
+  await added("other", "echo 2 > other.txt");
+  await expect(acceptAll()).rejects.toThrow(/other.txt is new[\s\S]*--as recorded/);
+  await convert();
+  await added("chart", "mkdir -p charts; cat sum.txt > charts/sum.svg");
+  await acceptAll();
+  expect(await rerunReport()).toMatch(/^recorded sum/);
+});
+
+test.each([true, false])(
+  "a converted run fails on a new file, and warns without a cache (cached: %s)",
+  async (isCached) => {
+    newProject({ "a.csv": "1\n", "data/2024/b.csv": "2\n", "other/c.txt": "3\n" });
+    await added("sum", "cat *.csv data/*/*.csv other/c.txt");
+    await acceptAll();
+    if (!isCached) remove(".receipts");
+    expect((await convert()).includes("warning: sum was not executed")).toBe(!isCached);
+    write("other/d.txt", "");
+    expect(await rerunReport()).toMatch(isCached ? /^recorded sum/ : /^bad sum/);
+    remove("other/d.txt");
+    for (const name of ["c.csv", "data/2025/c.csv"]) {
+      write(name, "4\n");
+      expect(await rerunReport()).toMatch(/^bad sum/);
+      remove(name);
+    }
+  },
+);
