@@ -4,7 +4,6 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { manifestPath } from "../project.ts";
 import { isUnaccepted } from "../runs/comparison/compare.ts";
 import { hasAssumedInputs, isPackageFile } from "../runs/inputs/assumed-inputs.ts";
-import type { ProjectView } from "../runs/inputs/project-view.ts";
 import { createRunGraph } from "../runs/inputs/run-graph.ts";
 import { type ManifestFile, saveManifest } from "../runs/manifest/manifest-file.ts";
 import { openPipeline, type Pipeline } from "../runs/pipeline.ts";
@@ -71,50 +70,55 @@ export async function convertRuns(
   printLine(`Commit ${manifestPath}${stale.length > 0 ? ", with the changed pages" : ""}.`);
 }
 
-function convertRun(
-  entry: Run,
-  kind: RunKind,
-  pipeline: Pipeline,
-  manifestText: string,
-): Conversion {
-  const refuse = (problem: string) =>
-    new CannotRunError(`accept: ${entry.id} ${problem}\nNothing was converted.`);
+function convertRun(entry: Run, kind: RunKind, pipeline: Pipeline, manifestText: string): Conversion {
   if (kind === "rerun" && !entry.recorded) return { run: entry, notes: [] };
-  const view = pipeline.graph.getView(entry);
   const pending = kind === "recorded" && !isSealed(entry) ? findPendingRun(entry) : undefined;
-  const unaccepted = pending && confirmListings(pending, pipeline.graph.getView(pending));
+  const unaccepted = pending && confirmListings(pending, pipeline);
   if (unaccepted?.notes.length) return { ...unaccepted, run: entry, pending: unaccepted.run };
-  if (isUnaccepted(entry)) throw refuse("has no accepted result. Accept it first.");
-  if (entry.browser)
-    throw refuse(`is repeated in browsers. Remove "browser" from its entry in ${manifestPath}.`);
-  if (!entry.recorded && kind === "recorded" && hasAssumedInputs(entry))
-    throw refuse(
-      "has every file as an input, so any edit would fail it. Add it again with --reads.",
-    );
-  const pinned = entry.recorded ? undefined : pinListings(entry, pipeline, manifestText);
-  const { run: sealed, notes } =
-    pinned ?? (kind === "historical" ? { run: entry, notes: [] } : confirmListings(entry, view));
-  const { historical: _, ...strict } = sealed.recorded ?? {};
-  const aging = { ...sealed, recorded: { ...strict, historical: true as const } };
+  checkConvertible(entry, kind);
   // A result that is recorded already may age after its inputs have changed.
-  const checked = entry.recorded && kind === "historical" ? aging : { ...sealed, recorded: strict };
-  const { comparison } = checkRecordedRun(checked, { ...pipeline, manifestText });
-  if (comparison.verdict !== "recorded") {
-    const findings = formatFindings(pipeline.redact(comparison), "changed");
-    throw refuse(
-      `has changed since it was accepted. Restore its files, or accept a new result first.\n${findings}`,
-    );
+  if (entry.recorded && kind === "historical") {
+    const run = withKind(entry, kind);
+    checkUnchanged(run, pipeline, manifestText);
+    return { run, notes: [] };
   }
-  if (pinned?.passes === false)
-    throw refuse("gave another result when it was last executed. Accept a new result first.");
-  if (kind !== "rerun") return { run: kind === "historical" ? aging : checked, notes };
-  const { recorded: _recorded, ...run } = entry;
-  return { run, notes: [] };
+  const { run, notes } = entry.recorded
+    ? confirmListings(entry, pipeline)
+    : pinListings(entry, pipeline, manifestText);
+  checkUnchanged(withKind(run, "recorded"), pipeline, manifestText);
+  return { run: withKind(run, kind), notes: kind === "rerun" ? [] : notes };
+}
+
+function withKind({ recorded = {}, ...run }: Run, kind: RunKind): Run {
+  if (kind === "rerun") return run;
+  const { historical: _, ...strict } = recorded;
+  return { ...run, recorded: kind === "historical" ? { ...strict, historical: true } : strict };
+}
+
+function createRefusal({ id }: Run, problem: string): CannotRunError {
+  return new CannotRunError(`accept: ${id} ${problem}\nNothing was converted.`);
+}
+
+function checkConvertible(entry: Run, kind: RunKind): void {
+  if (isUnaccepted(entry)) throw createRefusal(entry, "has no accepted result. Accept it first.");
+  if (entry.browser)
+    throw createRefusal(entry, `is repeated in browsers. Remove "browser" from its entry in ${manifestPath}.`);
+  if (!entry.recorded && kind === "recorded" && hasAssumedInputs(entry))
+    throw createRefusal(entry, "has every file as an input, so any edit would fail it. Add it again with --reads.");
+}
+
+function checkUnchanged(run: Run, pipeline: Pipeline, manifestText: string): void {
+  const { comparison } = checkRecordedRun(run, { ...pipeline, manifestText });
+  if (comparison.verdict === "recorded") return;
+  const findings = formatFindings(pipeline.redact(comparison), "changed");
+  throw createRefusal(run, `has changed since it was accepted. Restore its files, or accept a new result first.\n${findings}`);
 }
 
 /** Makes an accepted run a recorded one. Nothing shows which commit had its tools and libraries, so none is named. */
-function pinListings(entry: Run, pipeline: Pipeline, manifestText: string) {
+function pinListings(entry: Run, pipeline: Pipeline, manifestText: string): Conversion {
   const { directories, passes } = findDirectoriesToPin(entry, pipeline, manifestText);
+  if (passes === false)
+    throw createRefusal(entry, "gave another result when it was last executed. Accept a new result first.");
   const run = withListingsOf(
     withoutPackageFiles(entry),
     directories,
@@ -123,11 +127,12 @@ function pinListings(entry: Run, pipeline: Pipeline, manifestText: string) {
   const names = run.recorded?.listings?.map(({ directory }) => `${directory}/`).join(", ");
   const warning = `warning: ${entry.id} was not executed on this machine with its present files and tools. A file that was added to ${names} since it was accepted may have outdated its result. To check, convert it back with --as rerun, rerun it, and convert it again.`;
   const notes = passes === undefined ? [warning] : [];
-  return { run: withSeal(run, run.recorded ?? {}), notes, passes };
+  return { run: withSeal(run, run.recorded ?? {}), notes };
 }
 
 /** Declares that the result does not depend on the entries that came or went. A broken seal stays broken. */
-function confirmListings(entry: Run, view: ProjectView): Conversion {
+function confirmListings(entry: Run, { graph }: Pipeline): Conversion {
+  const view = graph.getView(entry);
   const changes = isSealed(entry) ? findListingChanges(entry, view) : [];
   if (changes.length === 0) return { run: entry, notes: [] };
   const run = withConfirmedListings(entry, view);

@@ -110,7 +110,7 @@ test("a post in a listed directory converges without git, and the kept execution
     "photos/1.jpg": "",
     "post.md": "It is <!-- receipts sum stdout.txt /0 --><!-- /receipts -->.\n",
   });
-  await added("sum", "cat *.csv > /dev/null; set -- *.*[dv] */; echo $#", recorded);
+  await added("sum", "cat *.csv > /dev/null; set -- *.*[dv] ph*; echo $#", recorded);
   await acceptAll();
   expect(read("post.md")).toContain("-->3<!--");
   expect(listNames(runNamed("sum").materials)).toEqual(["a.csv"]);
@@ -129,6 +129,7 @@ test("another run's output counts unless that run depends on this one, also befo
   await added("other", "echo 2 > other.txt");
   await expect(acceptAll()).rejects.toThrow(/other.txt is new[\s\S]*--as recorded/);
   await convert();
+  await acceptAll();
   await added("chart", "mkdir -p charts; cat sum.txt > charts/sum.svg");
   await acceptAll();
   expect(await rerunReport()).toMatch(/^recorded sum/);
@@ -152,3 +153,12 @@ test.each([true, false])(
     }
   },
 );
+
+test("a run whose last execution failed on a new file is not converted", async () => {
+  newProject({ "a.csv": "1\n" });
+  await added("sum", "cat *.csv");
+  await acceptAll();
+  write("b.csv", "2\n");
+  expect(await rerunReport()).toMatch(/^bad sum/);
+  await expect(convert()).rejects.toThrow("Nothing was converted");
+});

@@ -106,29 +106,30 @@ function findPresences(run: Run, directory: string, entries: readonly string[], 
   const ignoredInputs = findRules(entries.length > 0 ? inputs : []);
   const inputRules = new Set(ignoredInputs.values());
   const places = new Set([...ignoredInputs.keys()].map((name) => path.posix.dirname(name)));
-  const classify = (names: readonly string[], above: readonly string[]) => {
-    const rules = findRules(names);
-    const getPresence = (name: string): Presence => {
-      // The manifest puts another run's output in its place on every machine.
-      if (view.getProducers(name).length > 0) return "shared";
-      const [rule, isFile] = [rules.get(name), view.getKind(name) === "file"];
-      if (rule !== undefined) {
-        const isBesideInput = isFile && places.has(path.posix.dirname(name));
-        return isBesideInput || inputRules.has(rule) ? "ignored" : undefined;
-      }
-      if (isFile) return "shared";
-      // A symbolic link may lead to a directory that contains it.
-      const real = resolveRealPath(inRoot(name));
-      if (above.includes(real)) return "shared";
-      let found: Presence;
-      for (const [, presence] of classify(listOtherEntries(run, name, view), [...above, real])) {
-        if (presence === "shared") return presence;
-        found ??= presence;
-      }
-      return found;
-    };
-    return names.values().map((name) => [name, getPresence(name)] as const);
+  const getIgnoredPresence = (name: string, rule: string | symbol): Presence => {
+    const isBesideInput = view.getKind(name) === "file" && places.has(path.posix.dirname(name));
+    return isBesideInput || inputRules.has(rule) ? "ignored" : undefined;
   };
+  const getDirectoryPresence = (name: string, above: readonly string[]): Presence => {
+    // A symbolic link may lead to a directory that contains it.
+    const real = resolveRealPath(inRoot(name));
+    if (above.includes(real)) return "shared";
+    let found: Presence;
+    for (const [, presence] of classify(listOtherEntries(run, name, view), [...above, real])) {
+      if (presence === "shared") return presence;
+      found ??= presence;
+    }
+    return found;
+  };
+  function* classify(names: readonly string[], above: readonly string[]): Generator<readonly [string, Presence]> {
+    // The manifest puts another run's output in its place on every machine.
+    const rules = findRules(names.filter((name) => view.getProducers(name).length === 0));
+    for (const name of names) {
+      const rule = rules.get(name);
+      if (rule !== undefined) yield [name, getIgnoredPresence(name, rule)];
+      else yield [name, view.getKind(name) === "file" ? "shared" : getDirectoryPresence(name, above)];
+    }
+  }
   return classify(entries, []);
 }
 
