@@ -70,7 +70,12 @@ export async function convertRuns(
   printLine(`Commit ${manifestPath}${stale.length > 0 ? ", with the changed pages" : ""}.`);
 }
 
-function convertRun(entry: Run, kind: RunKind, pipeline: Pipeline, manifestText: string): Conversion {
+function convertRun(
+  entry: Run,
+  kind: RunKind,
+  pipeline: Pipeline,
+  manifestText: string,
+): Conversion {
   if (kind === "rerun" && !entry.recorded) return { run: entry, notes: [] };
   const pending = kind === "recorded" && !isSealed(entry) ? findPendingRun(entry) : undefined;
   const unaccepted = pending && confirmListings(pending, pipeline);
@@ -102,23 +107,35 @@ function createRefusal({ id }: Run, problem: string): CannotRunError {
 function checkConvertible(entry: Run, kind: RunKind): void {
   if (isUnaccepted(entry)) throw createRefusal(entry, "has no accepted result. Accept it first.");
   if (entry.browser)
-    throw createRefusal(entry, `is repeated in browsers. Remove "browser" from its entry in ${manifestPath}.`);
+    throw createRefusal(
+      entry,
+      `is repeated in browsers. Remove "browser" from its entry in ${manifestPath}.`,
+    );
   if (!entry.recorded && kind === "recorded" && hasAssumedInputs(entry))
-    throw createRefusal(entry, "has every file as an input, so any edit would fail it. Add it again with --reads.");
+    throw createRefusal(
+      entry,
+      "has every file as an input, so any edit would fail it. Add it again with --reads.",
+    );
 }
 
 function checkUnchanged(run: Run, pipeline: Pipeline, manifestText: string): void {
   const { comparison } = checkRecordedRun(run, { ...pipeline, manifestText });
   if (comparison.verdict === "recorded") return;
   const findings = formatFindings(pipeline.redact(comparison), "changed");
-  throw createRefusal(run, `has changed since it was accepted. Restore its files, or accept a new result first.\n${findings}`);
+  throw createRefusal(
+    run,
+    `has changed since it was accepted. Restore its files, or accept a new result first.\n${findings}`,
+  );
 }
 
 /** Makes an accepted run a recorded one. Nothing shows which commit had its tools and libraries, so none is named. */
 function pinListings(entry: Run, pipeline: Pipeline, manifestText: string): Conversion {
   const { directories, passes } = findDirectoriesToPin(entry, pipeline, manifestText);
   if (passes === false)
-    throw createRefusal(entry, "gave another result when it was last executed. Accept a new result first.");
+    throw createRefusal(
+      entry,
+      "gave another result when it was last executed. Accept a new result first.",
+    );
   const run = withListingsOf(
     withoutPackageFiles(entry),
     directories,

@@ -121,13 +121,17 @@ function findPresences(run: Run, directory: string, entries: readonly string[], 
     }
     return found;
   };
-  function* classify(names: readonly string[], above: readonly string[]): Generator<readonly [string, Presence]> {
+  function* classify(
+    names: readonly string[],
+    above: readonly string[],
+  ): Generator<readonly [string, Presence]> {
     // The manifest puts another run's output in its place on every machine.
     const rules = findRules(names.filter((name) => view.getProducers(name).length === 0));
     for (const name of names) {
       const rule = rules.get(name);
       if (rule !== undefined) yield [name, getIgnoredPresence(name, rule)];
-      else yield [name, view.getKind(name) === "file" ? "shared" : getDirectoryPresence(name, above)];
+      else
+        yield [name, view.getKind(name) === "file" ? "shared" : getDirectoryPresence(name, above)];
     }
   }
   return classify(entries, []);
