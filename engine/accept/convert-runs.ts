@@ -18,7 +18,7 @@ import { findPendingRun, updatePendingRun } from "../runs/recorded/recordings.ts
 import { isSealed, withSeal } from "../runs/recorded/seal.ts";
 import { writeVerdicts } from "../runs/report/artifacts.ts";
 import { formatFinding, formatFindings } from "../runs/report/report.ts";
-import { findDirectoriesToPin } from "./converted-listings.ts";
+import { findDirectoriesToPin, findUnacceptedInputs } from "./converted-listings.ts";
 import { checkMarkedFiles } from "./marked-files.ts";
 
 export type RunKind = "recorded" | "historical" | "rerun";
@@ -130,20 +130,18 @@ function checkUnchanged(run: Run, pipeline: Pipeline, manifestText: string): voi
 
 /** Makes an accepted run a recorded one. Nothing shows which commit had its tools and libraries, so none is named. */
 function pinListings(entry: Run, pipeline: Pipeline, manifestText: string): Conversion {
-  const { directories, passes } = findDirectoriesToPin(entry, pipeline, manifestText);
-  if (passes === false)
-    throw createRefusal(
-      entry,
-      "gave another result when it was last executed. Accept a new result first.",
-    );
+  const { directories, isVerified } = findDirectoriesToPin(entry, pipeline, manifestText);
+  const added = findUnacceptedInputs(entry, pipeline).join(", ");
+  if (added !== "")
+    throw createRefusal(entry, `now also reads ${added}. Remove that, or accept a new result first.`);
   const run = withListingsOf(
     withoutPackageFiles(entry),
     directories,
     pipeline.graph.getView(entry),
   );
   const names = run.recorded?.listings?.map(({ directory }) => `${directory}/`).join(", ");
-  const warning = `warning: ${entry.id} was not executed on this machine with its present files and tools. A file that was added to ${names} since it was accepted may have outdated its result. To check, convert it back with --as rerun, rerun it, and convert it again.`;
-  const notes = passes === undefined ? [warning] : [];
+  const warning = `warning: ${entry.id} is not known to pass with its present files and tools. A file that was added to ${names} since it was accepted may have outdated its result. To check, convert it back with --as rerun, rerun it, and convert it again.`;
+  const notes = isVerified ? [] : [warning];
   return { run: withSeal(run, run.recorded ?? {}), notes };
 }
 

@@ -3,19 +3,27 @@ import { compareRun } from "../runs/comparison/compare-run.ts";
 import { resolveRun } from "../runs/inputs/resolve-run.ts";
 import type { Pipeline } from "../runs/pipeline.ts";
 import { listPossiblyListed } from "../runs/recorded/listings.ts";
+import { readLastReport } from "../runs/report/artifacts.ts";
 
 /**
  * Returns the directories to pin for a run that becomes recorded. Only a cached execution that is still valid shows
- * which ones its command lists, and whether it `passes` with their present entries.
+ * which ones its command lists, and that it passes with their present entries.
  */
 export function findDirectoriesToPin(entry: Run, { graph, cache }: Pipeline, manifestText: string) {
   // A run that is declared by hand sees only its inputs.
-  if (!entry.observed) return { directories: [], passes: true };
+  if (!entry.observed) return { directories: [], isVerified: true };
   const resolved = resolveRun(entry, graph);
   const cached = cache.get(resolved);
   const listed = cache.getListed(entry);
-  if (cached === undefined)
-    return { directories: [...listPossiblyListed(entry), ...listed], passes: undefined };
-  const { verdict } = compareRun(resolved, cached, manifestText).comparison;
-  return { directories: listed, passes: verdict === "good" };
+  const isVerified = cached !== undefined && compareRun(resolved, cached, manifestText).comparison.verdict === "good";
+  return { directories: isVerified ? listed : [...listPossiblyListed(entry), ...listed], isVerified };
+}
+
+/** Returns the files that a run read when it was last executed, and that its accepted result does not include. */
+export function findUnacceptedInputs(entry: Run, { graph }: Pipeline): readonly string[] {
+  const findings = readLastReport().find(({ id }) => id === entry.id)?.findings ?? [];
+  return findings
+    .flatMap(({ part, name }) => (part === "material" ? name : []))
+    .filter((name) => !entry.materials.some((input) => input.name === name))
+    .filter((name) => graph.getView(entry).getKind(name) === "file");
 }

@@ -142,7 +142,7 @@ test.each([true, false])(
     await added("sum", "cat *.csv data/*/*.csv other/c.txt");
     await acceptAll();
     if (!isCached) remove(".receipts");
-    expect((await convert()).includes("warning: sum was not executed")).toBe(!isCached);
+    expect((await convert()).includes("warning: sum is not known to pass")).toBe(!isCached);
     write("other/d.txt", "");
     expect(await rerunReport()).toMatch(isCached ? /^recorded sum/ : /^bad sum/);
     remove("other/d.txt");
@@ -160,5 +160,15 @@ test("a run whose last execution failed on a new file is not converted", async (
   await acceptAll();
   write("b.csv", "2\n");
   expect(await rerunReport()).toMatch(/^bad sum/);
-  await expect(convert()).rejects.toThrow("Nothing was converted");
+  await expect(convert()).rejects.toThrow("now also reads b.csv");
+});
+
+test("a run that fails after a library upgrade is converted with a warning", async () => {
+  newProject({ "node_modules/chart/version": "1\n" });
+  await added("sum", "cat node_modules/chart/version");
+  await acceptAll();
+  write("node_modules/chart/version", "2\n");
+  expect(await rerunReport()).toMatch(/^bad sum/);
+  expect(await convert()).toContain("warning: sum is not known to pass");
+  expect(await rerunReport()).toMatch(/^recorded sum/);
 });
