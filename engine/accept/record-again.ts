@@ -4,6 +4,7 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { proposeRun } from "../add/propose-run.ts";
 import { bareSettings } from "../add/record-run.ts";
+import { withNewFilesWithheld } from "../privacy/new-files.ts";
 import { findFailures } from "../runs/comparison/compare.ts";
 import { createExecutor } from "../runs/execution/executor.ts";
 import {
@@ -12,6 +13,7 @@ import {
   runInDependencyOrder,
   withProducers,
 } from "../runs/inputs/run-graph.ts";
+import { withRecordingLock } from "../runs/manifest/manifest-lock.ts";
 import { loadPrograms, type RunProvider } from "../runs/programs/provider.ts";
 import { describeRecording } from "../runs/recorded/provenance.ts";
 import { saveRecording } from "../runs/recorded/recordings.ts";
@@ -37,11 +39,13 @@ export async function recordAgain(
   const record = async (entry: Run) => {
     await checkUpstream(entry, listUpstream(entry.id), ids, provider);
     printLine(`recording ${entry.id}`);
-    const { run, execution } = await execute(entry, graph, provider).catch((error: unknown) => {
+    const recording = withRecordingLock(() => execute(entry, graph, provider));
+    const { run: executed, execution } = await recording.catch((error: unknown) => {
       throw new CannotRunError(
         `accept: ${entry.id}: ${getErrorMessage(error)}\nNothing was accepted.`,
       );
     });
+    const run = withNewFilesWithheld(executed, entry, runs);
     saveRecording(entry, describeRecording(run, execution), execution);
     graph.setOutputs(run, execution.products);
   };

@@ -1,4 +1,4 @@
-import { formatExposureWarnings } from "../privacy/notices.ts";
+import { formatExposureWarnings, formatProducerWarnings } from "../privacy/notices.ts";
 import { formatVariableWarnings } from "../privacy/secret-values.ts";
 import { formatCacheWarnings } from "../runs/inputs/committed-caches.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
@@ -19,6 +19,7 @@ export function formatOutputWarnings({
     ...formatTrackedOutputWarnings(selected),
     ...formatSharedPlaceWarnings(selected, before.runs),
     ...formatExposureWarnings(selected, before.runs),
+    ...formatProducerWarnings(selected, before.runs),
     ...comparisons.flatMap(({ run }) => {
       const execution = executions.get(run.id);
       return execution === undefined ? [] : formatVariableWarnings(run, execution, before.runs);

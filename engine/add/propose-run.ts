@@ -24,6 +24,7 @@ import { isInHome } from "../runs/inputs/dependencies.ts";
 import { createRunGraph, type RunGraph } from "../runs/inputs/run-graph.ts";
 import { loadPrograms, type RunProvider } from "../runs/programs/provider.ts";
 import { checkWithAcceptedCopies } from "./hidden-copies.ts";
+import { withLibraryLists } from "./library-lists.ts";
 import { findFilesOutsideProject, findLikelyCause, timesCause } from "./likely-cause.ts";
 import { createProjectGuard } from "./project-guard.ts";
 import { recordObserved } from "./record-run.ts";
@@ -87,7 +88,7 @@ export async function proposeRun(
     // The run's outputs are known now, and no glob may match them.
     const executor = { ...observer, view: graph.getView(declaredRun) };
     if (requested.recorded) {
-      const observed = withLists(declaredRun, guessed);
+      const observed = withLibraryLists(withLists(declaredRun, guessed), observation, executor);
       const recording = await recordObserved(observed, observation, executor, { ...context, warn });
       return { ...recording, observation };
     }

@@ -14,6 +14,9 @@ export function formatRecordingNotes(run: Run, observation: Observation, executi
   const mentioned = listMentionedVariables(run, execution);
   return [
     variablesNote,
+    run.recorded?.network &&
+      observation.accesses !== undefined &&
+      "With --network, the kept execution is traced, which can inflate a timing several times. To time a command, record the download as a run of its own.",
     mentioned.length > 0 &&
       `warning: the command or an input mentions ${mentioned.join(", ")}, which you have set and the kept execution lacked.`,
     observation.accesses === undefined &&

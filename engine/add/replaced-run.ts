@@ -1,6 +1,7 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { withFormerSettings } from "../privacy/choices.ts";
+import { withNewOutputsWithheld } from "../privacy/new-files.ts";
 import { manifestPath } from "../project.ts";
 import { getKindOnDisk } from "../runs/inputs/project-view.ts";
 import { createRunGraph } from "../runs/inputs/run-graph.ts";
@@ -42,7 +43,7 @@ export function withFormerResults(run: Run, former: Run, runs: readonly Run[]): 
   const byproducts = run.byproducts.map(
     (stream) => former.byproducts.find(({ name }) => name === stream.name) ?? stream,
   );
-  const products = joinOutputs(run.products, accepted);
+  const products = joinOutputs(withNewOutputsWithheld(run, former, runs).products, accepted);
   return withFormerSettings(
     { ...run, products, byproducts },
     createRunGraph(runs).getCurrent(former),

@@ -1,9 +1,15 @@
 import { discardsStderr, type Run } from "@receipts/formats/engine/manifest.ts";
+import { isText } from "../bytes.ts";
 import { everyFile } from "../paths/globs.ts";
 import { isSecret } from "../privacy/credentials.ts";
-import { formatNewlyWithheld, formatWithheldInputs } from "../privacy/notices.ts";
+import { findGitIgnored } from "../privacy/git-ignored.ts";
+import {
+  formatNewlyWithheld,
+  formatProducerWarnings,
+  formatWithheldInputs,
+} from "../privacy/notices.ts";
 import { formatVariableWarnings } from "../privacy/secret-values.ts";
-import { manifestPath } from "../project.ts";
+import { manifestPath, root } from "../project.ts";
 import { formatCacheWarnings } from "../runs/inputs/committed-caches.ts";
 import type { Proposal } from "./propose-run.ts";
 import { formatUnlistedLibraries } from "./unlisted-libraries.ts";
@@ -47,10 +53,12 @@ export function formatRunSummary(
       "nothing",
     ),
     ...formatNotes(run, proposal, runs),
+    ...formatProducerWarnings([run], runs),
     ...formatVariableWarnings(run, proposal.execution, runs),
     ...formatCacheWarnings([run]),
     ...formatUnlistedLibraries(run, proposal.observation.accesses),
     ...formatProcessNotes(proposal),
+    ...formatBuildHint(proposal),
   ];
 }
 
@@ -83,6 +91,21 @@ function formatNotes(run: Run, { observation }: Proposal, runs: readonly Run[]):
     notes.push("The command prints to standard error, which is not recorded without --stderr.");
   }
   return notes;
+}
+
+/** No trace shows the sources of a file that was built earlier. */
+function formatBuildHint({ run, execution }: Proposal): readonly string[] {
+  if (!run.recorded) return [];
+  const names = run.materials.filter(({ from }) => !from).map(({ name }) => name);
+  const ignored = findGitIgnored(names, root);
+  const built = names.filter((name) => {
+    const content = execution.materials.get(name);
+    return ignored.has(name) || (Buffer.isBuffer(content) && !isText(content));
+  });
+  if (built.length === 0) return [];
+  return [
+    `If ${built.length > 1 ? `an input such as ${built[0]}` : built[0]} is built from sources, name them, as in --reads src, so that an edit fails the run.`,
+  ];
 }
 
 function formatProcessNotes({ run, observation, execution }: Proposal): readonly string[] {

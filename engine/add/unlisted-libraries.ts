@@ -46,7 +46,10 @@ export function formatUnlistedLibraries(run: Run, accesses: Accesses | undefined
 }
 
 /** Returns the top-level modules that were read, by their `site-packages` directory. */
-function findImports({ machine, project }: Accesses): ReadonlyMap<string, ReadonlySet<string>> {
+export function findImports({
+  machine,
+  project,
+}: Accesses): ReadonlyMap<string, ReadonlySet<string>> {
   const imports = new Map<string, Set<string>>();
   for (const [file, { uses }] of [...machine, ...project]) {
     const [, directory, name = ""] =

@@ -11,6 +11,7 @@ import { checkNotFiltered } from "../accept/filtered-files.ts";
 import { checkNotIgnored } from "../accept/ignored-files.ts";
 import { formatChangesMarkdown } from "../accept/markdown.ts";
 import { checkMarkedFiles } from "../accept/marked-files.ts";
+import { formatNewFiles } from "../accept/new-files.ts";
 import { findOutdatedRuns } from "../accept/outdated-runs.ts";
 import { renderChangesPage } from "../accept/page.ts";
 import { discardPreviews, formatPreviewNote, hasPreview } from "../accept/previews.ts";
@@ -114,7 +115,10 @@ async function acceptRuns(
     provider,
     only: (id) => ids.length === 0 || ids.includes(id),
     repeat: true,
-    onCompared: (each) => printLine(formatProgressLine(each, 0, getLabel(each))),
+    onCompared: (each) => {
+      const shown = settings.record ? { ...each, exitCode: each.run.exitCode } : each;
+      printLine(formatProgressLine(shown, 0, getLabel(each)));
+    },
   });
   const unknown = ids.filter((id) => !rerun.comparisons.some(({ run }) => run.id === id));
   if (unknown.length > 0) {
@@ -142,7 +146,8 @@ async function acceptRuns(
   for (const each of changed.filter(({ run }) => !run.recorded))
     printLine(`\n${formatFindings(each, getLabel(each))}`);
   const executed = measured.after.runs.filter(({ id }) => executions.has(id));
-  for (const line of formatNewlyWithheld(executed, after.runs)) printLine(line);
+  const notes = [...formatNewFiles(accepted), ...formatNewlyWithheld(executed, after.runs)];
+  for (const line of notes) printLine(line);
   for (const line of formatOutputWarnings({ ...accepted, before: after })) printLine(line);
   checkUnedited();
   saveResults(accepted);

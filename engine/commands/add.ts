@@ -15,6 +15,7 @@ import { checkArtifacts } from "../ownership/run-files.ts";
 import { getStreamPath } from "../paths/outputs.ts";
 import { formatAcceptCommand } from "../privacy/accept-command.ts";
 import { joinChoices, splitStreamChoices, withNewRunChoices } from "../privacy/choices.ts";
+import { formatNewWithheldOutputs } from "../privacy/new-files.ts";
 import { findRenamedInputs } from "../privacy/renamed-inputs.ts";
 import { withListedChoices, withWithheldList } from "../privacy/withheld-list.ts";
 import { expandPatterns, isPattern } from "../privacy/withheld-patterns.ts";
@@ -24,7 +25,7 @@ import { TimeoutError } from "../runs/execution/process.ts";
 import { withSettingsOf, withSuccessorsWithheld } from "../runs/inputs/kept-settings.ts";
 import { createRunGraph } from "../runs/inputs/run-graph.ts";
 import { readProjectManifest, saveManifest } from "../runs/manifest/manifest-file.ts";
-import { withManifestLock } from "../runs/manifest/manifest-lock.ts";
+import { withManifestLock, withRecordingLock } from "../runs/manifest/manifest-lock.ts";
 import { findProgram } from "../runs/programs/program.ts";
 import { loadProjectProvider } from "../runs/programs/provider.ts";
 import { describeRecording } from "../runs/recorded/provenance.ts";
@@ -110,7 +111,8 @@ async function addRun(
     replaceRecording(entry, proposal);
   saveManifest(saved);
   if (former) printLine(`replaced ${id}, which was: ${formatCommand(former)}`);
-  for (const line of formatRunSummary(run, proposal, runs)) printLine(line);
+  const hidden = replaced.flatMap((entry) => formatNewWithheldOutputs(run, entry));
+  for (const line of [...formatRunSummary(run, proposal, runs), ...hidden]) printLine(line);
   for (const [name, vanished] of renamed)
     printLine(
       `${name} may be the withheld ${vanished}, which is missing, so it is withheld too. To publish it: ${formatAcceptCommand(id, "--publish", name)}`,
@@ -141,7 +143,8 @@ function replaceRecording(entry: Run, { execution }: Proposal): void {
 
 async function proposeOrReject(requested: Run, project: ProposalContext): Promise<Proposal> {
   try {
-    return await proposeRun(requested, project);
+    const propose = () => proposeRun(requested, project);
+    return await (requested.recorded ? withRecordingLock(propose) : propose());
   } catch (error) {
     const isKnown = [CannotRecordError, UnavailableError, TimeoutError].some(
       (kind) => error instanceof kind,

@@ -119,6 +119,19 @@ export function formatExposureWarnings(
   return [...published, ...copied];
 }
 
+/** Returns the warnings of `formatExposureWarnings` for the other runs that write an input of the `selected` ones. */
+export function formatProducerWarnings(
+  selected: readonly Run[],
+  runs: readonly Run[],
+): readonly string[] {
+  const producers = new Set(selected.flatMap(({ materials }) => materials.map(({ from }) => from)));
+  for (const { id } of selected) producers.delete(id);
+  return formatExposureWarnings(
+    runs.filter(({ id }) => producers.has(id)),
+    runs,
+  );
+}
+
 /** Returns a warning for each stream that is public by default, although it may quote withheld data. */
 function formatPublicStreams(run: Run, { inputs, outputs }: ReturnType<typeof findWithheldFiles>) {
   const source = findWithheldSource(run, inputs);

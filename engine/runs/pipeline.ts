@@ -1,5 +1,6 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
+import { withNewFilesWithheld } from "../privacy/new-files.ts";
 import { checkSecretValues } from "../privacy/secret-values.ts";
 import { openRunCache, type RunCache } from "./cache/run-cache.ts";
 import { compareRun, type RunResult } from "./comparison/compare-run.ts";
@@ -66,8 +67,16 @@ async function reproduceRun(entry: Run, pipeline: PipelineOptions): Promise<RunR
     const reason = `reads ${input.name}, a withheld output of the recorded run ${producer.id}, which a deploy does not have. Add it again with --recorded, or publish that output`;
     return compareRun(resolved, { verdict: "fail", reason }, manifestText);
   }
+  const compare = (outcome: ExecutedRun | UnexecutedRun) =>
+    compareRun(
+      resolved,
+      "execution" in outcome
+        ? { ...outcome, run: withNewFilesWithheld(outcome.run, entry, graph.runs) }
+        : outcome,
+      manifestText,
+    );
   const cached = pipeline.reuse ? cache.get(resolved) : undefined;
-  let result = cached && compareRun(resolved, cached, manifestText);
+  let result = cached && compare(cached);
   // The machine may have caused a cached failure, by a timeout or a full disk, so that run is executed again.
   if (
     result === undefined ||
@@ -75,7 +84,7 @@ async function reproduceRun(entry: Run, pipeline: PipelineOptions): Promise<RunR
     needsRawOutputs(result, pipeline)
   ) {
     pipeline.onStarted?.(entry.id);
-    result = compareRun(resolved, await executeAndDiscover(resolved.run, pipeline), manifestText);
+    result = compare(await executeAndDiscover(resolved.run, pipeline));
   }
   return result;
 }

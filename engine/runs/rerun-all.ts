@@ -6,6 +6,7 @@ import type { ExecutionContext } from "./execution/execute-run.ts";
 import type { Execution } from "./execution/execution.ts";
 import { createRunGraph, runInDependencyOrder } from "./inputs/run-graph.ts";
 import { readManifest } from "./manifest/manifest-file.ts";
+import { withExecutionLock } from "./manifest/manifest-lock.ts";
 import { sortLongestFirst } from "./manifest/selection.ts";
 import { openPipeline, processRun } from "./pipeline.ts";
 import type { RunProvider } from "./programs/provider.ts";
@@ -35,7 +36,11 @@ export type RerunOptions = Pick<
  * Takes the selected runs through the pipeline. The runs that they read from are executed too, but get no verdict.
  * The artifacts of all other runs are kept, so that every page can still be rendered.
  */
-export async function rerunAll(options: RerunOptions): Promise<RerunResult> {
+export function rerunAll(options: RerunOptions): Promise<RerunResult> {
+  return withExecutionLock(() => rerunSelected(options));
+}
+
+async function rerunSelected(options: RerunOptions): Promise<RerunResult> {
   const { provider, only = () => true, reuse = false, known, onCompared } = options;
   const file = await readManifest();
   const { manifest, text: manifestText } = file;

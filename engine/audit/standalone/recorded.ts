@@ -1,4 +1,4 @@
-import { isPackageFileName } from "@receipts/formats/engine/package-files.ts";
+import { isLibraryListName } from "@receipts/formats/engine/package-files.ts";
 import { mapRecordedSources } from "@receipts/formats/engine/recorded-sources.ts";
 import { type PublishedCopy, readOrReport } from "./copy.ts";
 import type { ManifestRun } from "./manifest.ts";
@@ -19,7 +19,7 @@ export async function withoutChangedInputs(
   const lines = new Set(new TextDecoder().decode(bytes).split(/\r?\n/));
   return runs.map((run) => {
     if (!run.recorded) return run;
-    const mayChange = (name: string) => run.recorded?.historical || isPackageFileName(name);
+    const mayChange = (name: string) => run.recorded?.historical || isLibraryListName(name);
     const isListed = ({ name, sha256 }: ManifestRun["materials"][number]) =>
       lines.has(`${sha256}  sources/${name}`) || lines.has(`${sha256} *sources/${name}`);
     return { ...run, materials: run.materials.filter((it) => isListed(it) || !mayChange(it.name)) };

@@ -15,7 +15,48 @@ import { printError } from "../../terminal.ts";
 
 /** Runs an action that reads and rewrites the manifest, after any other such command in the project has ended. */
 export async function withManifestLock<Value>(action: () => Promise<Value>): Promise<Value> {
-  const lock = await acquireLock(getLockPrefix());
+  return holdLock(await acquireLock(getLockPrefix("lock")), action);
+}
+
+/** Runs an action that records a run, while no other process executes the project's runs. It needs the manifest lock. */
+export function withRecordingLock<Value>(action: () => Promise<Value>): Promise<Value> {
+  return holdLock(createLock("recording"), async () => {
+    await waitForOthers("executing", "executes runs");
+    return action();
+  });
+}
+
+/** Runs an action that executes runs, while no other process records one. Several such actions may overlap. */
+export async function withExecutionLock<Value>(action: () => Promise<Value>): Promise<Value> {
+  for (;;) {
+    const own = createLock("executing");
+    if (listOthers("recording").length === 0) return holdLock(own, action);
+    rmSync(own, { recursive: true, force: true });
+    await waitForOthers("recording", "records a run");
+  }
+}
+
+type LockKind = "lock" | "recording" | "executing";
+
+function createLock(kind: LockKind): string {
+  const prefix = getLockPrefix(kind);
+  mkdirSync(path.dirname(prefix), { recursive: true });
+  return createTemporaryDirectory(`${prefix}${process.pid}-`);
+}
+
+function listOthers(kind: LockKind): readonly string[] {
+  const prefix = getLockPrefix(kind);
+  return listLocks(prefix).filter((lock) => !lock.startsWith(`${prefix}${process.pid}-`));
+}
+
+async function waitForOthers(kind: LockKind, activity: string): Promise<void> {
+  const [other] = listOthers(kind);
+  if (other === undefined) return;
+  printError(`Waiting for another command that ${activity}. If none is running, delete ${other}.`);
+  while (listOthers(kind).length > 0) await setTimeout(250);
+}
+
+async function holdLock<Value>(lock: string, action: () => Promise<Value>): Promise<Value> {
   try {
     return await action();
   } finally {
@@ -24,9 +65,9 @@ export async function withManifestLock<Value>(action: () => Promise<Value>): Pro
 }
 
 /** Creating the work directory in a project that has none would move its artifacts. */
-function getLockPrefix(): string {
-  if (reportsDirectory === workDirectory) return inRoot(workDirectory, "lock-");
-  return path.join(os.tmpdir(), `receipts-lock-${sha256(Buffer.from(resolveRealPath(root)))}-`);
+function getLockPrefix(kind: LockKind): string {
+  if (reportsDirectory === workDirectory) return inRoot(workDirectory, `${kind}-`);
+  return path.join(os.tmpdir(), `receipts-${kind}-${sha256(Buffer.from(resolveRealPath(root)))}-`);
 }
 
 async function acquireLock(prefix: string): Promise<string> {

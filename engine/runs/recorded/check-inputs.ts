@@ -2,9 +2,9 @@ import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { isWithin } from "../../paths/globs.ts";
 import { getOutputPath } from "../../paths/outputs.ts";
+import { formatAcceptCommand } from "../../privacy/accept-command.ts";
 import { isSecret } from "../../privacy/credentials.ts";
-import { findGitIgnored } from "../../privacy/git-ignored.ts";
-import { inRoot, root } from "../../project.ts";
+import { inRoot } from "../../project.ts";
 import { createFinding, findChangedInputs } from "../comparison/compare.ts";
 import { findEntryChanges } from "../comparison/entry-changes.ts";
 import { getContentDigest, type InputContent, readContent } from "../inputs/content.ts";
@@ -12,6 +12,7 @@ import { withCurrentInputs } from "../inputs/current-inputs.ts";
 import { getKindOnDisk } from "../inputs/project-view.ts";
 import type { RunGraph } from "../inputs/run-graph.ts";
 import { findListingChanges, type ListingChange } from "./listings.ts";
+import { listCompanions } from "./private-groups.ts";
 
 type Input = Run["materials"][number];
 
@@ -79,7 +80,8 @@ function describeAbsence(input: Input, run: Run, { runs }: RunGraph): string | u
   if (from === undefined) {
     if (!isWithheld(input) || getKindOnDisk(name) !== undefined) return "is missing";
     const other = findPresentCompanion(name, run);
-    return other && `is missing, although the withheld ${other} is present`;
+    if (other === undefined) return undefined;
+    return `is missing, although the withheld ${other} is present. If a deploy builds that file, put it in a directory that git ignores, or publish it where the data is: ${formatAcceptCommand(run.id, "--publish", other)}`;
   }
   const producer = runs.find(({ id }) => id === from);
   const output = producer?.products.find((it) => getOutputPath(producer, it) === name);
@@ -88,17 +90,13 @@ function describeAbsence(input: Input, run: Run, { runs }: RunGraph): string | u
   return isSame ? undefined : `differs from the accepted output of ${from}`;
 }
 
-/**
- * A machine has all of a run's private data or none, so an absent file beside a present one was deleted. The files
- * that git ignores count apart, because a clone has only the others.
- */
+/** A machine has all of a group of private files or none, so an absent file beside a present one was deleted. */
 function findPresentCompanion(absent: string, { materials }: Run): string | undefined {
   const present = materials
     .filter((input) => isWithheld(input) && input.from === undefined && getKindOnDisk(input.name))
     .map(({ name }) => name);
   if (present.length === 0) return undefined;
-  const ignored = findGitIgnored([absent, ...present], root);
-  return present.find((name) => ignored.has(name) === ignored.has(absent));
+  return listCompanions(absent, present)[0];
 }
 
 function withholdsOutput(run: Run, name: string): boolean {

@@ -1,4 +1,5 @@
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
+import { isLibraryListName } from "@receipts/formats/engine/package-files.ts";
 import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { sha256 } from "../../bytes.ts";
@@ -14,7 +15,6 @@ import {
 import type { RunResult } from "../comparison/compare-run.ts";
 import { readCopy } from "../comparison/output-copies.ts";
 import type { Execution, RunOutputs } from "../execution/execution.ts";
-import { isPackageFile } from "../inputs/assumed-inputs.ts";
 import type { RunGraph } from "../inputs/run-graph.ts";
 import { normalizeOutput } from "../variation.ts";
 import { checkInputs } from "./check-inputs.ts";
@@ -29,6 +29,8 @@ export type RecordedContext = {
   /** The runs that the author named to `accept`. No other run's preview replaces its accepted result. */
   readonly named?: readonly string[];
 };
+
+const packageManager = /\b(?:npm|pnpm|yarn|bun|pip3?|pipenv|uv|poetry|pdm|conda)\b|\s--run\b/;
 
 const reason = "it is a recorded run, which executes only when its author asks";
 
@@ -74,12 +76,12 @@ function checkAccepted(run: Run, context: RecordedContext): RunResult {
 
 /**
  * An edit of a package file alone fails no run that is rerun, and so it only ages a recorded one. A command that starts
- * a package script is the exception, because the file then defines the command.
+ * a package manager is the exception, because the file then defines what it executes.
  */
 function mayChange(run: Run, name: string): boolean {
   if (run.recorded?.historical) return true;
-  if (/\b(?:npm|pnpm|yarn|bun)\b|\s--run\b/.test(run.command.join(" "))) return false;
-  return run.materials.some((input) => input.name === name && isPackageFile(run, input));
+  if (packageManager.test(run.command.join(" ")) || !run.observed) return false;
+  return isLibraryListName(name) && run.materials.some((it) => it.name === name && !it.from);
 }
 
 /** A recording that is not accepted yet never passes. */

@@ -26,7 +26,7 @@ export const englishMessages = {
     "This is a historical result, recorded at commit {commit} with uncommitted changes.",
   recordedWithoutCommit: "This is a historical result.",
   recordedChanged: "Inputs that have changed since: {names}.",
-  recordedNetwork: "The command could use the network.",
+  recordedNetwork: "The command could use the network. Tracing may have inflated any timing.",
   recordedWithheld: "Readers cannot check these, because they are withheld: {names}.",
   changedSince: "changed since the recording",
   downloadChanged: "Some inputs have changed since the recording, so this site does not have them.",

@@ -23,7 +23,8 @@ export const japaneseMessages: Messages = {
   recordedAtUnclean: "コミット{commit}に未コミットの変更を加えた状態で記録した、過去の結果です。",
   recordedWithoutCommit: "過去の結果です。",
   recordedChanged: "その後に変わった入力：{names}。",
-  recordedNetwork: "コマンドはネットワークを使える状態で実行しました。",
+  recordedNetwork:
+    "コマンドはネットワークを使える状態で実行しました。トレースのため、時間が長く計測されている場合があります。",
   recordedWithheld: "次のものは非公開のため、読者は確認できません：{names}。",
   changedSince: "記録後に変更",
   downloadChanged: "記録後に変わった入力があり、記録時の内容はこのサイトにありません。",

@@ -5,3 +5,11 @@ const packageFile =
 export function isPackageFileName(name: string): boolean {
   return packageFile.test(name);
 }
+
+const requirementsFile =
+  /(?:^|\/)(?:[^/]*requirements[^/]*\.txt|requirements\/[^/]+\.txt|pyproject\.toml|environment\.ya?ml|(?:uv|poetry|pdm|Pipfile|renv)\.lock)$/;
+
+/** Returns whether a path is a package file of Node, or a requirements or lock file of Python or R. */
+export function isLibraryListName(name: string): boolean {
+  return isPackageFileName(name) || requirementsFile.test(name);
+}
