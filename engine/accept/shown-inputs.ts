@@ -27,6 +27,12 @@ export function readShownInput(
   if (from !== undefined) return { reason: `${name} is an output of ${from}. Name that run` };
   const bytes = getKindOnDisk(name) === "file" ? readFileSync(inRoot(name)) : undefined;
   if (bytes !== undefined && sha256(bytes) === digest?.sha256) return bytes;
+  // A plain `accept` keeps a recorded result, and the site has only the digest of the version that the run read.
+  if (run.recorded) {
+    return {
+      reason: `the input ${name} has changed since the recording, so no page can show it. To keep the text unchecked, delete the marker's two comments. To show the new version, run: npx --no -- receipts accept ${run.id} --record`,
+    };
+  }
   const reason = `the input ${name} has changed since the run was accepted. Accept the run again, or remove the marker`;
   return { reason, isStale: true };
 }

@@ -17,6 +17,9 @@ export function loadPublicInput(run: Run, file: string | undefined, usage: strin
   if (getWithheldInputs().has(input.name))
     failBuild(usage, `${input.name} is withheld, so no page can show it`);
   if (getChangedInputs(run.id).has(input.name))
-    failBuild(usage, `${input.name} has changed since the recording, so the site does not have it`);
+    failBuild(
+      usage,
+      `${input.name} has changed since the recording, so the site does not have it. Replace the component with a code block, or show the new version: npx --no -- receipts accept ${run.id} --record`,
+    );
   return loadInput(input, usage);
 }
