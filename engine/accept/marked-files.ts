@@ -104,22 +104,13 @@ async function checkFile(
 /** Returns a page with its labels and current figures. It is unchanged if there is an error. */
 async function fillPage(page: string, format: PageFormat, rerun: Results, write: boolean) {
   const { fillMarkers } = await import("../markdown/fill-markers.ts");
-  const { addRecordedLabels } = await import("../markdown/recorded-labels.ts");
+  const { updateRecordedLabels } = await import("../markdown/recorded-labels.ts");
+  const filled = await fillMarkers(page, async (id) => getRunFiles(id, rerun), format);
+  if (filled.errors.length > 0) return { ...filled, warnings: [] };
+  // The place of a label depends on whether its marker holds a block, so figures come first.
   const recorded = mapRecordedSources(rerun.after.runs);
-  const labelled = recorded.size > 0 ? addRecordedLabels(page, recorded, format) : undefined;
-  // A label at the start of a line changes how the figure after it is escaped, so labels come first.
-  const source = write && labelled ? labelled.text : page;
-  const { text, stale, errors } = await fillMarkers(
-    source,
-    async (id) => getRunFiles(id, rerun),
-    format,
-  );
-  return {
-    text: errors.length > 0 ? page : text,
-    stale: [...(labelled?.missing ?? []), ...stale],
-    errors,
-    warnings: labelled?.warnings ?? [],
-  };
+  const labelled = updateRecordedLabels(write ? filled.text : page, recorded, format);
+  return { ...labelled, stale: [...filled.stale, ...labelled.stale], errors: [] };
 }
 
 /** Returns the line and the problem if a file with markers is not UTF-8. */

@@ -24,6 +24,7 @@ type PartKind =
   | "indentedCode"
   | "inlineCode"
   | "table"
+  | "paragraph"
   | "htmlBlock"
   /** HTML that GitHub takes for an indented code block, and MkDocs for HTML. */
   | "indentedHtml"
@@ -51,6 +52,7 @@ export function parseLayout(text: string, { isMdx = false } = {}): MarkdownLayou
     indentedCode: [],
     inlineCode: [],
     table: [],
+    paragraph: [],
     htmlBlock: [],
     indentedHtml: [],
     nestedBlock: [],
@@ -190,7 +192,7 @@ function getPartKind(
   isInline: boolean,
 ): PartKind | undefined {
   if (type === "code") return first === "`" || first === "~" ? "fencedCode" : "indentedCode";
-  if (type === "inlineCode" || type === "table") return type;
+  if (type === "inlineCode" || type === "table" || type === "paragraph") return type;
   if (type === "html") return isInline ? undefined : "htmlBlock";
   // A link that starts with another character is an autolink.
   const isMarkup =

@@ -463,11 +463,32 @@ test("accept labels the markers that rest on a recorded run, and a page without 
   await added("fixed", "echo 7");
   await acceptAll();
   await acceptAll();
-  const page = `(recorded)\n\n${marker(time, "\n\n| ms |\n| --- |\n| 3 |\n\n")}\n\nIt is (recorded) ${marker(sum, "3")} s, not ${marker(fixed, "7")}.\n`;
+  const label = "(Based on recorded results.)";
+  const page = `${marker(time, "\n\n| ms |\n| --- |\n| 3 |\n\n")}\n\n${label}\n\nIt is ${marker(sum, "3")} s, not ${marker(fixed, "7")}. ${label}\n`;
   expect(read("post.md")).toBe(page);
-  write("site/post.html", `<p>It is (recorded) ${marker(sum, "3")} s</p>`);
+  write("site/post.html", `<p>It is ${marker(sum, "3")} s, not 7. ${label}</p>`);
   await deploy();
   expect((await auditSite()).result).toBe(0);
-  write("post.md", page.replace("is (recorded)", "is"));
+  write("post.md", page.replace(`. ${label}`, "."));
   await expect(deploy()).rejects.toThrow("has no label");
+  await acceptWith(["bench"], { as: "rerun" });
+  expect(read("post.md")).not.toContain(label);
+});
+
+test("a marker that shows a changed input of a historical run fails, with advice that works", async () => {
+  await createBenchmark({ historical: true });
+  write("post.md", "It reads <!-- receipts bench work.txt /0 --><!-- /receipts -->.\n");
+  await acceptAll();
+  write("work.txt", "two\n");
+  const error = await deploy().catch(String);
+  expect(error).toMatch(/post.md:1: .* delete the marker's two comments.* accept bench --record/);
+  expect(error).not.toContain("to update the figures");
+  const page = read("post.md");
+  write("post.md", page.replaceAll(/<!--.*?-->/g, ""));
+  await deploy();
+  write("post.md", page);
+  await acceptWith(["bench"], { record: true });
+  await acceptAll();
+  expect(read("post.md")).toContain("-->two<!--");
+  await deploy();
 });
