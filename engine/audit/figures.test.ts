@@ -110,6 +110,43 @@ test.for([
   expect(check(marker("a.md as markdown", html), { "a.md": output })).toEqual([expect.stringContaining(expected)]);
 });
 
+const timings = "mean 55.9 ms\n\n7 runs\n";
+const numberLines = (format: (number: number, line: string) => string) =>
+  ["mean 55.9 ms", "", "7 runs"].map((line, at) => format(at + 1, line)).join("");
+
+// biome-ignore format: one case per line
+test.for([
+  ["no theme", `<pre><code>${timings}</code></pre>`, "same"],
+  ["a title and a button", `<div><span>run 2</span><pre>${timings}</pre><button>Copy</button></div>`, "same"],
+  ["a light and a dark copy", `<pre>${timings}</pre><pre>${timings}</pre>`, "same"],
+  ["line breaks as elements", `<pre>${numberLines((_, line) => `<span>${line}<br></span>`)}</pre>`, "same"],
+  ["lines as elements", `<pre>${numberLines((_, line) => `<span class="line">${line}</span>`)}</pre>`, "same"],
+  ["a column of line numbers", `<table><tr><td><pre>1\n2\n3</pre><td><pre><code>${timings}</code></pre></table>`, "same"],
+  ["such a column within the block", `<pre><code><table><tr><td><pre>1\n2\n3\n</pre><td><pre>${timings}</pre></table></code></pre>`, "same"],
+  ["a number in each line", `<pre>${numberLines((number, line) => `<span> ${number}</span>${line}\n`)}</pre>`, "not compared"],
+  ["a gutter in each line", `<pre>${numberLines((number, line) => `<div><div><div>${number}</div></div><div>${line || "\n"}</div></div>`)}</pre>`, "not compared"],
+  ["a button within the block", `<pre><button>Copy</button><code>${timings}</code></pre>`, "not compared"],
+] as const)("a marker's code block with %s passes, and fails after any edit", ([, html, expected]) => {
+  const compare = (block: string) => check(marker("a.txt", block), { "a.txt": timings });
+  expect(compare(html)).toEqual([expected]);
+  for (const edit of ["155.9 ms", "-55.9 ms", "55.91 ms", "55.9 s", "55.9 ms\nmin 3 ms", "<b>1</b>55.9 ms", ""])
+    expect(compare(html.replace("55.9 ms", edit))).toEqual([expect.stringContaining("the page has")]);
+  expect(compare(html.replace("7 runs", "17 runs"))).toEqual(['a/b a.txt has "7 runs"; the page has "17 runs"']);
+});
+
+// biome-ignore format: one case per line
+test.for([
+  ["formatted JSON", '{"a":[1,2.50]}', '<pre>{ "a": [1, 2.5] }</pre>', "same"],
+  ["changed JSON", '{"a":[1,2.50]}', '<pre>{ "a": [1, 12.5] }</pre>', "the page has"],
+  ["numbers that look like line numbers", "1\n2\n", "<div>out<pre><i>1</i>\n<i>2</i></pre></div>", "same"],
+  ["a digit before one of its lines", "5\n6\n", "<pre><i>1</i>5\n6</pre>", "the page has"],
+  ["a changed word", "passed\n", "<pre>failed</pre>", "the page has"],
+  ["a file name as its title", "# a.py\nx = 1\n", "<figcaption>a.py</figcaption><pre>x = 1</pre>", "not compared"],
+  ["no comment for the highlighter", "x = 1 // [!code focus]\n", "<pre>x = 1</pre>", "not compared"],
+] as const)("the comparison of a code block that shows %s", ([, output, html, expected]) => {
+  expect(check(marker("a.txt", html), { "a.txt": output })).toEqual([expect.stringContaining(expected)]);
+});
+
 test("a table differs from an output that has since gained a row", () => {
   expect(check(table, { "a.csv": `${outputs["a.csv"]}Riga,2\n` })).toEqual([
     "a/b a.csv has 5 rows; the page was built from 4",

@@ -1,6 +1,7 @@
 // Compares a marker's text with its result as a reader would. A formatter such as Prettier pads tables, wraps lines
 // and changes escapes, and none of that makes a figure stale.
 import { type Marker, prettierIgnore } from "./find-markers.ts";
+import { isJson, listJsonTokens } from "./json-tokens.ts";
 import { type MarkdownNode, parseMarkdown } from "./markdown-layout.ts";
 import {
   escapeBraces,
@@ -70,27 +71,4 @@ function collapse(text: string): string {
 function trimLines(text: string): string {
   const lines = text.trimEnd().split(/\r\n?|\n/);
   return lines.map((line) => line.trimEnd()).join("\n");
-}
-
-function isJson(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-/** Returns the tokens of a JSON text on separate lines. Parsing it instead would round large numbers. */
-function listJsonTokens(text: string): string {
-  const tokens = text.match(/"(?:[^"\\]|\\.)*"|[\w.+-]+|\S/g) ?? [];
-  return tokens.map(normalizeNumber).join("\n");
-}
-
-/** Removes the zeros and signs that Prettier removes from a number, as in `2.50E+03`. */
-function normalizeNumber(token: string): string {
-  const [, whole, fraction = "", exponent = "0"] =
-    /^(-?\d+)(?:\.(\d+))?(?:e([+-]?\d+))?$/i.exec(token) ?? [];
-  if (whole === undefined) return token;
-  return `${whole}.${fraction.replace(/0+$/, "")}e${Number(exponent)}`;
 }

@@ -11,12 +11,10 @@ import {
   isTableName,
   parseTableResult,
 } from "../../results/result-value.ts";
+import { type Comparison, compareCode } from "./compare-code.ts";
 import type { PageFigure } from "./find-figures.ts";
 import { collapseSpaces } from "./html.ts";
 import { findReplacedNumbers } from "./replaced-numbers.ts";
-
-/** Only a Markdown marker can be `not compared`: a renderer may have changed its text. */
-type Comparison = "same" | "not compared" | { difference: string };
 
 type Figure<Kind> = Extract<PageFigure, { kind: Kind }>;
 type Cells = readonly (readonly string[])[];
@@ -123,7 +121,7 @@ function compareLines(
 }
 
 function compareMarker(
-  { target, text, spacedText, cells }: Figure<"marker">,
+  { target, text, spacedText, cells, codeBlocks }: Figure<"marker">,
   source: string,
   bytes: Uint8Array,
 ): Comparison {
@@ -139,9 +137,10 @@ function compareMarker(
   if (isMarkdown) return compareMarkdown(source, decodeTerminalText(file, bytes), spacedText);
   if (pointer !== undefined)
     return compareRendered(`${source} ${pointer}`, readValue(file, bytes, pointer), text);
-  if (!isTableName(file) || cells.length === 0)
-    return compareCodeBlock(source, decodeTerminalText(file, bytes), text);
-  return compareCells(parseTableResult(file, bytes));
+  if (isTableName(file) && cells.length > 0) return compareCells(parseTableResult(file, bytes));
+  // A renderer without tables shows the Markdown of one, which is no copy of the output.
+  const shown = { text, codeBlocks: isTableName(file) ? [] : codeBlocks };
+  return compareCode(source, decodeTerminalText(file, bytes), shown);
 }
 
 /** Only the site's own renderer could tell what the output should look like, so it never counts as the same. */
@@ -149,19 +148,6 @@ function compareMarkdown(source: string, output: string, shown: string): Compari
   const replaced = findReplacedNumbers(output, shown);
   if (replaced === undefined) return "not compared";
   return { difference: `${source} has ${replaced.expected}; the page says ${replaced.shown}` };
-}
-
-/** A theme can add line numbers and labels to a code block, or leave it to a script, but it removes no number. */
-function compareCodeBlock(source: string, output: string, shown: string): Comparison {
-  if (collapseSpaces(output) === shown) return "same";
-  if (!/\d/.test(shown)) return "not compared";
-  let end = 0;
-  for (const [number] of output.matchAll(/\d+(?:\.\d+)?/g)) {
-    const start = shown.indexOf(number, end);
-    if (start < 0) return { difference: `${source} has ${number}; the page lacks it` };
-    end = start + number.length;
-  }
-  return "not compared";
 }
 
 /** Returns the first difference between two tables. */

@@ -1,6 +1,7 @@
 import { type MarkerTarget, parseMarkerComment } from "../../markdown/marker-syntax.ts";
 import { tokenClassPrefix } from "../../results/listing.ts";
 import { type Mark, markAttribute } from "../../results/marks.ts";
+import { type CodeBlock, getCodeBlocks } from "./code-blocks.ts";
 import {
   getAttribute,
   getCells,
@@ -19,7 +20,12 @@ type Content = { text: string; cells: string[][] };
  */
 export type PageFigure =
   | ({ kind: "mark"; mark: Mark; exactText: string } & Content)
-  | ({ kind: "marker"; target: MarkerTarget; spacedText: string } & Content)
+  | ({
+      kind: "marker";
+      target: MarkerTarget;
+      spacedText: string;
+      codeBlocks: CodeBlock[];
+    } & Content)
   | { kind: "broken mark"; reason: string }
   | { kind: "broken marker" };
 
@@ -98,7 +104,8 @@ function readMarker(opening: string, tokens: readonly HtmlToken[], at: number): 
   if (end?.kind !== "comment" || parseMarkerComment(end.text, 0).kind !== "close")
     return [{ kind: "broken marker" }];
   const [text, spacedText] = [getText(content), getText(content, " ")];
-  return [{ kind: "marker", target: comment.target, text, spacedText, cells: getCells(content) }];
+  const [cells, codeBlocks] = [getCells(content), getCodeBlocks(content)];
+  return [{ kind: "marker", target: comment.target, text, spacedText, cells, codeBlocks }];
 }
 
 function isMarkerComment(token: HtmlToken): boolean {
