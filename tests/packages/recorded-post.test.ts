@@ -73,7 +73,7 @@ test("a post with a hyperfine result builds in a clone without hyperfine, and fa
     "1 of 2 runs reproduced (1 recorded)",
   );
 
-  fs.appendFileSync(path.join(clone, "fast.sh"), "sleep 60\n");
+  fs.appendFileSync(path.join(clone, "fast.sh"), "sleep 0.02\n");
   expect(deploy(build)).toMatchObject({
     status: 1,
     stdout: expect.stringContaining("accept times --record"),
@@ -81,4 +81,15 @@ test("a post with a hyperfine result builds in a clone without hyperfine, and fa
 
   expectSuccess(deploy(`receipts accept times --as historical; ${build}; receipts audit dist`));
   expect(readText("receipts/runs/times/index.html")).toContain("changed since: fast.sh");
+
+  const source = '<Source run="times" file="fast.sh" />';
+  const page = `import { Source } from "@receipts/astro/components";\n\n${source}\n`;
+  fs.writeFileSync(path.join(clone, "src/pages/source.mdx"), page);
+  expect(deploy(build)).toMatchObject({
+    status: 1,
+    stdout: expect.stringMatching(/Replace the component .* accept times --record/),
+  });
+  expectSuccess(run(clone, "receipts accept times --record; receipts accept"));
+  expectSuccess(deploy(build));
+  expect(readText("source/index.html")).toContain("sleep 0.02");
 });
