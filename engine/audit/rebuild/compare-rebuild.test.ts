@@ -349,6 +349,22 @@ test.for([
   });
 });
 
+test.for([
+  ["a/s.css", '@import "b.css";', "a/b.css"],
+  ["a/s.css", "p { background: URL( ../b.png ) } /* url(c.png) */", "b.png"],
+  ["a/s.css", "@font-face { src: url(data:,a), url('b (1).woff2') }", "a/b (1).woff2"],
+  ["a/p.svg", '<svg><image xlink:href="b.png"/></svg>', "a/b.png"],
+  ["a/p.svg", "<svg><style>@import url(b.css);</style></svg>", "a/b.css"],
+  ["index.html", '<p style="background: url(&quot;b.png&quot;)">url(c.png)', "b.png"],
+] as const)("the URL that %s has in %s is requested", async ([name, text, extra]) => {
+  await publishBoth({}, {}, { [name]: text });
+  expect((await compare(await serve({ "/c.png": "Eight", "/a/c.png": "Eight" }))).status).toBe(0);
+  expect(await compare(await serve({ [encodeURI(`/${extra}`)]: "Eight" }))).toMatchObject({
+    status: 1,
+    found: [`extra ${extra}`],
+  });
+});
+
 test("the reviewer can allow a link to another project, but not a changed page", async () => {
   await publishBoth();
   const host = await serve({ "/draft/": "<p>Another project" });

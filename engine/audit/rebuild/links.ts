@@ -21,16 +21,24 @@ const urlAttributes = [
   "xlink:href",
 ];
 
-/** Returns the distinct URLs in the attributes of the rebuild's pages that are within the site at `base`. */
+/** A comment, the argument of `url()` or `@import`, or another string. Only the arguments are captured. */
+const styleToken =
+  /\/\*[\s\S]*?\*\/|(?:\burl\(|@import)\s*(?:"([^"]*)"|'([^']*)')|\burl\(\s*([^\s)]*)|"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'/gi;
+
+/** Returns the distinct URLs in the rebuild's pages, stylesheets and SVG files that are within the site at `base`. */
 export async function listLinks(base: string, rebuild: Rebuild): Promise<Link[]> {
   const top = new URL(base);
   const origins = [top.origin, rebuild.record.facts.address];
+  const names = [...rebuild.digests.keys()];
   const links = new Map<string, Link>();
-  for (const name of [...rebuild.digests.keys()].filter(isHtml)) {
+  for (const name of [
+    ...names.filter(isHtml),
+    ...names.filter((it) => /\.(?:css|svg)$/i.test(it)),
+  ]) {
     const page = toPath(name, rebuild);
-    const html = new TextDecoder().decode(await rebuild.copy.read(name));
+    const text = new TextDecoder().decode(await rebuild.copy.read(name));
     const own = new URL(`./${page.replace(/(?<=^|\/)index\.html$/, "")}`, top).href;
-    for (const url of resolveUrls(html, own)) {
+    for (const url of (/\.css$/i.test(name) ? resolveStyleUrls : resolveUrls)(text, own)) {
       if (!origins.includes(url.origin) || !url.pathname.startsWith(top.pathname)) continue;
       const address = decodePath(url.pathname.slice(top.pathname.length));
       const key = JSON.stringify([address, url.search]);
@@ -44,12 +52,27 @@ function resolveUrls(html: string, pageUrl: string): URL[] {
   const tags = tokenizeHtml(html).filter((token) => token.kind === "tag");
   const baseTag = tags.find((tag) => tag.name === "base" && getAttribute(tag, "href"));
   const base = baseTag && URL.parse(getAttribute(baseTag, "href") ?? "", pageUrl)?.href;
+  const styles = [
+    ...[...html.matchAll(/<style\b[^>]*>([\s\S]*?)<\/style>/gi)].map(([, css = ""]) => css),
+    ...tags.map((tag) => getAttribute(tag, "style") ?? ""),
+  ];
+  const targets = tags.filter((tag) => tag !== baseTag).flatMap(listUrls);
+  return [
+    ...resolveTargets(targets, base ?? pageUrl),
+    ...styles.flatMap((css) => resolveStyleUrls(css, base ?? pageUrl)),
+  ];
+}
+
+function resolveStyleUrls(css: string, base: string): URL[] {
+  const targets = [...css.matchAll(styleToken)].map(([, ...groups]) => groups.join(""));
+  return resolveTargets(targets, base);
+}
+
+function resolveTargets(targets: readonly string[], base: string): URL[] {
   // A link within a page has the address at which the page was opened.
-  return tags
-    .filter((tag) => tag !== baseTag)
-    .flatMap(listUrls)
+  return targets
     .filter((target) => target !== "" && !target.startsWith("#"))
-    .flatMap((target) => URL.parse(target, base ?? pageUrl) ?? []);
+    .flatMap((target) => URL.parse(target, base) ?? []);
 }
 
 function listUrls(tag: Tag): string[] {
