@@ -159,7 +159,7 @@ export const mutationTargets: readonly MutationTarget[] = [
     ],
     tests: [
       "lib/formats/{engine/deploy-diff,json/json-difference}.test.ts",
-      "engine/runs/comparison/compare.test.ts",
+      "engine/runs/comparison/{compare,compare-messages}.test.ts",
     ],
   },
 ];

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { diffManifests } from "./deploy-diff.ts";
+import { decodeDeployedManifest, diffManifests, encodeDeployDiff } from "./deploy-diff.ts";
 import type { Manifest, Run } from "./manifest.ts";
 
 const digest = (letter: string) => ({ sha256: letter.repeat(64) });
@@ -137,4 +137,36 @@ describe("diffing two manifests", () => {
       { id: "gone", change: "removed", changes: [] },
     ]);
   });
+});
+
+describe("a deployed manifest", () => {
+  test("may have fields and requirements that this commit does not know", () => {
+    const later = manifest({ ...run, requires: ["gpu"], priority: 1 } as Run);
+    expect(decodeDeployedManifest(JSON.stringify(later))).toMatchObject({
+      runs: [{ id: run.id, priority: 1, materials: run.materials }],
+    });
+  });
+
+  test.for([
+    ["an unknown schema", { ...manifest(run), schema: "receipts.manifest/99" }],
+    ["a run without its files", { ...manifest(), runs: [{ id: run.id }] }],
+  ] as const)("is refused with %s", ([, document]) => {
+    expect(() => decodeDeployedManifest(JSON.stringify(document))).toThrow();
+  });
+});
+
+test("a diff with every kind of change is encoded whole", () => {
+  const [materials, products, byproducts] = [[], [], []];
+  const changes = diffManifests(
+    manifest(run, { ...run, id: "removed" }),
+    manifest({ ...run, exitCode: 1, materials, products, byproducts }, { ...run, id: "added" }),
+  );
+  const digests = { before: digest("a"), after: digest("b") };
+  const diff = { schema: "receipts.diff/1", volatile: true, ...digests, ...changes } as const;
+  expect(changes.runs.map(({ change, changes }) => [change, changes.length])).toEqual([
+    ["changed", 4],
+    ["added", 0],
+    ["removed", 0],
+  ]);
+  expect(JSON.parse(encodeDeployDiff(diff))).toEqual(diff);
 });
