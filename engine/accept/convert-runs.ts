@@ -133,7 +133,10 @@ function pinListings(entry: Run, pipeline: Pipeline, manifestText: string): Conv
   const { directories, isVerified } = findDirectoriesToPin(entry, pipeline, manifestText);
   const added = findUnacceptedInputs(entry, pipeline).join(", ");
   if (added !== "")
-    throw createRefusal(entry, `now also reads ${added}. Remove that, or accept a new result first.`);
+    throw createRefusal(
+      entry,
+      `now also reads ${added}. Remove that, or accept a new result first.`,
+    );
   const run = withListingsOf(
     withoutPackageFiles(entry),
     directories,

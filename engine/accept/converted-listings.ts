@@ -15,8 +15,13 @@ export function findDirectoriesToPin(entry: Run, { graph, cache }: Pipeline, man
   const resolved = resolveRun(entry, graph);
   const cached = cache.get(resolved);
   const listed = cache.getListed(entry);
-  const isVerified = cached !== undefined && compareRun(resolved, cached, manifestText).comparison.verdict === "good";
-  return { directories: isVerified ? listed : [...listPossiblyListed(entry), ...listed], isVerified };
+  const isVerified =
+    cached !== undefined &&
+    compareRun(resolved, cached, manifestText).comparison.verdict === "good";
+  return {
+    directories: isVerified ? listed : [...listPossiblyListed(entry), ...listed],
+    isVerified,
+  };
 }
 
 /** Returns the files that a run read when it was last executed, and that its accepted result does not include. */
