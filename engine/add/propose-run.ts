@@ -30,6 +30,7 @@ import { createProjectGuard } from "./project-guard.ts";
 import { recordObserved } from "./record-run.ts";
 import { variablesNote } from "./recording-notes.ts";
 import { mayReadStandardInput, type StandardInput } from "./standard-input.ts";
+import { findUnlistedLibraries } from "./unlisted-libraries.ts";
 
 export type ProposalContext = {
   readonly runs: readonly Run[];
@@ -48,6 +49,8 @@ export type Proposal = {
   readonly observation: Observation;
   /** The isolated execution that gave the same results, or the one that a recorded run keeps. */
   readonly execution: Execution;
+  /** The pins of the Python libraries that a deploy needs for the run, and would not install. */
+  readonly unlistedLibraries?: readonly string[];
 };
 
 /**
@@ -113,7 +116,12 @@ export async function proposeRun(
       isolated && observed && isCacheable(run)
         ? { ...isolated, project: observed.project }
         : undefined;
-    return { run, observation, execution: { ...execution, footprint } };
+    const unlistedLibraries = await findUnlistedLibraries(run, observation.accesses, (command) =>
+      observer
+        .executeInCopy(observation.copy, { ...requested, command }, {})
+        .then(({ accesses }) => accesses),
+    );
+    return { run, observation, execution: { ...execution, footprint }, unlistedLibraries };
   } finally {
     project?.close();
     requirements.close();

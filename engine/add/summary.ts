@@ -12,7 +12,6 @@ import { formatVariableWarnings } from "../privacy/secret-values.ts";
 import { manifestPath, root } from "../project.ts";
 import { formatCacheWarnings } from "../runs/inputs/committed-caches.ts";
 import type { Proposal } from "./propose-run.ts";
-import { formatUnlistedLibraries } from "./unlisted-libraries.ts";
 
 const shownNamesMax = 20;
 
@@ -56,7 +55,7 @@ export function formatRunSummary(
     ...formatProducerWarnings([run], runs),
     ...formatVariableWarnings(run, proposal.execution, runs),
     ...formatCacheWarnings([run]),
-    ...formatUnlistedLibraries(run, proposal.observation.accesses),
+    ...formatUnlistedLibraries(proposal),
     ...formatProcessNotes(proposal),
     ...formatBuildHint(proposal),
   ];
@@ -120,4 +119,11 @@ function formatProcessNotes({ run, observation, execution }: Proposal): readonly
     observation.hadLeftovers &&
       "The command left background processes, which were stopped. If they produce results, make the command wait for them.",
   ].filter((note) => typeof note === "string");
+}
+
+function formatUnlistedLibraries({ unlistedLibraries = [] }: Proposal): readonly string[] {
+  if (unlistedLibraries.length === 0) return [];
+  return [
+    `warning: the command imports libraries that no requirements file lists, so a deploy will lack them. Add to requirements.txt: ${unlistedLibraries.join(" ")}`,
+  ];
 }

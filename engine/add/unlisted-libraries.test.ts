@@ -2,7 +2,7 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { expect, test } from "vitest";
 import { newProject } from "../runs/discovery/project.testing.ts";
 import type { Accesses } from "../runs/execution/tracing/accesses.ts";
-import { formatUnlistedLibraries } from "./unlisted-libraries.ts";
+import { findUnlistedLibraries } from "./unlisted-libraries.ts";
 
 const site = ".venv/lib/python3.12/site-packages";
 const installed = {
@@ -23,10 +23,14 @@ test.for([
   [charts, { "pyproject.toml": 'dependencies = ["Chart-Kit"]' }, undefined],
   [[...charts, "yaml/__init__.py"], { "requirements.txt": "chart-kit" }, "pyyaml==6.0"],
   [["__pycache__/six.cpython-312.pyc"], {}, "six==1.17"],
-] as const)("a command that imports %j, with %j, lacks %s", ([files, lists, expected]) => {
+] as const)("a command that imports %j, with %j, lacks %s", async ([files, lists, expected]) => {
   newProject({ ...installed, ...lists });
   const project = new Map(files.map((name) => [`${site}/${name}`, { uses: new Set(["read"]) }]));
   const accesses = { project, machine: new Map() } as unknown as Accesses;
-  const [warning] = formatUnlistedLibraries({ directory: "." } as Run, accesses);
-  expect(warning?.split("requirements.txt: ")[1]).toBe(expected);
+  const pins = await findUnlistedLibraries(
+    { directory: "." } as Run,
+    accesses,
+    async () => undefined,
+  );
+  expect(pins).toEqual(expected ? [expected] : []);
 });

@@ -20,9 +20,35 @@ const requirementsFile =
 /** Python imports these at every start, through their `.pth` files. */
 const startupModules = ["_distutils_hack", "_virtualenv"];
 
-/** Names the Python libraries that a traced command imported, and that a deploy would not install. */
-export function formatUnlistedLibraries(run: Run, accesses: Accesses | undefined): string[] {
-  if (run.recorded || accesses === undefined) return [];
+const interpreterName = /^(?:python|pypy)[\d.]*$/;
+
+/**
+ * Returns the pins of the Python libraries that a traced command imported, and that a deploy would not install.
+ * What an interpreter loads without a script, through a `.pth` file or `sitecustomize`, belongs to this machine.
+ */
+export async function findUnlistedLibraries(
+  run: Run,
+  accesses: Accesses | undefined,
+  trace: (command: Run["command"]) => Promise<Accesses | undefined>,
+): Promise<readonly string[]> {
+  if (accesses === undefined || listMissingPins(run, accesses).length === 0) return [];
+  const [machine, project] = [new Map(accesses.machine), new Map(accesses.project)];
+  for (const interpreter of listInterpreters(run, accesses)) {
+    const bare = await trace([interpreter, "-c", "pass"]);
+    for (const file of bare?.machine.keys() ?? []) machine.delete(file);
+    for (const file of bare?.project.keys() ?? []) project.delete(file);
+  }
+  return listMissingPins(run, { ...accesses, machine, project });
+}
+
+/** Returns the interpreters that the command started, as paths that work in the run's directory. */
+function listInterpreters({ directory }: Run, { machine, project }: Accesses): readonly string[] {
+  return [...machine, ...project]
+    .filter(([file, { uses }]) => uses.has("execute") && interpreterName.test(path.basename(file)))
+    .map(([file]) => (path.isAbsolute(file) ? file : `./${path.relative(directory, file)}`));
+}
+
+function listMissingPins(run: Run, accesses: Accesses): readonly string[] {
   const imports = findImports(accesses);
   if (imports.size === 0) return [];
   const installed = [...imports].flatMap(([directory, modules]) =>
@@ -38,11 +64,7 @@ export function formatUnlistedLibraries(run: Run, accesses: Accesses | undefined
   }
   const missing = installed.filter(({ name, isImported }) => isImported && !provided.has(name));
   const direct = missing.filter(({ name }) => !missing.some((it) => it.requires.includes(name)));
-  const pins = (direct.length > 0 ? direct : missing).map((it) => `${it.name}==${it.version}`);
-  if (pins.length === 0) return [];
-  return [
-    `warning: the command imports libraries that no requirements file lists, so a deploy will lack them. Add to requirements.txt: ${pins.sort().join(" ")}`,
-  ];
+  return (direct.length > 0 ? direct : missing).map((it) => `${it.name}==${it.version}`).sort();
 }
 
 /** Returns the top-level modules that were read, by their `site-packages` directory. */
