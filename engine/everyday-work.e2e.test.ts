@@ -56,6 +56,25 @@ describe("after a post's directory has moved", () => {
     },
   );
 
+  test("a rerun ends with the repair, not with the advice to accept", async () => {
+    newRepository({ ...files, "posts/draft/index.md": `It has ${marker("rows")}.\n` });
+    await runReceipts(inRoot("posts/draft"), [
+      "add",
+      "rows",
+      "--",
+      "sh",
+      "-c",
+      "cat *.txt | wc -l; test -f rows.txt",
+    ]);
+    await acceptWith();
+    commit();
+    git("mv", "posts/draft", "posts/rows");
+    const { status, output } = await receipts("rerun");
+    expect(status).toBe(1);
+    expect(output).not.toContain("to update the figures");
+    expect(output).toMatch(/\nrows uses posts\/draft.*cd posts\/rows .*receipts add rows.*\n$/);
+  });
+
   test("the report does not choose between two directories with the run's files", async () => {
     newRepository({ ...files, "posts/other/rows.txt": "3\n" });
     await runReceipts(inRoot("posts/draft"), ["add", "rows", "--", "wc", "-l", "rows.txt"]);

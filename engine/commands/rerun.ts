@@ -12,6 +12,7 @@ import { lineEndingFix } from "../runs/comparison/line-endings.ts";
 import { readProjectManifest } from "../runs/manifest/manifest-file.ts";
 import { parseShard, type Shard, selectRuns } from "../runs/manifest/selection.ts";
 import { loadProjectProvider } from "../runs/programs/provider.ts";
+import { formatMoveRepairs } from "../runs/report/move-advice.ts";
 import { createProgress } from "../runs/report/progress.ts";
 import {
   canPublish,
@@ -90,7 +91,7 @@ export async function rerunProject(only: string | undefined, flags: RerunFlags):
   return canPublish(comparisons) && problems.length === 0 ? 0 : 1;
 }
 
-/** Returns what fails a rerun apart from the verdicts: the manifest's form and the figures in Markdown. */
+/** Returns what fails a rerun apart from the verdicts: the manifest's form and the figures in Markdown, then any repairs. */
 async function findOtherProblems(
   rerunResult: RerunResult,
   manifestText: string,
@@ -106,8 +107,9 @@ async function findOtherProblems(
   }
   const { stale, errors, warnings } = await checkMarkedFiles(rerunResult, { write: false });
   for (const warning of warnings) warn(warning);
-  problems.push(...errors, ...stale);
-  if (stale.length > 0)
+  const repairs = formatMoveRepairs(rerunResult.before.runs, rerunResult.comparisons);
+  problems.push(...errors, ...stale, ...repairs);
+  if (stale.length > 0 && repairs.length === 0)
     problems.push("Run `npx --no -- receipts accept` to update the figures in Markdown files.");
   return problems;
 }

@@ -11,13 +11,27 @@ import { getKindOnDisk } from "../inputs/project-view.ts";
 
 /** Adds the repair to the findings of an unsuccessful run whose directory has moved. */
 export function withMoveAdvice(entry: Run, comparison: RunComparison): RunComparison {
-  const { verdict, findings } = comparison;
-  const advice = verdict === "fail" || verdict === "bad" ? formatAdvice(entry) : undefined;
+  const { findings } = comparison;
+  const advice = formatAdvice(entry, comparison);
   if (advice === undefined) return comparison;
   return { ...comparison, findings: [...findings, createFinding("process", entry.id, advice)] };
 }
 
-function formatAdvice(run: Run): string | undefined {
+/** Returns the repair of each such run, for the end of a report. */
+export function formatMoveRepairs(
+  entries: readonly Run[],
+  comparisons: readonly RunComparison[],
+): readonly string[] {
+  const byId = new Map(entries.map((entry) => [entry.id, entry]));
+  return comparisons.flatMap((comparison) => {
+    const entry = byId.get(comparison.run.id);
+    const advice = entry && formatAdvice(entry, comparison);
+    return advice === undefined ? [] : [`${comparison.run.id} ${advice}`];
+  });
+}
+
+function formatAdvice(run: Run, { verdict }: RunComparison): string | undefined {
+  if (verdict !== "fail" && verdict !== "bad") return undefined;
   const move = findMovedDirectory(run);
   if (move === undefined) {
     const { observed, directory, materials } = run;
