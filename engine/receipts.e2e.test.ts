@@ -245,7 +245,7 @@ describe("figures in Markdown", () => {
 <!-- receipts cities/people table.csv -->
 
 | city | share |
-| --- | --- |
+| --- | ---: |
 | Kyoto | 80 |
 | Nara | 19 |
 

@@ -62,10 +62,10 @@ test.for([
   ],
   ["progress.txt /0", "100%"],
   ["progress.txt", "\n\n```\n100%\nok\n\nend\n```\n\n"],
-  ["table.csv", "\n\n| city | share |\n| --- | --- |\n| Kyoto | 80 |\n| Nara | 19 |\n\n"],
+  ["table.csv", "\n\n| city | share |\n| --- | ---: |\n| Kyoto | 80 |\n| Nara | 19 |\n\n"],
   [
     "my table.csv",
-    "\n\n| city | total people |  |\n| --- | --- | --- |\n| Kyoto | 5 | extra |\n\n",
+    "\n\n| city | total people |  |\n| --- | ---: | --- |\n| Kyoto | 5 | extra |\n\n",
   ],
   ["said.txt", "\n\n```\nfirst\nsecond\n```\n\n"],
   ["fence.txt", "\n\n````\n```\n<!-- /receipts -->\n````\n\n"],
@@ -165,7 +165,7 @@ test.for([
 ] as const)("a block after %j is indented with %j", async ([before, indentation]) => {
   for (const [file, lines] of [
     ["said.txt", ["```", "first", "second", "```"]],
-    ["spaced.tsv", ["| city | share |", "| --- | --- |", "| Kyoto | 80 |"]],
+    ["spaced.tsv", ["| city | share |", "| --- | ---: |", "| Kyoto | 80 |"]],
   ] as const) {
     const block = lines.map((line) => `${indentation}${line}\n`).join("");
     const blank = `${indentation.trimEnd()}\n`;

@@ -1,5 +1,6 @@
 // Writes results as Markdown that shows them as text. Characters that cannot start markup stay unescaped, so that
 // the source remains readable.
+import { isNumeric } from "../results/figure-format.ts";
 import { type Marker, prettierIgnore } from "./find-markers.ts";
 
 /** The part of an output that a marker shows. */
@@ -81,9 +82,17 @@ function renderValue(value: string, { isInHtml }: Marker): string {
 
 function renderTable(table: readonly (readonly string[])[], { block }: Marker): readonly string[] {
   const [heading = [], ...rows] = table.map((row) => row.map(renderCell).map(escapeBraces));
-  const alignments = block?.node.type === "table" ? block.node.align : undefined;
+  const alignments = block?.node.type === "table" ? block.node.align : chooseAlignments(table);
   const delimiterRow = heading.map((_, column) => delimiters[alignments?.[column] ?? "none"]);
   return [heading, delimiterRow, ...rows].map((row) => `| ${row.join(" | ")} |`);
+}
+
+/** Aligns the columns of numbers in a new table to the right. */
+function chooseAlignments([heading = [], ...rows]: readonly (readonly string[])[]) {
+  return heading.map((_, column) => {
+    const cells = rows.map((row) => row[column]?.trim() ?? "").filter((cell) => cell !== "");
+    return cells.length > 0 && cells.every(isNumeric) ? "right" : "none";
+  });
 }
 
 /** Returns a code block whose fence is longer than any in the text. */

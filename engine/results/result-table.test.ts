@@ -10,6 +10,7 @@ test.for([
   ["pads numbers to the same decimals", '[{"a": 1}, {"a": -2.25}, {"a": 1e-3}]', ["a", "1.000", "-2.250", "0.001"]],
   ["keeps every digit", '[{"a": 9007199254740993}, {"a": 0.5}]', ["a", "9007199254740993.0", "0.5"]],
   ["pads no string", '[{"a": "1.1"}, {"a": "1.10"}, {"a": 2}]', ["a", "1.1", "1.10", "2"]],
+  ["keeps versions that are strings", '[{"a": "3.9"}, {"a": "3.25"}]', ["a", "3.9", "3.25"]],
   ["keeps extreme numbers as written", '[{"a": 1e300}, {"a": 1e-30}, {"a": NaN}]', ["a", "1e300", "1e-30", "NaN"]],
   ["leaves missing values empty", '[{"a": null}, {"b": true}]', ["a|b", "|", "|true"]],
   ["keeps the order of its keys", '[{"land": "\\"X", "2020": 1, "2019": 2}]', ["land|2020|2019", '"X|1|2']],
@@ -51,9 +52,12 @@ test.for([
 });
 
 test.for([
-  ["a.json /p", "| n | s |\n| --- | --- |\n| x | 1.0 |\n| y | 2.5 |"],
-  ["a.json /r as table s=Steps taken, /t/0", "| Steps taken | /t/0 |\n| --- | --- |\n| 1.0 | 7 |"],
-  ["b.json as table", "| a |\n| --- |\n| 1 |"],
+  ["a.json /p", "| n | s |\n| --- | ---: |\n| x | 1.0 |\n| y | 2.5 |"],
+  [
+    "a.json /r as table s=Steps taken, /t/0",
+    "| Steps taken | /t/0 |\n| ---: | ---: |\n| 1.0 | 7 |",
+  ],
+  ["b.json as table", "| a |\n| ---: |\n| 1 |"],
   ["b.json", '```\n[{"a": 1}]\n```'],
 ] as const)("the marker %s is filled once, and is then current", async ([target, expected]) => {
   const files = new Map([
@@ -69,4 +73,13 @@ test.for([
   const { text } = await fill(`<!-- receipts a/b ${target} --><!-- /receipts -->\n`);
   expect(text).toContain(expected);
   expect(await fill(text)).toEqual({ text, stale: [], errors: [] });
+});
+
+test("a table that a page already has keeps its alignment, whether or not it is current", async () => {
+  const page = (value: number) =>
+    `<!-- receipts a/b t.csv -->\n\n| n |\n| --- |\n| ${value} |\n\n<!-- /receipts -->\n`;
+  const files = new Map([["t.csv", Buffer.from("n\n1\n")]]);
+  const fill = (text: string) => fillMarkers(text, async () => files);
+  expect(await fill(page(1))).toEqual({ text: page(1), stale: [], errors: [] });
+  expect((await fill(page(2))).text).toBe(page(1));
 });

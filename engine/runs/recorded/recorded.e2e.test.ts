@@ -464,7 +464,7 @@ test("accept labels the markers that rest on a recorded run, and a page without 
   await acceptAll();
   await acceptAll();
   const label = "(Based on recorded results.)";
-  const page = `${marker(time, "\n\n| ms |\n| --- |\n| 3 |\n\n")}\n\n${label}\n\nIt is ${marker(sum, "3")} s, not ${marker(fixed, "7")}. ${label}\n`;
+  const page = `${marker(time, "\n\n| ms |\n| ---: |\n| 3 |\n\n")}\n\n${label}\n\nIt is ${marker(sum, "3")} s, not ${marker(fixed, "7")}. ${label}\n`;
   expect(read("post.md")).toBe(page);
   write("site/post.html", `<p>It is ${marker(sum, "3")} s, not 7. ${label}</p>`);
   await deploy();
