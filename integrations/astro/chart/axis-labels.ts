@@ -15,14 +15,18 @@ export function getLabelStep(labels: readonly unknown[], width: number): number 
 
 /**
  * Takes the unit from a column's format, but not its rounding, which would mislabel a tick. Four digits stay as they
- * are, because they may be a year.
+ * are, because they may be a year, unless another of the axis's `ticks` is abbreviated.
  */
-export function formatTick(value: number, format: Intl.NumberFormatOptions = {}): string {
+export function formatTick(
+  value: number,
+  format: Intl.NumberFormatOptions = {},
+  ticks: readonly number[] = [value],
+): string {
   const unit = Object.entries(format).filter(([name]) => /^(?:style|currency|unit)/.test(name));
   return value
     .toLocaleString("en", {
       ...Object.fromEntries(unit),
-      notation: Math.abs(value) >= 1e4 ? "compact" : "standard",
+      notation: ticks.some((tick) => Math.abs(tick) >= 1e4) ? "compact" : "standard",
       useGrouping: false,
       maximumSignificantDigits: 15,
     })

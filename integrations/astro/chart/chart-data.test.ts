@@ -164,3 +164,14 @@ test("pairs keep the order of columns that are named by numbers", () => {
     "country,country 2020,Now 2019,2019",
   );
 });
+
+test.for([
+  ["line", "a,1000 b,14000", /^(?:0|\d+K)$/],
+  ["bar", "a,1000 b,14000", /^(?:0|\d+K)$/],
+  ["point", "1000,2001 14000,2009", /^(?:0|\d+K|20\d\d)$/],
+] as const)("an axis of a %s chart of %s has one notation", ([type, rows, notation]) => {
+  const labels = listLabels(drawChart(parse(rows, type), { ...options, type, width: 640 }));
+  const numbers = labels.filter((label) => /^\d/.test(label ?? ""));
+  expect(numbers).toContain("10K");
+  for (const label of numbers) expect(label).toMatch(notation);
+});

@@ -116,7 +116,8 @@ function getPositionAxis(
     const hasTimes = Math.max(...values) - Math.min(...values) < count * 86_400_000;
     return { axis: { type: "utc", ticks: count, tickFormat }, extraHeight: hasTimes ? 14 : 0 };
   }
-  const format = (value: number) => formatTick(value, xFormat);
+  const format = (value: number, _: number, ticks?: readonly number[]) =>
+    formatTick(value, xFormat, ticks);
   if (xScale === "log") {
     const ticks = values.length <= 2 * count ? { ticks: values } : getLogTicks(values, count);
     return { axis: { type: "log", ...ticks, tickFormat: format } };
@@ -200,7 +201,8 @@ function getValueAxis(
     grid: true,
     nice: count,
     ...getNumberTicks(hasZero ? [0, ...values] : values, yScale, count),
-    tickFormat: (value: number) => formatTick(value, yFormat),
+    tickFormat: (value: number, _: number, ticks?: readonly number[]) =>
+      formatTick(value, yFormat, ticks),
   };
 }
 
