@@ -137,7 +137,7 @@ export function markTable(
   };
 }
 
-/** Marks a listing or a command. The element must contain only its text, which may be split into highlighted tokens. */
+/** Marks a listing or a command. The element must contain only its text, which may be split into highlighted tokens or, in a stream, links. */
 export function markText(mark: ListingMark | CommandMark): MarkAttributes {
   return toAttributes(mark);
 }

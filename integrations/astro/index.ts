@@ -2,8 +2,9 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
-import type { AstroIntegration } from "astro";
+import type { AstroConfig, AstroIntegration, AstroIntegrationLogger } from "astro";
 import { openProject, publishInto, type Rerun, refresh } from "receipts";
+import type { Plugin } from "vite";
 import { watchAndRerun } from "./integration/development.ts";
 import { finishPages } from "./integration/finish-pages.ts";
 import { chooseLayout } from "./integration/layout.ts";
@@ -24,6 +25,7 @@ export type { Options };
  * dev` reruns a command whenever one of its inputs changes.
  */
 export default function receipts(options: Options = {}): AstroIntegration {
+  if (options.componentsOnly === true) return configureComponents(options);
   const startedOn = new Date();
   let settings: Settings | undefined;
   let address: string | null = null;
@@ -54,10 +56,7 @@ export default function receipts(options: Options = {}): AstroIntegration {
     name: "@receipts/astro",
     hooks: {
       "astro:config:setup": ({ config, injectRoute, updateConfig, logger }) => {
-        const resolved = resolveSettings(options, config, {
-          ...openProject(fileURLToPath(config.root)),
-          warn: (message) => logger.warn(message),
-        });
+        const resolved = openSettings(options, config, logger);
         settings = resolved;
         const copySteps = takeCopySteps(config.integrations);
         mayBeCopiedEarly = config.adapter !== undefined && copySteps.length === 0;
@@ -73,15 +72,10 @@ export default function receipts(options: Options = {}): AstroIntegration {
         }
         updateConfig({
           integrations: [appendLast([publishIntegration, ...copySteps])],
-          vite: {
-            plugins: [
-              createVirtualModules(resolved, layout),
-              servePublishedFiles(resolved),
-              keepMdxMarkers(),
-              requireNodePrerendering(),
-            ],
-            ssr: { noExternal: ["@receipts/astro"] },
-          },
+          vite: createViteConfig([
+            createVirtualModules(resolved, layout),
+            servePublishedFiles(resolved),
+          ]),
         });
       },
       "astro:config:done": ({ config }) => {
@@ -110,6 +104,37 @@ export default function receipts(options: Options = {}): AstroIntegration {
         if (settings !== undefined) await watchAndRerun(server, logger, settings.root);
       },
     },
+  };
+}
+
+/** Returns an integration that executes, generates and publishes nothing. */
+function configureComponents(options: Options): AstroIntegration {
+  return {
+    name: "@receipts/astro",
+    hooks: {
+      "astro:config:setup": ({ config, updateConfig, logger }) => {
+        const settings = openSettings(options, config, logger);
+        updateConfig({ vite: createViteConfig([createVirtualModules(settings)]) });
+      },
+    },
+  };
+}
+
+function openSettings(
+  options: Options,
+  config: AstroConfig,
+  logger: AstroIntegrationLogger,
+): Settings {
+  return resolveSettings(options, config, {
+    ...openProject(fileURLToPath(config.root)),
+    warn: (message) => logger.warn(message),
+  });
+}
+
+function createViteConfig(plugins: readonly Plugin[]) {
+  return {
+    plugins: [...plugins, keepMdxMarkers(), requireNodePrerendering()],
+    ssr: { noExternal: ["@receipts/astro"] },
   };
 }
 

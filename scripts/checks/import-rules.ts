@@ -63,7 +63,7 @@ const sharedInEngine = ["!**/audit/standalone/**", "!../{png,requirements,variat
 /** The directories of engine/. Each may import only earlier ones, and `sharedInEngine`. */
 // biome-ignore format: one group per line
 const engineOrder = [
-  "paths", "git", "ownership", "merge", "privacy", "results", "markdown",
+  "paths", "git", "ownership", "merge", "privacy", "results", "presentation", "markdown",
   "runs/manifest", "runs/inputs", "runs/programs", "runs/execution", "runs/discovery", "runs/cache", "runs/comparison", "runs/recorded", "runs/report", "runs",
   "watch", "add", "accept", "init", "attest", "audit", "publish", "commands", "workflow", "entry-points",
 ];

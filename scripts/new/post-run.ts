@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { findFigure } from "@receipts/astro/reading/figure.ts";
-import { isJson, isTable, isText } from "@receipts/astro/reading/media.ts";
-import { getPreviewText, parsePreviewTree } from "@receipts/astro/reading/preview.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { escapePointerToken } from "@receipts/formats/json/json-pointer.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
+import { findFigure } from "receipts/presentation/figure.ts";
+import { isJson, isTable, isText } from "receipts/presentation/media.ts";
+import { getPreviewText, parsePreviewTree } from "receipts/presentation/preview.ts";
 import { isNumeric } from "receipts/results/figure-format.ts";
 
 /** The output and the JSON pointer of a number, as `<Figure>` takes them. */

@@ -10,8 +10,14 @@ import { createNpmPackage, type NpmPackage, readPackageJson } from "./npm-packag
 /** Matches the `.ts` extension of a relative import in an Astro file. */
 const relativeImportExtension = /(?<= from "\.{1,2}\/[^"]+)\.ts(?=";)/g;
 
-/** Matches the package name in an Astro file's import of `lib/formats/`, which is not installed in a user's site. */
-const formatsImport = /(?<= from ")@receipts\/formats(?=\/)/g;
+/** Matches the package name in an Astro file's import of `lib/formats/` or `engine/presentation/`, which a user's site cannot import. */
+const sharedImport = /(?<= from ")(?:@receipts(?=\/formats\/)|receipts(?=\/presentation\/))/g;
+
+/** The parents of those directories. */
+const sharedParents: Readonly<Record<string, string>> = {
+  formats: inRoot("lib"),
+  presentation: inRoot("engine"),
+};
 
 /**
  * Keeps two kinds of import external: the engine, which is installed beside the integration, and Vite's virtual
@@ -35,8 +41,8 @@ export async function buildAstroPackage(): Promise<NpmPackage> {
   const modules = new Set(["index.ts"]);
   for (const page of pages) {
     const text = (await readFile(path.join(directory, page), "utf8")).replaceAll(
-      formatsImport,
-      "../formats",
+      sharedImport,
+      "..",
     );
     for (const [, module = ""] of text.matchAll(
       /^import (?!type)[^;]* from "(\.{1,2}\/[^"]+\.ts)";$/gm,
@@ -48,7 +54,7 @@ export async function buildAstroPackage(): Promise<NpmPackage> {
   const { outputFiles, metafile } = await build({
     absWorkingDir: inRoot(),
     entryPoints: [...modules].sort().map((module) => ({
-      in: path.join(module.startsWith("formats/") ? inRoot("lib") : directory, module),
+      in: path.join(sharedParents[module.replace(/\/.*/, "")] ?? directory, module),
       out: module.replace(/\.ts$/, ""),
     })),
     outdir: directory,

@@ -1,9 +1,8 @@
-import { loadFigure } from "@receipts/astro/context/figure.ts";
-import { getLanguageContext } from "@receipts/astro/context/page.ts";
 import type { Language } from "@receipts/formats/site/languages.ts";
 import { spellNumber } from "../i18n/format.ts";
 import type { Attributes } from "../markup/markup.ts";
 import { failBuild } from "./fail-build.ts";
+import { loadFigure } from "./figure-view.ts";
 import { getRuns } from "./runs.ts";
 
 type FigureContext = { readonly language: Language; readonly where: string };
@@ -43,12 +42,7 @@ function loadReference(reference: string, { language, where }: FigureContext): T
     };
   const kind = pointer.endsWith("/*") ? "count" : "number";
   const load = (format?: Intl.NumberFormatOptions) =>
-    loadFigure(
-      id,
-      { at: pointer.replace(/\/\*$/, ""), kind, format },
-      getLanguageContext(language),
-      where,
-    );
+    loadFigure(id, { at: pointer.replace(/\/\*$/, ""), kind, format }, language, where);
   const figure = load();
   // Negative values are amounts owed. Their sign is dropped, because the surrounding sentence says who owes them.
   const { text, attributes } = /^\u2212[\d,]+$/.test(figure.text)

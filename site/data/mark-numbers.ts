@@ -1,4 +1,3 @@
-import { getOutputSchema } from "@receipts/astro/context/project.ts";
 import { escapePointerToken } from "@receipts/formats/json/json-pointer.ts";
 import { markAttribute, markInteger } from "receipts/results/marks.ts";
 import { parseJsonResult } from "receipts/results/result-value.ts";
@@ -6,7 +5,7 @@ import { renderHtml } from "../markup/html.ts";
 import { type Attributes, element, type Markup } from "../markup/markup.ts";
 import { failBuild } from "./fail-build.ts";
 import { readArtifactBytes } from "./outputs.ts";
-import { getRun } from "./runs.ts";
+import { getOutputSchema, getRun } from "./runs.ts";
 
 /** Adds the audit's marks to the numbers that a view took from one document. */
 export type NumberMarker = {

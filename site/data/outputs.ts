@@ -1,9 +1,9 @@
-import { getOutputSchema } from "@receipts/astro/context/project.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import * as z from "zod/v4/core";
 import { failBuild } from "./fail-build.ts";
 import { memoize } from "./memoize.ts";
 import { loadRepositoryFile } from "./repository.ts";
+import { getOutputSchema } from "./runs.ts";
 
 const parseJson = memoize<unknown>(JSON.parse);
 

@@ -1,10 +1,15 @@
-import { getPublishedRuns, getRunById } from "@receipts/astro/context/project.ts";
+import { root } from "astro:config/server";
+import { fileURLToPath } from "node:url";
+import { createProjectReader } from "receipts/presentation/project-reader.ts";
 
-/** Returns every run, in the manifest's order, with the verdict of the rerun that preceded this build. */
-export const getRuns = getPublishedRuns;
+export const project = createProjectReader({ root: fileURLToPath(root), artifacts: "artifacts" });
 
-/** Returns the run with this id. Fails the build if the manifest has no such run. */
-export const getRun = getRunById;
+export const {
+  getPublishedRuns: getRuns,
+  getRunById: getRun,
+  getOutputSchema,
+  getRecordedSources,
+} = project;
 
 /** Returns whether all of these runs were executed for this build. If not, a page must not claim that they ran. */
 export function wereExecuted(...ids: readonly string[]): boolean {

@@ -1,10 +1,9 @@
 import { site } from "astro:config/server";
-import { loadFigure } from "@receipts/astro/context/figure.ts";
-import { getLanguageContext } from "@receipts/astro/context/page.ts";
 import { getRunTitle } from "@receipts/formats/engine/manifest.ts";
 import type { Language } from "@receipts/formats/site/languages.ts";
 import { getNotePath, listNotes, type Note } from "../data/articles.ts";
 import { extractExcerpt } from "../data/excerpt.ts";
+import { loadFigure } from "../data/figure-view.ts";
 import { readRepositoryFile } from "../data/repository.ts";
 import { getRun } from "../data/runs.ts";
 import { runMessages } from "../i18n/en/run.ts";
@@ -41,12 +40,7 @@ function convertConcept(note: Note, language: Language): MarkdownVersion {
   const body = conceptToMarkdown(note.body ?? "", {
     resolve,
     figure: (run, at, isCount) =>
-      loadFigure(
-        run,
-        { at, kind: isCount ? "count" : "number" },
-        getLanguageContext(language),
-        note.id,
-      ).text,
+      loadFigure(run, { at, kind: isCount ? "count" : "number" }, language, note.id).text,
     runLink: (id) =>
       `${runMessages[language].receipt}: [${getRunTitle(getRun(id, note.id).run, language)}](${resolve(runLink(language, id))})`,
     excerpt: (file, from, to) => {

@@ -32,6 +32,8 @@ export type PageFigure =
 const quotedMarkLengthMax = 200;
 const tableParts = /^\/?(?:thead|tbody|tr|th|td|colgroup|col)$/;
 const tokenClass = new RegExp(`^\\s*class=(["']?)${tokenClassPrefix}[a-z]+\\1\\s*$`);
+/** Any other attribute of a link could hide its text. */
+const onlyHref = /^\s*href=(?:"[^"]*"|[^\s"']+)\s*$/;
 const mayHaveFigures = new RegExp(`${markAttribute}|<!--\\s*/?receipts\\s`, "i");
 
 export function isHtml(name: string): boolean {
@@ -72,6 +74,7 @@ function readMark(
   }
   const isTable = mark.kind === "table";
   const isAllowed = ({ name, attributes }: Extract<HtmlToken, { kind: "tag" }>) => {
+    if (mark.kind === "stream") return name === "/a" || (name === "a" && onlyHref.test(attributes));
     if (mark.kind !== "input") return isTable && tableParts.test(name);
     return name === "/span" || (name === "span" && tokenClass.test(attributes));
   };

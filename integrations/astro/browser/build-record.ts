@@ -1,8 +1,8 @@
 import type { BuildersReport } from "@receipts/formats/engine/builders.ts";
 import type { DeployDiff, RunChange } from "@receipts/formats/engine/deploy-diff.ts";
 import type { ExecutionReport } from "@receipts/formats/engine/execution.ts";
-import type { Messages } from "../language/english.ts";
-import { interpolate, sandboxMessageKeys } from "../language/messages.ts";
+import type { Messages } from "receipts/presentation/language/english.ts";
+import { interpolate, sandboxMessageKeys } from "receipts/presentation/language/messages.ts";
 import { type Content, createElement, createFacts, createWebLink } from "./elements.ts";
 
 // Facts about one build reach a page only here, in the browser, so two builds of one commit have the same HTML.

@@ -1,4 +1,4 @@
-import { failBuild } from "../reading/fail-build.ts";
+import { failBuild } from "receipts/presentation/fail-build.ts";
 import { isFiniteNumber, parseXValues, type XScale, type XValues } from "./x-values.ts";
 
 export const chartTypes = ["bar", "line", "point"] as const;

@@ -1,6 +1,6 @@
 import * as Plot from "@observablehq/plot";
 import { parseHTML } from "linkedom";
-import { failBuild } from "../reading/fail-build.ts";
+import { failBuild } from "receipts/presentation/fail-build.ts";
 import { formatDates, formatTick, getLabelStep, measure } from "./axis-labels.ts";
 import type { ChartData, ChartType } from "./chart-data.ts";
 import type { XScale, yScales } from "./x-values.ts";

@@ -1,5 +1,5 @@
+import { failBuild } from "receipts/presentation/fail-build.ts";
 import { isNumeric } from "receipts/results/figure-format.ts";
-import { failBuild } from "../reading/fail-build.ts";
 
 export const yScales = ["linear", "log"] as const;
 

@@ -1,3 +1,4 @@
+import BuildRecord from "./build-record.astro";
 import Chart from "./chart.astro";
 import Figure from "./figure.astro";
 import Picture from "./picture.astro";
@@ -8,4 +9,15 @@ import Source from "./source.astro";
 import Table from "./table.astro";
 import Transcript from "./transcript.astro";
 
-export { Chart, Figure, Picture, Receipt, RunIndex, RunPage, Source, Table, Transcript };
+export {
+  BuildRecord,
+  Chart,
+  Figure,
+  Picture,
+  Receipt,
+  RunIndex,
+  RunPage,
+  Source,
+  Table,
+  Transcript,
+};

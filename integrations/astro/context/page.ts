@@ -1,8 +1,8 @@
 import { settings } from "virtual:receipts/settings";
 import { getRunTitle, type Run } from "@receipts/formats/engine/manifest.ts";
 import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
-import type { Messages } from "../language/english.ts";
-import { builtInMessages } from "../language/messages.ts";
+import type { Messages } from "receipts/presentation/language/english.ts";
+import { builtInMessages } from "receipts/presentation/language/messages.ts";
 import type { RunProps } from "./props.ts";
 
 /** The information that a component has about the current page. */
@@ -29,7 +29,7 @@ export function getPageContext({ url, currentLocale }: CurrentPage): PageContext
 }
 
 /** Returns the context of the pages in a language, or in the default language if the site lacks that one. */
-export function getLanguageContext(requestedCode: string | undefined): PageContext {
+function getLanguageContext(requestedCode: string | undefined): PageContext {
   const { base, languages, pageSuffix, messagesByLanguage, inputPages } = settings;
   const { code, prefix } = languages.find((it) => it.code === requestedCode) ?? languages[0];
   const getPageUrl = (path: string) => `${base}${prefix}${toUrlPath(path)}${pageSuffix}`;

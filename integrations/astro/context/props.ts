@@ -1,6 +1,6 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { checkOptions, type OptionTable, type ValueCheck } from "@receipts/formats/options.ts";
-import { failBuild } from "../reading/fail-build.ts";
+import { failBuild } from "receipts/presentation/fail-build.ts";
 
 /** The props of every component that shows a run. */
 export type RunProps = {

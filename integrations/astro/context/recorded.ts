@@ -1,25 +1,13 @@
-import { mapRecordedSources } from "@receipts/formats/engine/recorded-sources.ts";
-import type { Messages } from "../language/english.ts";
-import { interpolate } from "../language/messages.ts";
+import type { Messages } from "receipts/presentation/language/english.ts";
+import { interpolate } from "receipts/presentation/language/messages.ts";
 import { describeRecording, listChangedInputs } from "../reading/recording.ts";
-import type { PublishedRun } from "../reading/runs.ts";
 import {
-  getPublishedRuns,
+  getRecordedSources,
   getRunById,
   getWithheldInputs,
   splitOutputs,
   splitStreams,
 } from "./project.ts";
-
-const sourcesCache = new WeakMap<readonly PublishedRun[], ReadonlyMap<string, readonly string[]>>();
-
-/** Returns the IDs of the recorded runs on which a run's result rests, including its own. */
-export function getRecordedSources(id: string): readonly string[] {
-  const runs = getPublishedRuns();
-  const sources = sourcesCache.get(runs) ?? mapRecordedSources(runs.map(({ run }) => run));
-  sourcesCache.set(runs, sources);
-  return sources.get(id) ?? [];
-}
 
 /** Returns the inputs of a recorded run of which the site has only the digest, because they have changed since. */
 export function getChangedInputs(id: string): ReadonlySet<string> {

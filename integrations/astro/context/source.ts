@@ -1,6 +1,6 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { failBuild } from "receipts/presentation/fail-build.ts";
 import { findNamedInputs } from "receipts/results/listing.ts";
-import { failBuild } from "../reading/fail-build.ts";
 import { getWithheldInputs, type LoadedInput, loadInput } from "./project.ts";
 import { getChangedInputs } from "./recorded.ts";
 

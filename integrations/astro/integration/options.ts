@@ -1,4 +1,4 @@
-import type { Messages } from "../language/english.ts";
+import type { Messages } from "receipts/presentation/language/english.ts";
 
 /** The options of `receipts({ … })` in `astro.config.mjs`. */
 export type Options = {
@@ -14,4 +14,16 @@ export type Options = {
   readonly layout?: string;
   /** Shows a run that lacks a withheld input as not run, instead of failing the build. Default: `false`. */
   readonly allowUnavailable?: boolean;
+  /** The `kind` of a `Figure` that names none. `number` groups digits, and rejects other values. Default: `value`. */
+  readonly figureKind?: "value" | "number";
+  /**
+   * The directory, below `path`, in which your site has a page for each input, with the line anchors `L1`, `L2` and so
+   * on. A `Receipt` then links to these pages, and so does each `file:line` in a `Transcript`.
+   */
+  readonly inputPages?: string;
+  /**
+   * Only configures the components, for a site whose own build reruns and publishes the results. Add the pages
+   * `runs/ID`, `audit` and `build-record` below `path`, which may then be empty. Default: `false`.
+   */
+  readonly componentsOnly?: boolean;
 };

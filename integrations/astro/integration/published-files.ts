@@ -1,13 +1,13 @@
 import { createReadStream, existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { decodeManifest, encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
+import { getInputPath } from "receipts/presentation/runs.ts";
 import {
   findWithheldInputs,
   listWithheldOutputs,
   toPublicManifest,
 } from "receipts/privacy/withheld-inputs.ts";
 import type { Plugin } from "vite";
-import { getInputPath } from "../reading/runs.ts";
 import type { Settings } from "./settings.ts";
 
 /** Serves the declared outputs and inputs during development, at the same URLs as a built site. */

@@ -1,7 +1,11 @@
 import { checkOptions, type OptionTable } from "@receipts/formats/options.ts";
 import type { AstroConfig } from "astro";
-import type { Messages } from "../language/english.ts";
-import { builtInMessages, isComplete, messageKeys } from "../language/messages.ts";
+import type { Messages } from "receipts/presentation/language/english.ts";
+import {
+  builtInMessages,
+  isComplete,
+  messageKeys,
+} from "receipts/presentation/language/messages.ts";
 import type { Options } from "./options.ts";
 
 /** A language of the site and the URL prefix of its pages. The prefix is either empty or a directory such as `ja/`. */
@@ -24,7 +28,7 @@ export type Settings = {
   /** The kind of a figure that names none. */
   readonly figureKind: "value" | "number";
   /** The directory, below `path`, in which the site has a page of its own for each input. */
-  readonly inputPages?: string;
+  readonly inputPages?: string | undefined;
   /** The site's languages, starting with its default language. */
   readonly languages: readonly [SiteLanguage, ...SiteLanguage[]];
   readonly messagesByLanguage: Readonly<Record<string, Messages>>;
@@ -50,21 +54,17 @@ export function resolveSettings(
   const { path = "receipts", languages, words = {}, messages = words } = options;
   const problem = checkOptions("receipts()", options, createOptionTable(options), warn);
   if (problem !== undefined) throw new Error(problem.message);
-  const trimmedPath = path.replace(/^\/+|\/+$/g, "");
-  if (!/^[\w-]+(\/[\w-]+)*$/.test(trimmedPath)) {
-    throw new Error(
-      `receipts({ path }): "${path}" is not a valid path. Use letters, digits, - and _, with / between segments, such as "receipts".`,
-    );
-  }
+  const { componentsOnly, figureKind = "value", inputPages } = options;
   const resolvedLanguages = resolveLanguages(config.i18n, languages);
   return {
     root,
     artifacts,
     base: `/${config.base}/`.replace(/\/+/g, "/"),
-    path: trimmedPath,
+    path: componentsOnly && /^\/*$/.test(path) ? "" : parseUrlPath("path", path),
     pageSuffix: getPageSuffix(config),
     origin: getPublicOrigin(config.site),
-    figureKind: "value",
+    figureKind,
+    inputPages: inputPages === undefined ? undefined : parseUrlPath("inputPages", inputPages),
     languages: resolvedLanguages,
     messagesByLanguage: Object.fromEntries(
       resolvedLanguages.map(({ code }) => [code, resolveMessages(code, messages, warn)]),
@@ -86,7 +86,20 @@ function createOptionTable({ messages, words }: Options): OptionTable<Options> {
     words: byLanguage(words),
     layout: true,
     allowUnavailable: true,
+    figureKind: (kind) =>
+      kind === undefined || kind === "value" || kind === "number" || '"value" or "number"',
+    inputPages: (value) => value === undefined || typeof value === "string" || "a string",
+    componentsOnly: (value) => value === undefined || typeof value === "boolean" || "true or false",
   };
+}
+
+/** Returns the path without slashes at its ends. Throws if it is empty, or would need escaping. */
+function parseUrlPath(option: string, path: string): string {
+  const trimmedPath = path.replace(/^\/+|\/+$/g, "");
+  if (/^[\w-]+(\/[\w-]+)*$/.test(trimmedPath)) return trimmedPath;
+  throw new Error(
+    `receipts({ ${option} }): "${path}" is not a valid path. Use letters, digits, - and _, with / between segments, such as "receipts".`,
+  );
 }
 
 function getPublicOrigin(site: string | undefined): string | undefined {

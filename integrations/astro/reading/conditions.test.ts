@@ -1,9 +1,9 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { englishMessages } from "receipts/presentation/language/english.ts";
+import { getInputPath } from "receipts/presentation/runs.ts";
 import { expect, test } from "vitest";
-import { englishMessages } from "../language/english.ts";
 import { formatSetupCommands } from "./command.ts";
 import { describeConditions } from "./conditions.ts";
-import { getInputPath } from "./runs.ts";
 
 /**
  * A minimal manifest entry. `materials` are its inputs, `products` its outputs, and `byproducts` its captured standard

@@ -4,17 +4,8 @@ import {
   type Run,
   type Verdict,
 } from "@receipts/formats/engine/manifest.ts";
-import type { Messages } from "../language/english.ts";
-import { interpolate } from "../language/messages.ts";
-
-/**
- * Returns the label for the outcome of a rerun. If the outputs matched (the verdict `good`) but were not compared byte
- * for byte, the label says so.
- */
-export function formatVerdict(run: Run, verdict: Verdict, messages: Messages): string {
-  const isInexactMatch = verdict === "good" && isInexact(run);
-  return isInexactMatch ? `${messages[verdict]} (${messages.inexact})` : messages[verdict];
-}
+import type { Messages } from "receipts/presentation/language/english.ts";
+import { interpolate } from "receipts/presentation/language/messages.ts";
 
 /** Explains a verdict. A match is called exact only if the run's outputs are compared byte for byte. */
 export function describeVerdict(run: Run, verdict: Verdict, messages: Messages): string {

@@ -1,7 +1,7 @@
 import { escapeHtml } from "@receipts/formats/text/escape-html.ts";
-import type { Messages } from "../language/english.ts";
-import { interpolate } from "../language/messages.ts";
-import { buildAnchor } from "./anchor.ts";
+import { buildAnchor } from "receipts/presentation/anchor.ts";
+import type { Messages } from "receipts/presentation/language/english.ts";
+import { interpolate } from "receipts/presentation/language/messages.ts";
 
 /**
  * Renders the result of `parsePreviewTree` as the HTML of a collapsible tree with the root expanded. Each value has a

@@ -1,8 +1,8 @@
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
+import { failBuild } from "receipts/presentation/fail-build.ts";
+import type { LoadedFile } from "receipts/presentation/results.ts";
 import { formatShellCommand, type LineRange, readListing } from "receipts/results/listing.ts";
 import { type ListingMark, type MarkAttributes, markText } from "receipts/results/marks.ts";
-import { failBuild } from "./fail-build.ts";
-import type { LoadedFile } from "./results.ts";
 
 export type ListingView = {
   /** Every line of the file. */

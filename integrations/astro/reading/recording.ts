@@ -1,6 +1,6 @@
-import type { Messages } from "../language/english.ts";
-import { interpolate } from "../language/messages.ts";
-import type { PublishedRun } from "./runs.ts";
+import type { Messages } from "receipts/presentation/language/english.ts";
+import { interpolate } from "receipts/presentation/language/messages.ts";
+import type { PublishedRun } from "receipts/presentation/runs.ts";
 
 const commitLength = 12;
 

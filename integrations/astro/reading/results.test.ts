@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
+import { isImage, isJson, isTable } from "receipts/presentation/media.ts";
+import { selectFigureOutput, selectOutput } from "receipts/presentation/results.ts";
+import { createRunsReader, findRunOrFail } from "receipts/presentation/runs.ts";
 import { expect, test } from "vitest";
 import { readImageSize } from "./image-size.ts";
-import { isImage, isJson, isTable } from "./media.ts";
-import { selectFigureOutput, selectOutput } from "./results.ts";
-import { createRunsReader, findRunOrFail } from "./runs.ts";
 
 /** A one-pixel PNG. Its bytes are not valid UTF-8. */
 const png = new Uint8Array(

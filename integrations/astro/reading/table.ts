@@ -1,6 +1,14 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { splitPointer } from "@receipts/formats/json/json-pointer.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
+import { failBuild } from "receipts/presentation/fail-build.ts";
+import { isJson, isTable } from "receipts/presentation/media.ts";
+import {
+  type LoadedFile,
+  loadOutput,
+  type ReadBytes,
+  selectOutput,
+} from "receipts/presentation/results.ts";
 import { isNumeric as isPlainNumber } from "receipts/results/figure-format.ts";
 import { type MarkAttributes, markTable } from "receipts/results/marks.ts";
 import {
@@ -10,9 +18,6 @@ import {
   type TableSelection,
 } from "receipts/results/result-table.ts";
 import { isTableName, parseTableResult } from "receipts/results/result-value.ts";
-import { failBuild } from "./fail-build.ts";
-import { isJson, isTable } from "./media.ts";
-import { type LoadedFile, loadOutput, type ReadBytes, selectOutput } from "./results.ts";
 
 /** `Intl.NumberFormat` options by column name or heading. */
 export type ColumnFormats = Readonly<Record<string, Intl.NumberFormatOptions>>;

@@ -1,4 +1,4 @@
-import type { Messages } from "@receipts/astro/language/english.ts";
+import type { Messages } from "receipts/presentation/language/english.ts";
 import { importTranslations } from "../catalogues.ts";
 import { withFallback } from "../fallback.ts";
 

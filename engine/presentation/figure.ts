@@ -6,7 +6,7 @@ import {
   getResultValue,
   isTableName,
   parseTableResult,
-} from "receipts/results/result-value.ts";
+} from "../results/result-value.ts";
 
 /** Selects a value in an output file. */
 export type FigureSelector = {

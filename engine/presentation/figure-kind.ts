@@ -1,5 +1,5 @@
 import { failure, type Result, success } from "@receipts/formats/result.ts";
-import { type FigureFormat, isNumeric } from "receipts/results/figure-format.ts";
+import { type FigureFormat, isNumeric } from "../results/figure-format.ts";
 import type { ResolvedFigure } from "./figure.ts";
 
 /**

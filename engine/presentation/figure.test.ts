@@ -1,5 +1,5 @@
-import { formatFigureValue } from "receipts/results/figure-format.ts";
 import { expect, test } from "vitest";
+import { formatFigureValue } from "../results/figure-format.ts";
 import { type FigureKind, type FigureSelector, findFigure } from "./figure.ts";
 
 const files = {

@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
-import { decodeResultText, UnreadableResultError } from "receipts/results/result-text.ts";
-import { parseJsonResult } from "receipts/results/result-value.ts";
+import { decodeResultText, UnreadableResultError } from "../results/result-text.ts";
+import { parseJsonResult } from "../results/result-value.ts";
 
 type NamedBytes = { readonly name: string; readonly bytes: Uint8Array };
 

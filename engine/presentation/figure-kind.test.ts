@@ -1,6 +1,6 @@
 import { success } from "@receipts/formats/result.ts";
-import { formatFigureValue } from "receipts/results/figure-format.ts";
 import { expect, test } from "vitest";
+import { formatFigureValue } from "../results/figure-format.ts";
 import { findFigure } from "./figure.ts";
 import { type FigureKind, getKindFormat } from "./figure-kind.ts";
 

@@ -1,0 +1,99 @@
+import { readFileSync, statSync } from "node:fs";
+import path from "node:path";
+import type { Run, RunOutput } from "@receipts/formats/engine/manifest.ts";
+import { mapRecordedSources } from "@receipts/formats/engine/recorded-sources.ts";
+import { readSchemaName } from "@receipts/formats/json/schema-name.ts";
+import { listWithheldOutputs } from "../privacy/withheld-inputs.ts";
+import { failBuild } from "./fail-build.ts";
+import { memoizeByBytes } from "./memoize.ts";
+import { loadFile, type ReadBytes } from "./results.ts";
+import { createRunsReader, findRunOrFail, type PublishedRun } from "./runs.ts";
+
+/** Reads a project's runs and files for its pages. */
+export type ProjectReader = {
+  /** Returns the bytes of a file, given its path relative to the manifest's directory. */
+  readonly readInput: ReadBytes;
+  /** Reads an input or output for a page. Fails the build if it is a withheld output, which no page may show. */
+  readonly readBytes: ReadBytes;
+  /** Returns every run, in the manifest's order, with the result of its latest rerun. */
+  readonly getPublishedRuns: () => readonly PublishedRun[];
+  /** Returns the run with this id. Fails the build if there is none. */
+  readonly getRunById: (id: string, usage?: string) => PublishedRun;
+  /** Returns the IDs of the recorded runs on which a run's result rests, including its own. */
+  readonly getRecordedSources: (id: string) => readonly string[];
+  /** Returns the schema that an output names. The manifest has none for an observed run, so the document is read. */
+  readonly getOutputSchema: (run: Run, output: RunOutput) => string | undefined;
+  readonly getWithheldOutputs: () => readonly string[];
+};
+
+/** Larger files are read each time, so that a build does not keep all its data in memory. */
+const cachedBytesMax = 4_000_000;
+
+const decodeText = memoizeByBytes((bytes) => new TextDecoder().decode(bytes));
+
+/** `root` contains the manifest. `artifacts` is the directory of the latest outputs, relative to it. */
+export function createProjectReader({
+  root,
+  artifacts,
+}: {
+  readonly root: string;
+  readonly artifacts: string;
+}): ProjectReader {
+  const readInput = createFileReader(root);
+  const readStored: ReadBytes = (name) => readInput(name.replace(/^artifacts\//, `${artifacts}/`));
+  const getPublishedRuns = createRunsReader((name) => {
+    const bytes = readStored(name);
+    return bytes && decodeText(bytes);
+  });
+  const getWithheldOutputs = deriveFromRuns(getPublishedRuns, (runs) =>
+    listWithheldOutputs(runs, root),
+  );
+  const getSourcesById = deriveFromRuns(getPublishedRuns, mapRecordedSources);
+  const readBytes: ReadBytes = (name) => {
+    if (!getWithheldOutputs().includes(name)) return readStored(name);
+    const advice =
+      "To publish it, run `npx --no -- receipts accept ID --publish FILE` with its path in the project, or the name of a stream";
+    return failBuild(undefined, `${name} is withheld, so no page can show it. ${advice}`);
+  };
+  return {
+    readInput,
+    readBytes,
+    getPublishedRuns,
+    getWithheldOutputs,
+    getRunById: (id, usage) => findRunOrFail(getPublishedRuns(), id, usage),
+    getRecordedSources: (id) => getSourcesById().get(id) ?? [],
+    getOutputSchema: (run, { name, mediaType, schema }) => {
+      if (!run.observed || schema !== undefined || mediaType !== "application/json") return schema;
+      return readSchemaName(decodeText(loadFile(readBytes, `artifacts/${run.id}/${name}`).bytes));
+    },
+  };
+}
+
+/** Returns a function that computes a value once for each version of the runs. */
+export function deriveFromRuns<Value>(
+  getPublishedRuns: () => readonly PublishedRun[],
+  compute: (runs: readonly Run[]) => Value,
+): () => Value {
+  const cache = new WeakMap<readonly PublishedRun[], Value>();
+  return () => {
+    const runs = getPublishedRuns();
+    const value = cache.get(runs) ?? compute(runs.map(({ run }) => run));
+    cache.set(runs, value);
+    return value;
+  };
+}
+
+/** Every component reads the manifest, so a file is read again only if it has changed. */
+function createFileReader(root: string): ReadBytes {
+  const cache = new Map<string, { readonly version: string; readonly bytes: Uint8Array }>();
+  return (name) => {
+    const file = path.join(root, name);
+    const stats = statSync(file, { throwIfNoEntry: false });
+    if (stats === undefined) return undefined;
+    const version = `${stats.ino} ${stats.size} ${stats.ctimeMs}`;
+    const cached = cache.get(name);
+    const bytes = cached?.version === version ? cached.bytes : readFileSync(file);
+    if (bytes.length <= cachedBytesMax) cache.set(name, { version, bytes });
+    return bytes;
+  };
+}
