@@ -16,6 +16,7 @@ const results = ["heap", "merge"].flatMap((name, index) =>
 );
 fs.writeFileSync("sorts.json", JSON.stringify({ results }));
 for (const { name, size, steps } of results) console.log(name, size, steps);
+console.log("see sorts.mjs:4, not other.mjs:1");
 `,
   "days.txt":
     "day,place,rides\n2024-01-01,Central station north,12000\n2024-02-01,Harbour,-3100\n2024-03-15,University library,45000\n",
@@ -98,4 +99,39 @@ test("neither a marker nor Source shows a withheld input", () => {
   const { status, stdout } = run(build);
   expect(stdout).toContain("private.txt is withheld, so no page can show it");
   expect(status).not.toBe(0);
+});
+
+test("a site with its own build gets linked transcripts and grouped figures, which the audit compares", () => {
+  const options = { componentsOnly: true, path: "", inputPages: "inputs", figureKind: "number" };
+  const config = read("astro.config.mjs");
+  write("astro.config.mjs", config.replace("receipts()", `receipts(${JSON.stringify(options)})`));
+  write(
+    "src/pages/index.mdx",
+    `${imports.replace("Chart", "BuildRecord, Figure")}
+<Transcript run="sorts" lines="9" />
+<Figure run="days" at="/0/rides" />
+<BuildRecord />
+`,
+  );
+  const { status, stdout } = run(`rm -r dist; ${build}`);
+  write("astro.config.mjs", config);
+  expect(status, stdout).toBe(0);
+  const page = read("dist/index.html");
+  expect(page).toContain('see <a href="/inputs/sorts.mjs/#L4">sorts.mjs:4</a>, not other.mjs:1<');
+  expect(page).toContain(">12,000</a>");
+  expect(page).toContain('data-url="/execution.json"');
+  expect(fs.readdirSync(path.join(project, "dist")).sort()).toEqual([
+    "_astro",
+    "index.html",
+    "marked",
+  ]);
+
+  const audit = (html: string) => {
+    write("dist/index.html", html);
+    return run("rm -rf own; cp -r dist own; receipts publish own; receipts audit own");
+  };
+  const unchanged = audit(page);
+  expect(unchanged.status, unchanged.stdout).toBe(0);
+  expect(audit(page.replace(">sorts.mjs:4<", ">sorts.mjs:5<")).stdout).toContain("line 9 of sorts");
+  expect(audit(page.replace('#L4"', '#L4" hidden')).stdout).toContain("contains other markup");
 });

@@ -55,3 +55,13 @@ test.each([
   );
   expect(settings.origin).toBe(origin);
 });
+
+test.each<[object, string]>([
+  [{ path: "" }, 'receipts({ path }): "" is not a valid path'],
+  [{ componentsOnly: true, path: "a b" }, 'receipts({ path }): "a b" is not a valid path'],
+  [{ inputPages: "../up" }, 'receipts({ inputPages }): "../up" is not a valid path'],
+  [{ figureKind: "count" }, 'figureKind must be "value" or "number"'],
+  [{ componentsOnly: "yes" }, "componentsOnly must be true or false"],
+])("rejects the options %j", (options, message) => {
+  expect(() => resolveSettings(options, config, { root: "/", warn: expect.fail })).toThrow(message);
+});
