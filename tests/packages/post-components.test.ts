@@ -83,7 +83,7 @@ test.for([
   ["index.html", "heap 2 6.5<", "heap 2 6.4<", "line 2 of sorts stdout.txt"],
   ["index.html", ">18.00<", ">17.00<", "is 18.00; the page says 17.00"],
   ["marked/index.html", ">18.00<", ">17.00<", "is 18.00; the page says 17.00"],
-  ["marked/index.html", "(3.25 - index)", "(3.75 - index)", "sorts sorts.mjs has 3.25"],
+  ["marked/index.html", "(3.25 - index)", "(3.75 - index)", '(3.25 - index) })),"; the page'],
 ] as const)("the audit of %s reports %s changed to %s", ([page, before, after, message]) => {
   run("rm -rf forged; cp -r built forged");
   write(`forged/${page}`, read(`built/${page}`).replace(before, after));
