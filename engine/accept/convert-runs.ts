@@ -1,13 +1,16 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printLine } from "@receipts/command-line/terminal.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { isPackageFileName } from "@receipts/formats/engine/package-files.ts";
+import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { manifestPath } from "../project.ts";
 import { isUnaccepted } from "../runs/comparison/compare.ts";
-import { hasAssumedInputs, isPackageFile } from "../runs/inputs/assumed-inputs.ts";
+import { hasAssumedInputs } from "../runs/inputs/assumed-inputs.ts";
 import { createRunGraph } from "../runs/inputs/run-graph.ts";
 import { type ManifestFile, saveManifest } from "../runs/manifest/manifest-file.ts";
 import { openPipeline, type Pipeline } from "../runs/pipeline.ts";
 import type { RunProvider } from "../runs/programs/provider.ts";
+import { checkInputs } from "../runs/recorded/check-inputs.ts";
 import { checkRecordedRun } from "../runs/recorded/check-recorded.ts";
 import {
   findListingChanges,
@@ -16,6 +19,12 @@ import {
 } from "../runs/recorded/listings.ts";
 import { findPendingRun, updatePendingRun } from "../runs/recorded/recordings.ts";
 import { isSealed, withSeal } from "../runs/recorded/seal.ts";
+import {
+  isConfirmable,
+  isUpgrade,
+  withConfirmedEdits,
+  withUpgradableInputs,
+} from "../runs/recorded/upgrades.ts";
 import { writeVerdicts } from "../runs/report/artifacts.ts";
 import { formatFinding, formatFindings } from "../runs/report/report.ts";
 import { findDirectoriesToPin, findUnacceptedInputs } from "./converted-listings.ts";
@@ -26,7 +35,7 @@ export type RunKind = "recorded" | "historical" | "rerun";
 /** `pending` replaces a recording that is not accepted yet. */
 type Conversion = { readonly run: Run; readonly notes: readonly string[]; readonly pending?: Run };
 
-/** Changes the kind of accepted runs, or confirms the listings of recorded ones. Executes nothing. Throws `CannotRunError` before any change. */
+/** Changes the kind of accepted runs, or confirms changes around recorded ones. Executes nothing. Throws `CannotRunError` before any change. */
 export async function convertRuns(
   named: readonly Run[],
   kind: RunKind,
@@ -47,22 +56,19 @@ export async function convertRuns(
   );
   saveManifest(after);
   for (const entry of named) {
-    const { id, materials } = entry;
-    const { run = entry, notes = [], pending } = converted.get(id) ?? {};
+    const { id } = entry;
+    const { notes = [], pending } = converted.get(id) ?? {};
     for (const note of notes) printLine(note);
     if (pending) {
       updatePendingRun(entry, pending);
       printLine(`${id} is not accepted yet. Accept it: npx --no -- receipts accept ${id}`);
       continue;
     }
-    const kept = run.materials.map(({ name }) => name);
     printLine(
       kind === "rerun"
         ? `${id} is rerun from now on. Execute it: npx --no -- receipts rerun ${id}`
         : `${id} is now a ${kind} run. Its accepted result stays, and is not rerun.`,
     );
-    for (const { name } of materials.filter((input) => !kept.includes(input.name)))
-      printLine(`  ${name} is no longer an input, so that libraries can be upgraded.`);
   }
   const results = { after, executions: new Map(), unavailable: new Map() };
   const { stale, errors, warnings } = await checkMarkedFiles(results, { write: true });
@@ -78,7 +84,7 @@ function convertRun(
 ): Conversion {
   if (kind === "rerun" && !entry.recorded) return { run: entry, notes: [] };
   const pending = kind === "recorded" && !isSealed(entry) ? findPendingRun(entry) : undefined;
-  const unaccepted = pending && confirmListings(pending, pipeline);
+  const unaccepted = pending && confirmChanges(pending, pipeline);
   if (unaccepted?.notes.length) return { ...unaccepted, run: entry, pending: unaccepted.run };
   checkConvertible(entry, kind);
   // A result that is recorded already may age after its inputs have changed.
@@ -88,7 +94,7 @@ function convertRun(
     return { run, notes: [] };
   }
   const { run, notes } = entry.recorded
-    ? confirmListings(entry, pipeline)
+    ? confirmChanges(entry, pipeline)
     : pinListings(entry, pipeline, manifestText);
   checkUnchanged(withKind(run, "recorded"), pipeline, manifestText);
   return { run: withKind(run, kind), notes: kind === "rerun" ? [] : notes };
@@ -137,31 +143,48 @@ function pinListings(entry: Run, pipeline: Pipeline, manifestText: string): Conv
       entry,
       `now also reads ${added}. Remove that, or accept a new result first.`,
     );
-  const run = withListingsOf(
-    withoutPackageFiles(entry),
-    directories,
-    pipeline.graph.getView(entry),
+  const { graph } = pipeline;
+  const listed = withListingsOf(entry, directories, graph.getView(entry));
+  const pinned = withUpgradableInputs(
+    listed,
+    checkInputs(listed, graph).materials,
+    isPackageFileName,
+  );
+  // A run that is rerun passes after an edit of these files, so its accepted digests may be older.
+  const edits = findPackageEdits(pinned, pipeline).filter(({ name }) => isPackageFileName(name));
+  const run = withConfirmedEdits(
+    pinned,
+    edits.map(({ name }) => name),
   );
   const names = run.recorded?.listings?.map(({ directory }) => `${directory}/`).join(", ");
   const warning = `warning: ${entry.id} is not known to pass with its present files and tools. A file that was added to ${names} since it was accepted may have outdated its result. To check, convert it back with --as rerun, rerun it, and convert it again.`;
-  const notes = isVerified ? [] : [warning];
+  const notes = isVerified ? [] : [warning, ...formatDeclaration(entry, edits)];
   return { run: withSeal(run, run.recorded ?? {}), notes };
 }
 
-/** Declares that the result does not depend on the entries that came or went. A broken seal stays broken. */
-function confirmListings(entry: Run, { graph }: Pipeline): Conversion {
-  const view = graph.getView(entry);
-  const changes = isSealed(entry) ? findListingChanges(entry, view) : [];
+/** Declares that the result does not depend on the entries that came or went, or on the edits of package files. A broken seal stays broken. */
+function confirmChanges(entry: Run, pipeline: Pipeline): Conversion {
+  if (!isSealed(entry)) return { run: entry, notes: [] };
+  const view = pipeline.graph.getView(entry);
+  const edits = findPackageEdits(entry, pipeline);
+  const changes = [...findListingChanges(entry, view).map(({ finding }) => finding), ...edits];
   if (changes.length === 0) return { run: entry, notes: [] };
-  const run = withConfirmedListings(entry, view);
-  const notes = [
-    `You declare that the result of ${entry.id} does not depend on these changes:`,
-    ...changes.map(({ finding }) => `  ${formatFinding(finding)}`),
-  ];
-  return { run: withSeal(run, run.recorded ?? {}), notes };
+  const run = withConfirmedEdits(
+    withConfirmedListings(entry, view),
+    edits.map(({ name }) => name),
+  );
+  return { run: withSeal(run, run.recorded ?? {}), notes: formatDeclaration(entry, changes) };
 }
 
-/** Their digests do not belong to the accepted result: a run that is rerun passes after they change. */
-function withoutPackageFiles(run: Run): Run {
-  return { ...run, materials: run.materials.filter((input) => !isPackageFile(run, input)) };
+function findPackageEdits(run: Run, { graph }: Pipeline): readonly RerunFinding[] {
+  const { changes } = checkInputs(run, graph);
+  return changes.filter(({ name }) => isConfirmable(run, name) && !isUpgrade(run, name));
+}
+
+function formatDeclaration({ id }: Run, changes: readonly RerunFinding[]): readonly string[] {
+  if (changes.length === 0) return [];
+  return [
+    `You declare that the result of ${id} does not depend on these changes:`,
+    ...changes.map((finding) => `  ${formatFinding(finding)}`),
+  ];
 }

@@ -16,9 +16,11 @@ import {
 import { withRecordingLock } from "../runs/manifest/manifest-lock.ts";
 import { loadPrograms, type RunProvider } from "../runs/programs/provider.ts";
 import { describeRecording } from "../runs/recorded/provenance.ts";
-import { saveRecording } from "../runs/recorded/recordings.ts";
+import { findPendingRun, saveRecording } from "../runs/recorded/recordings.ts";
+import { isSealed } from "../runs/recorded/seal.ts";
 import { formatFinding } from "../runs/report/report.ts";
 import { rerunAll } from "../runs/rerun-all.ts";
+import { checkRebuilt } from "./stale-build.ts";
 
 /** Executes recorded runs one at a time, each after those that it reads from, and stores the results for `accept`. Throws `CannotRunError`. */
 export async function recordAgain(
@@ -81,15 +83,13 @@ async function checkUpstream(
 async function execute(entry: Run, graph: RunGraph, provider: RunProvider) {
   const { runs } = graph;
   const run = graph.getCurrent(entry);
-  if (run.observed)
-    return proposeRun(run, {
-      runs,
-      graph,
-      provider,
-      chosen: [],
-      warn: printError,
-      input: undefined,
-    });
+  if (run.observed) {
+    const earlier = (isSealed(entry) ? undefined : findPendingRun(entry)) ?? entry;
+    const context = { runs, graph, provider, chosen: [], warn: printError, input: undefined };
+    const proposal = await proposeRun(run, context);
+    checkRebuilt(earlier, proposal);
+    return proposal;
+  }
   const programs = await loadPrograms([run], provider);
   const requirements = provider.requirements();
   try {

@@ -35,10 +35,31 @@ export function checkReach(run: Run, observation: Observation): void {
   }
   const outside = listOutsidePaths(run, observation, accesses);
   if (outside.length === 0) return;
-  const names = outside.slice(0, shownNamesMax).map((it) => it.replace(`${os.homedir()}/`, "~/"));
+  const names = outside.slice(0, shownNamesMax).map(shortenPath);
   throw new CannotRecordError(
-    `the command reads outside the project, where no deploy could notice a change: ${names.join(", ")}. Copy the data into the project, or pass --dependency for a directory of libraries. If these are only settings or caches, put HOME=$(mktemp -d) before the receipts command.`,
+    `the command reads outside the project, where no deploy could notice a change: ${names.join(", ")}. Copy the data or the measured program into the project. Put the directory of a tool on PATH, and pass --dependency for a directory of libraries. If these are only settings or caches, put HOME=$(mktemp -d) before the receipts command.`,
   );
+}
+
+/** Returns the programs outside the project and the system that the command executed, except the Node of receipts. */
+export function listOutsidePrograms({ accesses }: Observation): readonly string[] {
+  const node = resolveRealPath(process.execPath);
+  const isOutside = (real: string) => real !== node && !systemPath.test(real);
+  return (accesses ? listExecuted(accesses) : [])
+    .filter((file) => existsSync(file) && isOutside(resolveRealPath(file)))
+    .map(shortenPath)
+    .sort();
+}
+
+function shortenPath(file: string): string {
+  return file.replace(`${os.homedir()}/`, "~/");
+}
+
+/** Leaves out the programs that the command wrote itself. */
+function listExecuted({ machine, hidden }: Accesses): readonly string[] {
+  return [...machine, ...hidden]
+    .filter(([, { uses, first }]) => uses.has("execute") && first === "read")
+    .map(([file]) => file);
 }
 
 function hasExecuted({ machine, project }: Accesses, program: RegExp): boolean {
@@ -58,8 +79,12 @@ function readsRepository(accesses: Accesses): boolean {
 
 /** Returns the files and directories that the command read, and that belong to no system, tool or library. */
 function listOutsidePaths(run: Run, { copy, runtime }: Observation, accesses: Accesses) {
-  const executed = [...accesses.machine].filter(([, { uses }]) => uses.has("execute"));
-  const programs = executed.flatMap(([file]) => [file, resolveRealPath(file)]);
+  // Only PATH makes a program a tool. Any other may be what the command measures.
+  const searched = new Set(splitSearchPath().map((directory) => resolveRealPath(directory)));
+  const tools = listExecuted(accesses).filter(
+    (file) => systemPath.test(file) || searched.has(resolveRealPath(path.dirname(file))),
+  );
+  const programs = [process.execPath, ...tools].flatMap((file) => [file, resolveRealPath(file)]);
   const directories = [...splitSearchPath(), ...programs.map((file) => path.dirname(file))];
   const prefixes = directories
     .filter((directory) => path.basename(directory) === "bin")

@@ -4,6 +4,7 @@ import type { Observation } from "../runs/discovery/observe.ts";
 import type { Execution } from "../runs/execution/execution.ts";
 import { getFixedVariables, getNetworkVariables } from "../runs/execution/fixed-settings.ts";
 import { defaultSettings } from "../runs/execution/settings.ts";
+import { listOutsidePrograms } from "./recorded-reach.ts";
 
 /** No trace shows the use of a variable. */
 export const variablesNote =
@@ -12,8 +13,11 @@ export const variablesNote =
 /** Returns the lines that say what the kept execution lacked, and no trace can show that it did not need. */
 export function formatRecordingNotes(run: Run, observation: Observation, execution: Execution) {
   const mentioned = listMentionedVariables(run, execution);
+  const programs = listOutsidePrograms(observation);
   return [
     variablesNote,
+    programs.length > 0 &&
+      `warning: a change of these programs outside the project is not noticed: ${programs.join(", ")}. If you measure one of them, copy or build it into the project, and add the run again with that path.`,
     run.recorded?.network &&
       observation.accesses !== undefined &&
       "With --network, the kept execution is traced, which can inflate a timing several times. To time a command, record the download as a run of its own.",

@@ -66,7 +66,8 @@ function withoutPrivateSeal(run: Run): Run {
   const isPrivate = files.some(isWithheld) || run.environment?.some(isSecret);
   if (!run.recorded || !(isPrivate || run.recorded.listings)) return run;
   const { seal: _seal, listings: _listings, ...recorded } = run.recorded;
-  return { ...run, recorded };
+  const upgradable = recorded.upgradable?.map(({ name }) => ({ name }));
+  return { ...run, recorded: { ...recorded, ...(upgradable && { upgradable }) } };
 }
 
 export function hasPublishSetting(name: string, runs: readonly Run[]): boolean {

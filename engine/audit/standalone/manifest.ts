@@ -24,7 +24,7 @@ export type ManifestRun = {
   /** Whether outputs are normalized, or compared within a tolerance. */
   isInexact?: true;
   /** Present if the result was recorded by the publisher, and no build reproduces it. */
-  recorded?: { historical: boolean };
+  recorded?: { historical: boolean; upgradable: string[] };
   /** The worker that repeats the run in a browser. */
   worker?: string;
 };
@@ -103,7 +103,11 @@ function parseRepetition({
   recorded,
   browser,
 }: JsonObject): Pick<ManifestRun, "recorded" | "worker"> {
-  if (recorded) return { recorded: { historical: Object(recorded).historical === true } };
+  if (recorded) {
+    const { historical, upgradable } = Object(recorded);
+    const names = Array.isArray(upgradable) ? upgradable.map((it) => String(Object(it).name)) : [];
+    return { recorded: { historical: historical === true, upgradable: names } };
+  }
   const { worker } = Object(browser);
   return typeof worker === "string" ? { worker } : {};
 }

@@ -1,4 +1,3 @@
-import { isLibraryListName } from "@receipts/formats/engine/package-files.ts";
 import { mapRecordedSources } from "@receipts/formats/engine/recorded-sources.ts";
 import { type PublishedCopy, readOrReport } from "./copy.ts";
 import type { ManifestRun } from "./manifest.ts";
@@ -6,7 +5,7 @@ import { formatNames, sumsName } from "./names.ts";
 import type { NotChecked } from "./report.ts";
 
 /**
- * Returns the runs without the package files of recorded runs, and inputs of historical ones, that have changed since:
+ * Returns the runs without the upgradable inputs of recorded runs, and inputs of historical ones, that have changed since:
  * those that `SHA256SUMS` does not list with the recorded digest. A file of that name must then belong to another run.
  */
 export async function withoutChangedInputs(
@@ -19,7 +18,8 @@ export async function withoutChangedInputs(
   const lines = new Set(new TextDecoder().decode(bytes).split(/\r?\n/));
   return runs.map((run) => {
     if (!run.recorded) return run;
-    const mayChange = (name: string) => run.recorded?.historical || isLibraryListName(name);
+    const { historical, upgradable } = run.recorded;
+    const mayChange = (name: string) => historical || upgradable.includes(name);
     const isListed = ({ name, sha256 }: ManifestRun["materials"][number]) =>
       lines.has(`${sha256}  sources/${name}`) || lines.has(`${sha256} *sources/${name}`);
     return { ...run, materials: run.materials.filter((it) => isListed(it) || !mayChange(it.name)) };

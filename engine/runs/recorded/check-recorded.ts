@@ -1,5 +1,4 @@
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
-import { isLibraryListName } from "@receipts/formats/engine/package-files.ts";
 import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { sha256 } from "../../bytes.ts";
@@ -20,6 +19,7 @@ import { normalizeOutput } from "../variation.ts";
 import { checkInputs } from "./check-inputs.ts";
 import { findPendingRun, readRecordedFile } from "./recordings.ts";
 import { isSealed } from "./seal.ts";
+import { isUpgrade } from "./upgrades.ts";
 
 export type RecordedContext = {
   readonly graph: RunGraph;
@@ -29,8 +29,6 @@ export type RecordedContext = {
   /** The runs that the author named to `accept`. No other run's preview replaces its accepted result. */
   readonly named?: readonly string[];
 };
-
-const packageManager = /\b(?:npm|pnpm|yarn|bun|pip3?|pipenv|uv|poetry|pdm|conda)\b|\s--run\b/;
 
 const reason = "it is a recorded run, which executes only when its author asks";
 
@@ -74,19 +72,14 @@ function checkAccepted(run: Run, context: RecordedContext): RunResult {
     : { comparison, accepted };
 }
 
-/**
- * An edit of a package file alone fails no run that is rerun, and so it only ages a recorded one. A command that starts
- * a package manager is the exception, because the file then defines what it executes.
- */
 function mayChange(run: Run, name: string): boolean {
-  if (run.recorded?.historical) return true;
-  if (packageManager.test(run.command.join(" ")) || !run.observed) return false;
-  return isLibraryListName(name) && run.materials.some((it) => it.name === name && !it.from);
+  return run.recorded?.historical === true || isUpgrade(run, name);
 }
 
 /** A recording that is not accepted yet never passes. */
 function checkPending(entry: Run, run: Run, { graph }: RecordedContext): RunResult {
-  const { materials, changes, listed } = checkInputs(run, graph);
+  const { materials, changes: all, listed } = checkInputs(run, graph);
+  const changes = all.filter(({ name }) => !isUpgrade(run, name));
   if (changes.length + listed.length > 0 && !run.recorded?.historical) {
     const findings = changes.map(({ part, name }) =>
       createFinding(part, name, "has changed since the recording"),

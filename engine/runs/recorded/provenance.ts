@@ -9,12 +9,13 @@ type Recorded = NonNullable<Run["recorded"]>;
 
 /** Returns the entry that accepting an execution on this machine would write. It names no host and no user. */
 export function describeRecording(run: Run, execution: Execution): Run {
-  const { network, historical, listings } = run.recorded ?? {};
+  const { network, historical, listings, upgradable } = run.recorded ?? {};
   const products = run.products.filter(({ name }) => execution.products.has(name));
   return withSeal(withInstalledTools(withDigests({ ...run, products }, execution)), {
     ...(network && { network }),
     ...(historical && { historical }),
     ...(listings && { listings }),
+    ...(upgradable && { upgradable }),
     date: execution.usage.startedOn.slice(0, "2026-01-31".length),
     ...findCommit(run),
     machine: {

@@ -414,26 +414,6 @@ test("a preview is accepted only by name, and can be discarded", async () => {
   await expect(acceptWith(["bench"], { discard: true })).rejects.toThrow("has no preview");
 });
 
-test("an edit of package.json is reported and passes, unless the command starts a package script", async () => {
-  const writePackage = (bench: string) =>
-    write("package.json", JSON.stringify({ type: "module", scripts: { bench } }));
-  newProject({ "bench.js": "console.log(performance.now());" });
-  writePackage("node bench.js");
-  await added("bench", ["node", "bench.js"], recorded);
-  await acceptAll();
-  writePackage("echo 1");
-  expect(await rerunReport()).toMatch(/^recorded bench[\s\S]*package.json has changed since/);
-  await deploy();
-  expect(await auditSite()).toMatchObject({
-    result: 0,
-    output: expect.stringContaining("changed since: package.json"),
-  });
-  await added("script", ["node", "--run", "bench"], recorded);
-  await acceptAll();
-  writePackage("echo 2");
-  expect(await rerunReport({ only: "script" })).toMatch(/^bad script/);
-});
-
 test("a rerun restores an ignored public output of a recorded run from accepted/", async () => {
   newProject({ ".gitignore": ".receipts\n/data/\n" });
   git("init", "-q");

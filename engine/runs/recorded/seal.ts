@@ -21,5 +21,6 @@ export function hashEntry(run: Run): string {
   const variables = environment.map(({ name, value, digest }) => [name, value, digest?.sha256]);
   const parts = [directory, command, exitCode, variables, normalize, files, recorded?.network];
   const listings = (recorded?.listings ?? []).map((it) => [it.directory, it.entries, it.ignored]);
-  return sha256(Buffer.from(JSON.stringify([...parts, ...listings]).normalize()));
+  const upgradable = (recorded?.upgradable ?? []).map(({ name, rest }) => [name, rest]);
+  return sha256(Buffer.from(JSON.stringify([...parts, ...listings, ...upgradable]).normalize()));
 }

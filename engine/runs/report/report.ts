@@ -8,6 +8,7 @@ import { isAboutLineEndings, isPassing, type RunComparison } from "../comparison
 import { isAboutUnwritableCopy } from "../comparison/output-copies.ts";
 import { findToolChanges } from "../programs/tools.ts";
 import { isAboutListing } from "../recorded/listings.ts";
+import { isConfirmable } from "../recorded/upgrades.ts";
 import { formatCommand } from "./format-command.ts";
 
 const shortDigestLength = 12;
@@ -93,15 +94,24 @@ export function formatExplanation(comparison: RunComparison): string {
       if (from && findings.some((each) => each.part === "material" && each.name === name))
         lines.push(`  ${name} comes from ${from}. If that run has changed, accept it first.`);
     }
-    lines.push(`  To record it again: npx --no -- receipts accept ${run.id} --record`);
-    if (findings.every(isAboutListing))
-      lines.push(
-        `  If the result does not depend on that: npx --no -- receipts accept ${run.id} --as recorded`,
-      );
+    lines.push(...formatRecordingAdvice(comparison));
   } else if (verdict === "bad" && !needsOtherFix) {
     lines.push(`  To accept this change: npx --no -- receipts accept ${run.id}`);
   }
   return lines.join("\n");
+}
+
+function formatRecordingAdvice({ run, findings }: RunComparison): readonly string[] {
+  const others = findings.filter(
+    (each) => !isAboutListing(each) && !(each.part === "material" && isConfirmable(run, each.name)),
+  );
+  const accept = `npx --no -- receipts accept ${run.id}`;
+  return [
+    others.some(({ part }) => part === "material") &&
+      "  If it measures a program that you build, rebuild that first.",
+    `  To record it again: ${accept} --record`,
+    others.length === 0 && `  If the result does not depend on that: ${accept} --as recorded`,
+  ].filter((line) => typeof line === "string");
 }
 
 /** Formats a finding, such as `input a.csv differs from the accepted version`. */

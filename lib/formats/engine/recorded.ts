@@ -36,6 +36,11 @@ export const recordedSchema = z.strictObject({
     )
     .optional(),
   /**
+   * The inputs that a library upgrade may change. `rest` is the digest of the part that must stay: a `package.json`
+   * without its dependency fields, or all of another file whose edit the author has confirmed.
+   */
+  upgradable: z.array(z.strictObject({ name: z.string(), rest: z.string().optional() })).optional(),
+  /**
    * The digest of the command, the variables and the digests of all files, which `accept` writes. No execution would
    * notice that one of them was edited or merged. It is not published if the run has a withheld file or variable, or a listing.
    */

@@ -1,0 +1,189 @@
+import fs from "node:fs";
+import { setTimeout } from "node:timers/promises";
+import { expect, test, vi } from "vitest";
+import type { AcceptSettings } from "../../accept/acceptable.ts";
+import { accept } from "../../commands/accept.ts";
+import { audit } from "../../commands/audit.ts";
+import { publish } from "../../commands/publish.ts";
+import { inRoot, manifestPath } from "../../project.ts";
+import {
+  acceptAll,
+  added,
+  addOutput,
+  newProject,
+  printed,
+  read,
+  rerunReport,
+  shareProject,
+  write,
+} from "../discovery/project.testing.ts";
+import { emptyProvider } from "../programs/provider.ts";
+
+const recorded = { recorded: true };
+
+function acceptBench(settings: Partial<AcceptSettings>) {
+  const all = { publish: [], withhold: [], ...settings };
+  return printed(() =>
+    accept(["bench"], { provider: emptyProvider, previewOnly: false, settings: all }),
+  );
+}
+
+function edit(name: string, from: string, to: string): void {
+  expect(read(name)).toContain(from);
+  write(name, read(name).replace(from, to));
+}
+
+function build(name = "build/main"): void {
+  write(name, "");
+  fs.copyFileSync("/bin/true", inRoot(name));
+  fs.chmodSync(inRoot(name), 0o755);
+}
+
+const addProgram = () => added("bench", ["sh", "run.sh"], { ...recorded, reads: ["src"] });
+
+/** File times advance in ticks of a few milliseconds. */
+async function applyInOrder(steps: readonly (() => unknown)[]): Promise<void> {
+  for (const step of steps) await setTimeout(20).then(step);
+}
+
+const editSource = () => write("src/main.c", "two");
+
+test.each<[string, (() => unknown)[]]>([
+  ["an edited source", [acceptAll, editSource]],
+  ["a new source", [acceptAll, () => write("src/new.c", "")]],
+  ["a deleted source", [acceptAll, () => fs.rmSync(inRoot("src/util.c"))]],
+  [
+    "an edit after a build",
+    [acceptAll, () => fs.appendFileSync(inRoot("build/main"), "1"), editSource],
+  ],
+  ["an edited source and script", [acceptAll, editSource, () => write("run.sh", "build/main 2")]],
+  ["an edit before the first accept", [editSource]],
+])("--record refuses the old build after %s, until it is rebuilt", async (_, steps) => {
+  newProject({ "src/main.c": "one", "src/util.c": "", "run.sh": "build/main" });
+  build();
+  await addProgram();
+  await applyInOrder(steps);
+  expect(await rerunReport()).toMatch(/rebuild that first.\n.*--record/);
+  await expect(acceptBench({ record: true })).rejects.toThrow(/src\/\w+.c changed.*Rebuild first/);
+  build();
+  await acceptBench({ record: true });
+  expect(await rerunReport()).toMatch(/^recorded bench/);
+});
+
+test("a source that does not matter passes when it is only saved again, or the run is added again", async () => {
+  newProject({ "src/main.c": "one", "run.sh": "true" });
+  await addProgram();
+  await applyInOrder([acceptAll, () => write("src/main.c", "one")]);
+  await acceptBench({ record: true });
+  await applyInOrder([editSource, addProgram, acceptAll]);
+  expect(await rerunReport()).toMatch(/^recorded bench/);
+});
+
+test.each([
+  ["by its path", "other/build/main", false],
+  ["in a bin directory", "other/bin/main", false],
+  ["on PATH", "other/build/main", true],
+])("a program outside the project, %s, is refused or named", async (_, name, isOnPath) => {
+  newProject({});
+  build(`../${name}`);
+  const file = inRoot("..", name);
+  if (!isOnPath) {
+    for (const command of [[file], `${file}; true`])
+      await expect(added("bench", command, recorded)).rejects.toThrow(`notice a change: ${file}.`);
+    return;
+  }
+  vi.stubEnv("PATH", `${inRoot("../other/build")}:${process.env["PATH"]}`);
+  const output = await addOutput("bench", "main; node -e 0; date", recorded);
+  expect(output).toContain(`is not noticed: ${file}. If you measure`);
+});
+
+const packages = {
+  "package.json": '{"scripts":{"bench":"node bench.cjs 1000"},"dependencies":{"fast":"1"}}',
+  "package-lock.json": '{"fast":"1"}',
+  "requirements.txt": "slow==1",
+  "node_modules/fast/index.js": "",
+  "lib/package.json": '{"main":"v1.js","dependencies":{"fast":"1"}}',
+  "lib/v1.js": "",
+  "bench.cjs": 'require("fast"); require("./lib"); require("fs").readFileSync("requirements.txt");',
+  "run.sh": "node --run bench",
+};
+
+const projects = {
+  recorded: shareProject(async () => {
+    newProject(packages);
+    await added("bench", ["sh", "run.sh"], recorded);
+    await acceptAll();
+  }),
+  converted: shareProject(async () => {
+    newProject(packages);
+    await added("bench", ["sh", "run.sh"]);
+    await acceptAll();
+    await acceptBench({ as: "recorded" });
+  }),
+};
+
+async function publishAndAudit() {
+  await printed(() => publish("site", { allowUnavailable: false }));
+  return auditSite();
+}
+
+function auditSite() {
+  const digests = { manifest: undefined, execution: undefined, wait: undefined };
+  return printed(() =>
+    audit("site", { ...digests, rerun: true, "allow-partial": false, json: false }),
+  );
+}
+
+test.each([
+  ["recorded", "package.json", ['"fast":"1"', '"fast": "2"'], "passes"],
+  ["recorded", "package-lock.json", ["1", "2"], "passes"],
+  ["recorded", "package.json", ["1000", "5"], "needs a confirmation"],
+  ["recorded", "package.json", ["{", '{"imports":{},'], "needs a confirmation"],
+  ["recorded", "requirements.txt", ["1", "2"], "needs a confirmation"],
+  ["recorded", "lib/package.json", ["v1", "v2"], "fails"],
+  ["converted", "package.json", ['"fast":"1"', '"fast":"2"'], "passes"],
+  ["converted", "package.json", ["1000", "5"], "needs a confirmation"],
+  ["converted", "lib/package.json", ["v1", "v2"], "fails"],
+] as const)("in a %s run, an edit of %s (%j) %s", async (kind, name, [from, to], outcome) => {
+  await projects[kind]();
+  edit(name, from, to);
+  const report = await rerunReport();
+  expect(report).toMatch(outcome === "passes" ? /^recorded bench/ : /^bad bench/);
+  expect(report.includes("--as recorded")).toBe(outcome === "needs a confirmation");
+  if (outcome === "fails") {
+    await expect(acceptBench({ as: "recorded" })).rejects.toThrow(`${name} differs`);
+    return;
+  }
+  if (outcome !== "passes")
+    expect((await acceptBench({ as: "recorded" })).output).toContain(`input ${name} differs`);
+  await acceptAll();
+  expect(await rerunReport()).toContain(`${name} has changed since the recording`);
+  expect(await publishAndAudit()).toMatchObject({
+    result: 0,
+    output: expect.stringContaining(`changed since: ${name}`),
+  });
+  edit("package.json", "bench.cjs", "other.cjs");
+  expect(await rerunReport()).toMatch(/^bad bench/);
+});
+
+test("the seal covers the upgradable inputs", async () => {
+  await projects.recorded();
+  write(manifestPath, read(manifestPath).replace(/,\s*"rest": "\w+"/, ""));
+  expect(await rerunReport()).toMatch(/^fail bench/);
+});
+
+test("an upgrade between add and accept passes, and is reported", async () => {
+  newProject(packages);
+  await added("bench", ["sh", "run.sh"], recorded);
+  edit("package-lock.json", "1", "2");
+  await acceptAll();
+  expect(await rerunReport()).toMatch(/^recorded bench[\s\S]*package-lock.json has changed since/);
+});
+
+test("the audit fails if a copy lacks the package.json of a nested package", async () => {
+  await projects.recorded();
+  expect((await publishAndAudit()).result).toBe(0);
+  fs.rmSync(inRoot("site/sources/lib/package.json"));
+  write("site/SHA256SUMS", read("site/SHA256SUMS").replace(/.*sources\/lib\/package.json\n/, ""));
+  expect((await auditSite()).result).toBe(1);
+});
