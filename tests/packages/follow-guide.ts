@@ -7,7 +7,7 @@ type ShellContext = { readonly directory: string; readonly environment: NodeJS.P
 
 /**
  * Follows the code blocks of a guide as a reader would, and returns them with the actual output in each output block.
- * CONTRIBUTING.md describes the kinds of block. Throws on any other kind, so that no block goes untested.
+ * docs/adding-content.md describes the kinds of block. Throws on any other kind, so that no block goes untested.
  */
 export function followGuide(
   blocks: readonly CodeBlock[],
