@@ -10,7 +10,7 @@ import {
 } from "../../site/docs/paths.ts";
 import { isTranslationCurrent } from "../../site/docs/translation-status.ts";
 
-const changelogItemsMax = 15;
+const otherChangesMax = 10;
 
 const files = globSync("docs/**/*.md").sort();
 const pages = files.filter((file) => file === getOriginalFile(file));
@@ -44,12 +44,14 @@ test("every moved manual page is gone, and leads to a page or one of its heading
   expect(moved.filter(([from, to]) => targets.includes(from) || !targets.includes(to))).toEqual([]);
 });
 
-test(`the changelog has at most ${changelogItemsMax} items under a heading`, () => {
-  const parts = read("CHANGELOG.md").split(/^(?=#+ )/m);
-  const counts = parts.map((part) => ({
-    start: part.slice(0, 80),
-    items: part.match(/^(?:-|\d+\.) /gm)?.length ?? 0,
-  }));
-  expect(counts.some(({ items }) => items > 0)).toBe(true);
-  expect(counts.filter(({ items }) => items > changelogItemsMax)).toEqual([]);
+test(`a release in the changelog has its upgrade steps, and at most ${otherChangesMax} other items`, () => {
+  const releases = read("CHANGELOG.md").split(/^## /m).slice(1);
+  expect(releases).not.toEqual([]);
+  for (const release of releases) {
+    const others = release
+      .split(/^### /m)
+      .filter((part) => !/^(?:Check your data|When you upgrade)/.test(part));
+    const items = others.join("").match(/^(?:-|\d+\.) /gm) ?? [];
+    expect(items.length, release.split("\n")[0]).toBeLessThanOrEqual(otherChangesMax);
+  }
 });

@@ -110,7 +110,8 @@ describe("the search form", () => {
       await page.keyboard.press(key);
       await page.keyboard.type("when you/upgrade");
       expect(await page.locator("#query").inputValue()).toBe("when you/upgrade");
-      await dialog.getByRole("link", { name: "The project Changelog › 0.4.0 › yichus" }).waitFor();
+      const name = /^The project Changelog › [\d.]+ › When you upgrade yichus/;
+      await dialog.getByRole("link", { name }).first().waitFor();
       await page.keyboard.press("Escape");
       expect(await dialog.count()).toBe(0);
       await page.keyboard.press(key);
