@@ -21,6 +21,9 @@ export function formatRecordingNotes(run: Run, observation: Observation, executi
     run.recorded?.network &&
       observation.accesses !== undefined &&
       "With --network, the kept execution is traced, which can inflate a timing several times. To time a command, record the download as a run of its own.",
+    !run.recorded?.network &&
+      observation.accesses?.usedNetwork &&
+      "warning: the command opens a connection, and the kept execution had the network. If the result depends on a download, add the run again with --network, so that its page says so.",
     mentioned.length > 0 &&
       `warning: the command or an input mentions ${mentioned.join(", ")}, which you have set and the kept execution lacked.`,
     observation.accesses === undefined &&

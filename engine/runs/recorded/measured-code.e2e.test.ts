@@ -1,6 +1,7 @@
 import fs from "node:fs";
+import path from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { expect, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import type { AcceptSettings } from "../../accept/acceptable.ts";
 import { accept } from "../../commands/accept.ts";
 import { audit } from "../../commands/audit.ts";
@@ -33,7 +34,8 @@ function edit(name: string, from: string, to: string): void {
   write(name, read(name).replace(from, to));
 }
 
-function build(name = "build/main"): void {
+function build(): void {
+  const name = "build/main";
   write(name, "");
   fs.copyFileSync("/bin/true", inRoot(name));
   fs.chmodSync(inRoot(name), 0o755);
@@ -79,23 +81,29 @@ test("a source that does not matter passes when it is only saved again, or the r
   expect(await rerunReport()).toMatch(/^recorded bench/);
 });
 
-test.each([
-  ["by its path", "other/build/main", false],
-  ["in a bin directory", "other/bin/main", false],
-  ["on PATH", "other/build/main", true],
-])("a program outside the project, %s, is refused or named", async (_, name, isOnPath) => {
-  newProject({});
-  build(`../${name}`);
-  const file = inRoot("..", name);
-  if (!isOnPath) {
+/** Avoids /tmp, which the sandbox hides anyway. */
+function buildOutside(name: string): string {
+  const top = fs.realpathSync(fs.mkdtempSync("/var/tmp/receipts-outside-"));
+  onTestFinished(() => fs.rmSync(top, { recursive: true }));
+  const file = path.join(top, name);
+  fs.cpSync("/bin/true", file, { dereference: true });
+  return file;
+}
+
+test.each(["build/main", "bin/main"])(
+  "the program %s outside the project is refused, or named if it is on PATH",
+  async (name) => {
+    newProject({});
+    const file = buildOutside(name);
     for (const command of [[file], `${file}; true`])
-      await expect(added("bench", command, recorded)).rejects.toThrow(`notice a change: ${file}.`);
-    return;
-  }
-  vi.stubEnv("PATH", `${inRoot("../other/build")}:${process.env["PATH"]}`);
-  const output = await addOutput("bench", "main; node -e 0; date", recorded);
-  expect(output).toContain(`is not noticed: ${file}. If you measure`);
-});
+      await expect(added("bench", command, recorded)).rejects.toThrow(
+        RegExp(`notice a change: .*/${name}\\. `),
+      );
+    vi.stubEnv("PATH", `${path.dirname(file)}:${process.env["PATH"]}`);
+    const output = await addOutput("bench", "main; node -e 0; date", recorded);
+    expect(output).toMatch(RegExp(`is not noticed: [^,]*/${name}\\. If you measure`));
+  },
+);
 
 const packages = {
   "package.json": '{"scripts":{"bench":"node bench.cjs 1000"},"dependencies":{"fast":"1"}}',
@@ -185,5 +193,5 @@ test("the audit fails if a copy lacks the package.json of a nested package", asy
   expect((await publishAndAudit()).result).toBe(0);
   fs.rmSync(inRoot("site/sources/lib/package.json"));
   write("site/SHA256SUMS", read("site/SHA256SUMS").replace(/.*sources\/lib\/package.json\n/, ""));
-  expect((await auditSite()).result).toBe(1);
+  expect((await auditSite()).output).toContain("sources/lib/package.json is missing");
 });

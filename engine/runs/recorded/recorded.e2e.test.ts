@@ -120,6 +120,8 @@ test("a download needs --network, is fetched once, and deploys without its serve
     await expect(added("data", ["node", "get.mjs", url], options)).rejects.toThrow(
       "--recorded --network",
     );
+  const tolerant = `node get.mjs ${url} 2> /dev/null | wc -l`;
+  expect(await addOutput("data", tolerant, recorded)).toContain("kept execution had the network");
   requests = 0;
   await added("data", ["node", "get.mjs", url], { ...recorded, network: true });
   await acceptAll();
