@@ -198,16 +198,23 @@ function createOutputRule(
   );
   const getFileReason = (run: Run, file: string): string | undefined => {
     const source = findWithheldSource(run, inputs);
-    if (source === undefined) return undefined;
+    if (source === undefined && !run.recorded?.network) return undefined;
     reasons ??= findPrivateFiles(
       runs.flatMap(({ directory, products }) =>
         products.map(({ name }) => path.posix.join(directory, name)),
       ),
       root,
     );
-    return reasons.has(file)
-      ? `${reasons.get(file)}, and the run reads the withheld ${source}`
-      : undefined;
+    const cause = source ? `reads the withheld ${source}` : "may download private data";
+    return reasons.has(file) ? `${reasons.get(file)}, and the run ${cause}` : undefined;
+  };
+  const getDownloadReason = (run: Run): string | undefined => {
+    const isPrivate = ({ part, publish, path: file }: ListedOutput) =>
+      part === "product" &&
+      (publish ?? settings.get(file)) !== "content" &&
+      getFileReason(run, file) !== undefined;
+    const download = run.recorded?.network && listRunOutputs(run).find(isPrivate);
+    return download ? `it may quote the withheld ${download.path}` : undefined;
   };
   const getOthersReason = (run: Run, file: string): string | undefined => {
     if (isWithheld({ publish: settings.get(file) })) return "a run that reads it withholds it";
@@ -223,6 +230,7 @@ function createOutputRule(
     const reason = getOthersReason(run, file);
     if (reason !== undefined || settings.has(file)) return reason;
     if (listed.has(file.normalize())) return listedReason;
-    return part === "byproduct" ? getStreamReason(run, inputs) : getFileReason(run, file);
+    if (part === "product") return getFileReason(run, file);
+    return getStreamReason(run, inputs) ?? getDownloadReason(run);
   };
 }

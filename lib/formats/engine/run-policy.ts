@@ -39,7 +39,7 @@ export function getRunPolicy(run: Run): RunPolicy {
     updatesAllCopies,
     warnsOfTrackedCopies: !isManaged && !observed && trackedOutputs === undefined,
     rejectsOldResults: isManaged,
-    withholdsIgnoredOutputs: isManaged || ignoredOutputs === "withhold",
+    withholdsIgnoredOutputs: isManaged || ignoredOutputs === "withhold" || !!run.recorded?.network,
     withholdsStreams: isManaged,
     propagatesWithholding: isManaged,
   };

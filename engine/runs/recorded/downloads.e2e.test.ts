@@ -1,0 +1,51 @@
+import fs from "node:fs";
+import { expect, test } from "vitest";
+import { runReceipts } from "../../command-line.testing.ts";
+import { newRepository, readAllBelow } from "../../git/repository.testing.ts";
+import { inRoot, root } from "../../project.ts";
+import { added, addOutput, read, rerunReport, write } from "../discovery/project.testing.ts";
+
+const network = { recorded: true, network: true };
+const files = { ".gitignore": "data/\nsite/\n!/accepted/**\n", "name.txt": "data/a.csv" };
+/** The text `row 42` is in no input, and not in the command. */
+const download = 'mkdir -p data; echo "row $((6 * 7))" | tee "$(cat name.txt)"';
+
+async function receipts(...args: readonly string[]): Promise<string> {
+  const { status, output } = await runReceipts(root, args);
+  expect(status, output).toBe(0);
+  return output;
+}
+
+async function readPublicFiles(): Promise<string> {
+  await receipts("publish", "site");
+  const directories = ["accepted", "site"].map((name) => inRoot(name));
+  return directories.filter(fs.existsSync).map(readAllBelow).join("\n");
+}
+
+test("a download that git ignores is withheld and named, until its author publishes it", async () => {
+  newRepository(files);
+  const notice = /data\/a.csv is withheld: git ignores it.*accept get --publish data\/a.csv/;
+  expect(await addOutput("get", download, network)).toMatch(notice);
+  expect(await receipts("accept")).toMatch(notice);
+  expect(await readPublicFiles()).not.toContain("row 42");
+  await added("count", "wc -l < data/a.csv");
+  const [, advice = ""] = /receipts (accept get --publish \S+)/.exec(await rerunReport()) ?? [];
+  await receipts(...advice.split(" "));
+  await receipts("accept");
+  expect(read("accepted/get/data/a.csv")).toBe("row 42\n");
+  expect(await rerunReport()).not.toMatch(/bad|fail/);
+});
+
+test.each([
+  ["chosen with --publish", "data/a.csv", ["data/a.csv"]],
+  ["not ignored", "a.csv", []],
+])("a download that is %s stays public, unlike a new ignored one", async (_, name, publish) => {
+  newRepository({ ...files, "name.txt": name });
+  await added("get", download.replace("| tee", ">"), { ...network, publish });
+  await receipts("accept");
+  await receipts("accept", "get", "--record");
+  expect(read(`accepted/get/${name}`)).toBe("row 42\n");
+  write("name.txt", "data/b.csv");
+  expect(await receipts("accept", "get", "--record")).toContain("--publish data/b.csv");
+  expect(await readPublicFiles()).not.toContain("row 42");
+});
