@@ -18,6 +18,8 @@ import { loadPrograms, type RunProvider } from "../runs/programs/provider.ts";
 import { describeRecording } from "../runs/recorded/provenance.ts";
 import { findPendingRun, saveRecording } from "../runs/recorded/recordings.ts";
 import { isSealed } from "../runs/recorded/seal.ts";
+import { formatAddAgain } from "../runs/report/add-command.ts";
+import { formatMoveAdvice } from "../runs/report/move-advice.ts";
 import { formatFinding } from "../runs/report/report.ts";
 import { rerunAll } from "../runs/rerun-all.ts";
 import { checkRebuilt } from "./stale-build.ts";
@@ -43,15 +45,23 @@ export async function recordAgain(
     printLine(`recording ${entry.id}`);
     const recording = withRecordingLock(() => execute(entry, graph, provider));
     const { run: executed, execution } = await recording.catch((error: unknown) => {
-      throw new CannotRunError(
-        `accept: ${entry.id}: ${getErrorMessage(error)}\nNothing was accepted.`,
-      );
+      throw new CannotRunError(`accept: ${explainFailure(entry, error)}\nNothing was accepted.`);
     });
     const run = withNewFilesWithheld(executed, entry, runs);
     saveRecording(entry, describeRecording(run, execution), execution);
     graph.setOutputs(run, execution.products);
   };
   await runInDependencyOrder(named, { getProducers: listUpstream }, record, 1);
+}
+
+/** The errors of an execution are written for `add`, and name its flags. */
+function explainFailure(entry: Run, error: unknown): string {
+  const problem = `${entry.id}: ${getErrorMessage(error)}`;
+  const move = formatMoveAdvice(entry);
+  if (move !== undefined)
+    return `${problem.split("\n")[0]?.replace(/:$/, ".")}\n${entry.id} ${move}`;
+  if (!entry.observed) return problem;
+  return `${problem}\nOnly \`add\` changes a run's command and flags. To change them, ${formatAddAgain(entry)}`;
 }
 
 /** Throws `CannotRunError` if a recording would read an output that is about to change. */

@@ -8,7 +8,7 @@ import { listOutsidePrograms } from "./recorded-reach.ts";
 
 /** No trace shows the use of a variable. */
 export const variablesNote =
-  "A recorded run gets none of your environment variables but PATH. Pass --env NAME or --secret-env NAME for each that it needs.";
+  "A recorded run gets none of your environment variables but PATH. Pass --env NAME or --secret-env NAME to `add` for each that it needs.";
 
 /** Returns the lines that say what the kept execution lacked, and no trace can show that it did not need. */
 export function formatRecordingNotes(run: Run, observation: Observation, execution: Execution) {
@@ -30,7 +30,7 @@ export function formatRecordingNotes(run: Run, observation: Observation, executi
     mentioned.length > 0 &&
       `warning: the command or an input mentions ${mentioned.join(", ")}, which you have set and the kept execution lacked.`,
     observation.accesses === undefined &&
-      "warning: the command was not traced, so its use of git's history or of files outside the project cannot be noticed. If it uses the size of a file that it does not read, name the file with --reads.",
+      "warning: the command was not traced, so its use of git's history or of files outside the project cannot be noticed. If it uses the size of a file that it does not read, name the file with `add --reads`.",
   ].filter((note) => typeof note === "string");
 }
 

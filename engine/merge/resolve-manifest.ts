@@ -1,13 +1,15 @@
 import { readFile } from "node:fs/promises";
+import path from "node:path";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import {
   decodeManifest,
   encodeManifest,
   type Manifest,
 } from "@receipts/formats/engine/manifest.ts";
+import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
 import { git, readFileAtCommit } from "../git/git.ts";
 import { saveUserFile } from "../ownership/edit-file.ts";
-import { inRoot, manifestPath } from "../project.ts";
+import { acceptedDirectory, inRoot, manifestPath } from "../project.ts";
 import { findConflictLine, findEditedLine } from "./conflict-markers.ts";
 import { mergeManifests, RunConflictError } from "./merge-manifests.ts";
 
@@ -56,16 +58,42 @@ function mergeVersions(text: string, line: number): Manifest {
       throw createConflictError(line, "one of the merged versions is not a valid manifest");
     }
   };
+  const ancestor = base === undefined ? undefined : decode(base);
+  const [left, right] = [decode(ours), decode(theirs)];
   try {
-    const ancestor = base === undefined ? undefined : decode(base);
-    return mergeManifests(ancestor, decode(ours), decode(theirs));
+    return mergeManifests(ancestor, left, right);
   } catch (error) {
-    throw error instanceof RunConflictError ? createConflictError(line, error.message) : error;
+    if (!(error instanceof RunConflictError)) throw error;
+    throw createConflictError(line, error.message, formatRecordingAdvice(ancestor, left, right));
   }
 }
 
-function createConflictError(line: number, reason: string): CannotRunError {
+/** `accept` cannot measure a recorded run again, so its digests and its accepted files must come from one branch. */
+function formatRecordingAdvice(base: Manifest | undefined, ours: Manifest, theirs: Manifest) {
+  const ids = ours.runs
+    .map(({ id }) => id)
+    .filter((id) => {
+      const [before, left, right] = [base, ours, theirs].map(
+        (side) => side?.runs.find((run) => run.id === id)?.recorded?.seal?.sha256,
+      );
+      return left && right && new Set([before, left, right]).size === 3;
+    });
+  if (ids.length === 0) return undefined;
+  const results = ids.map((id) => quoteArgument(path.relative(".", inRoot(acceptedDirectory, id))));
+  return [
+    `Both branches recorded ${ids.join(", ")}, and only one recording can stay.`,
+    `  1. Resolve ${manifestPath} by hand. For ${ids.join(", ")}, keep the side of HEAD.`,
+    `  2. Take the results from the same side: git restore --source=HEAD --staged --worktree ${results.join(" ")}`,
+    `  3. Delete the conflicted outputs outside ${acceptedDirectory}/, then accept again.`,
+  ].join("\n");
+}
+
+function createConflictError(
+  line: number,
+  reason: string,
+  advice = "Resolve it by hand, keeping either side's digests, then accept again.",
+): CannotRunError {
   return new CannotRunError(
-    `${manifestPath}:${line}: the merge conflict cannot be resolved automatically: ${reason}. Resolve it by hand, keeping either side's digests, then accept again.`,
+    `${manifestPath}:${line}: the merge conflict cannot be resolved automatically: ${reason}. ${advice}`,
   );
 }

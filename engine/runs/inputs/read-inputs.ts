@@ -31,17 +31,11 @@ export function readInputs(
     (input) => isWithheld(input) && !input.from && !existsSync(path.join(directory, input.name)),
   );
   if (missing !== undefined && run.observed) {
-    const { network, historical } = run.recorded ?? {};
-    const flags = [
-      run.recorded && " --recorded",
-      network && " --network",
-      historical && " --historical",
-    ];
-    const conversion = run.recorded
-      ? ""
-      : ` To deploy without it, run this where the file is: receipts accept ${run.id} --as recorded.`;
+    const advice = run.recorded
+      ? "If it was renamed or is no longer read, add the run again."
+      : `To deploy without it, run this where the file is: receipts accept ${run.id} --as recorded. If it was renamed or is no longer read, repeat: receipts add ${run.id} -- COMMAND`;
     throw new MissingWithheldError(
-      `needs the withheld input ${missing.name}, which is missing. Provide the file.${conversion} If it was renamed or is no longer read, repeat: receipts add ${run.id}${flags.filter(Boolean).join("")} -- COMMAND`,
+      `needs the withheld input ${missing.name}, which is missing. Provide the file. ${advice}`,
     );
   }
   return new Map(

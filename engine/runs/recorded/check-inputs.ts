@@ -2,7 +2,6 @@ import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { isWithin } from "../../paths/globs.ts";
 import { getOutputPath } from "../../paths/outputs.ts";
-import { formatAcceptCommand } from "../../privacy/accept-command.ts";
 import { isSecret } from "../../privacy/credentials.ts";
 import { inRoot } from "../../project.ts";
 import { createFinding, findChangedInputs } from "../comparison/compare.ts";
@@ -24,6 +23,12 @@ type CheckedInputs = {
   /** The other entries that have appeared in a listed directory, or disappeared from it. */
   readonly listed: readonly ListingChange[];
 };
+
+const deletedProblem = "is missing, although the withheld";
+
+export function isAboutDeletedInput({ message }: RerunFinding): boolean {
+  return message.startsWith(deletedProblem);
+}
 
 /** Compares the inputs of a run with its digests. Withheld inputs and secrets may be absent. */
 export function checkInputs(run: Run, graph: RunGraph): CheckedInputs {
@@ -81,7 +86,7 @@ function describeAbsence(input: Input, run: Run, { runs }: RunGraph): string | u
     if (!isWithheld(input) || getKindOnDisk(name) !== undefined) return "is missing";
     const other = findPresentCompanion(name, run);
     if (other === undefined) return undefined;
-    return `is missing, although the withheld ${other} is present. If a deploy builds that file, put it in a directory that git ignores, or publish it where the data is: ${formatAcceptCommand(run.id, "--publish", other)}`;
+    return `${deletedProblem} ${other} is present. If a deploy builds ${other}, build it into a directory of its own that git ignores`;
   }
   const producer = runs.find(({ id }) => id === from);
   const output = producer?.products.find((it) => getOutputPath(producer, it) === name);

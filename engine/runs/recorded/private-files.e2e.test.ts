@@ -144,7 +144,7 @@ test.each([
   ["dist/app", "data/a.csv", /^recorded sum/],
   ["dist/app", "a.csv", /^recorded sum/],
   ["app", "data/a.csv", /^recorded sum/],
-  ["app", "a.csv", /^bad sum[\s\S]*accept sum --publish app/],
+  ["app", "a.csv", /^bad sum[\s\S]*If a deploy builds app, build it into a directory/],
   ["data/new/b.csv", "data/a.csv", /^bad sum/],
 ])("with the ignored %s present and %s absent, a rerun gives %s", async (kept, absent, report) => {
   newProject({ [kept]: "1\n", [absent]: "2\n", ".gitignore": "dist/\ndata/\n/app\n/a.csv\n" });

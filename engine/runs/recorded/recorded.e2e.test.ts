@@ -373,7 +373,7 @@ test("a recorded run fails if only some of its private inputs are absent, and th
   await acceptAll();
   remove("data/b.csv");
   expect(await rerunReport()).toMatch(/^bad sum[\s\S]*data\/b.csv is missing/);
-  await expect(acceptWith(["sum"], { record: true })).rejects.toThrow("add sum --recorded -- ");
+  await expect(acceptWith(["sum"], { record: true })).rejects.toThrow(/add sum .*--recorded -- /);
   await add();
   await acceptAll();
   expect(read("accepted/sum/stdout.txt")).toBe("2\n");

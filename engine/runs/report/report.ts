@@ -10,6 +10,7 @@ import { findToolChanges } from "../programs/tools.ts";
 import { isAboutListing } from "../recorded/listings.ts";
 import { isConfirmable } from "../recorded/upgrades.ts";
 import { formatCommand } from "./format-command.ts";
+import { isAboutAddingAgain } from "./move-advice.ts";
 
 const shortDigestLength = 12;
 /** A workflow shows ten annotations per step; the last one counts the rest. */
@@ -87,13 +88,7 @@ export function formatExplanation(comparison: RunComparison): string {
   const needsOtherFix = findings.some(
     (each) => each.part === "requires" || isAboutLineEndings(each) || isAboutUnwritableCopy(each),
   );
-  const isOutdated = findings.some(({ part }) => part === "material" || part === "process");
   if (run.recorded && (verdict === "bad" || verdict === "fail") && !needsOtherFix) {
-    if (!isOutdated) lines.push("  Restore the file. `accept` restores a copy outside accepted/.");
-    for (const { name, from } of run.materials) {
-      if (from && findings.some((each) => each.part === "material" && each.name === name))
-        lines.push(`  ${name} comes from ${from}. If that run has changed, accept it first.`);
-    }
     lines.push(...formatRecordingAdvice(comparison));
   } else if (verdict === "bad" && !needsOtherFix) {
     lines.push(`  To accept this change: npx --no -- receipts accept ${run.id}`);
@@ -102,11 +97,21 @@ export function formatExplanation(comparison: RunComparison): string {
 }
 
 function formatRecordingAdvice({ run, findings }: RunComparison): readonly string[] {
+  if (findings.some(isAboutAddingAgain)) return [];
+  const isOutdated = findings.some(({ part }) => part === "material" || part === "process");
+  const upstream = run.materials.filter(
+    ({ name, from }) => from && findings.some((it) => it.part === "material" && it.name === name),
+  );
   const others = findings.filter(
     (each) => !isAboutListing(each) && !(each.part === "material" && isConfirmable(run, each.name)),
   );
   const accept = `npx --no -- receipts accept ${run.id}`;
   return [
+    !isOutdated && "  Restore the file. `accept` restores a copy outside accepted/.",
+    !isOutdated && `  After a merge, take accepted/${run.id} from the same branch as its digests.`,
+    ...upstream.map(
+      ({ name, from }) => `  ${name} comes from ${from}. If that run has changed, accept it first.`,
+    ),
     others.some(({ part }) => part === "material") &&
       "  If it measures a program that you build, rebuild that first.",
     `  To record it again: ${accept} --record`,

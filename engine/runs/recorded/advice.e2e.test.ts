@@ -1,0 +1,96 @@
+import { execFileSync } from "node:child_process";
+import fs from "node:fs";
+import { expect, test } from "vitest";
+import { runReceipts } from "../../command-line.testing.ts";
+import { acceptWith, commit, git, newRepository } from "../../git/repository.testing.ts";
+import { inRoot, manifestPath, root } from "../../project.ts";
+import { added, read, rerunReport, runNamed, write } from "../discovery/project.testing.ts";
+
+const recorded = { recorded: true };
+const receipts = (...args: readonly string[]) => runReceipts(root, args);
+
+/** Lets a shell parse the command that ends a report, runs it with more flags, and accepts the result. */
+async function addAgain(report: string, ...flags: readonly string[]): Promise<void> {
+  const [, command = ""] = /top of the project: (.*)\n(?:Nothing was .*\n)?$/.exec(report) ?? [];
+  expect(command, report).not.toBe("");
+  const script = `npx() { shift 3; printf '%s\\0' "$PWD" "$@"; }; ${command}`;
+  const words = execFileSync("sh", ["-c", script], { cwd: root, encoding: "utf8" });
+  const [directory = "", ...args] = words.split("\0").slice(0, -1);
+  const { status, output } = await runReceipts(directory, args.toSpliced(2, 0, ...flags));
+  expect(status, output).toBe(0);
+  await acceptWith();
+  expect(await rerunReport()).toMatch(/^recorded /);
+}
+
+const reports = [["rerun"], ["accept", "job", "--record"]];
+
+test.for(reports)("after a move, %s ends with a repair that keeps every input", async (args) => {
+  newRepository({ "old/job.sh": "date +%N > t.txt", "old/source.c": "1" });
+  const command = ["--recorded", "--reads", "source.c", "--", "sh", "job.sh"];
+  await runReceipts(inRoot("old"), ["add", "job", ...command]);
+  await acceptWith();
+  commit();
+  git("mv", "old", "new");
+  const { output } = await receipts(...args);
+  expect(output).not.toMatch(/job --record\n|--exit/);
+  await addAgain(output);
+  write("new/source.c", "2");
+  expect(await rerunReport()).toMatch(/^bad job/);
+});
+
+test.for(reports)("after a private file is deleted, %s keeps the other private", async (args) => {
+  newRepository({ "data/june.csv": "1\n", "data/july.csv": "2\n" });
+  await added("job", "cat data/*.csv | wc -l", { ...recorded, withhold: ["data"] });
+  await acceptWith();
+  fs.rmSync(inRoot("data/june.csv"));
+  const { output } = await receipts(...args);
+  expect(output).not.toMatch(/--publish|job --record\n/);
+  await addAgain(output);
+  expect(runNamed("job").materials).toMatchObject([{ name: "data/july.csv", publish: "name" }]);
+});
+
+test("if --record names a flag of add, it gives the command that takes the flag", async () => {
+  newRepository({ "post/job.sh": "echo $A" });
+  const command = ["--recorded", "--env", "A=b c", "--", "sh", "job.sh"];
+  await runReceipts(inRoot("post"), ["add", "job", ...command]);
+  await acceptWith();
+  write("post/job.sh", "echo $A; exit 3");
+  const { output } = await receipts("accept", "job", "--record");
+  expect(output).toContain("--exit 3");
+  await addAgain(output, "--exit", "3");
+  expect(read("accepted/job/stdout.txt")).toBe("b c\n");
+});
+
+test.for([
+  ["keeps one recording", false],
+  ["records again if an input has changed", true],
+] as const)("the advice for two branches that recorded a run %s", async ([, isEdited]) => {
+  newRepository({ "job.sh": "date +%N > t.txt" });
+  await added("job", ["sh", "job.sh"], recorded);
+  await acceptWith();
+  commit();
+  git("branch", "other");
+  const record = async () => {
+    await receipts("accept", "job", "--record");
+    commit();
+    return read("t.txt");
+  };
+  const theirs = await record();
+  git("checkout", "other");
+  const ours = await record();
+  expect(() => git("merge", "-")).toThrow();
+  if (isEdited) write("job.sh", "date +1%N > t.txt");
+  fs.rmSync(inRoot("t.txt"));
+  const { output } = await receipts("accept");
+  const [, restore = ""] = /: git (restore .*)/.exec(output) ?? [];
+  expect(restore, output).not.toBe("");
+  const conflict = /^<{7}.*\n([\s\S]*?)(?:^\|{7}[\s\S]*?)?^={7}\n[\s\S]*?^>{7}.*\n/gm;
+  write(manifestPath, read(manifestPath).replace(conflict, "$1"));
+  git(...restore.split(" "));
+  const accepted = await receipts("accept");
+  expect(accepted.status, accepted.output).toBe(isEdited ? 1 : 0);
+  const [, again] = /again: npx --no -- receipts (.*)/.exec(accepted.output) ?? [];
+  if (again) expect(await receipts(...again.split(" "))).toMatchObject({ status: 0 });
+  expect(await rerunReport()).toMatch(/^recorded job/);
+  expect([theirs, ours].indexOf(read("t.txt"))).toBe(isEdited ? -1 : 1);
+});

@@ -1,0 +1,87 @@
+import path from "node:path";
+import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
+import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
+import { everyFile, isCovered } from "../../paths/globs.ts";
+import { getOutputPath } from "../../paths/outputs.ts";
+import { isInHome } from "../inputs/dependencies.ts";
+import type { DirectoryMove } from "../inputs/moved-directory.ts";
+import { getKindOnDisk } from "../inputs/project-view.ts";
+
+/** Returns the advice to add a run again: after a move, or in place and without the inputs that are gone. */
+export function formatAddAgain(run: Run, move?: DirectoryMove): string {
+  const renamed = move ?? { from: run.directory, to: run.directory };
+  const materials = run.materials.filter(({ name }) => move || getKindOnDisk(name));
+  const directory = renamePath(run.directory, renamed);
+  const add = formatAddCommand({ ...run, materials }, renamed);
+  const command = directory === "." ? add : `(cd ${quoteArgument(directory)} && ${add})`;
+  return `add it again from the top of the project: ${command}`;
+}
+
+/** Returns the `add` command that restates a run's settings. `add` itself keeps the title and the pages. */
+export function formatAddCommand(run: Run, move: DirectoryMove): string {
+  const directory = renamePath(run.directory, move);
+  const locate = (name: string) => path.posix.relative(directory, renamePath(name, move)) || ".";
+  const { environment = [], globs = [], dependencies = [], temporary = [], recorded } = run;
+  const files = [
+    ...run.materials.filter(({ from }) => from === undefined),
+    ...run.products.map((output) => ({ ...output, name: getOutputPath(run, output) })),
+  ];
+  const values = {
+    exit: run.exitCode === 0 ? [] : [String(run.exitCode)],
+    reads: [...globs.filter((glob) => glob !== everyFile), ...listNamedInputs(run)].map(locate),
+    withhold: files.filter(isWithheld).map(({ name }) => locate(name)),
+    publish: files.filter(({ publish }) => publish === "content").map(({ name }) => locate(name)),
+    temporary: temporary.map(locate),
+    dependency: dependencies.map((name) => (isInHome(name) ? name : locate(name))),
+    needs: (run.tools ?? []).map(({ name }) => name).filter((name) => name !== run.command[0]),
+    env: environment
+      .filter(({ value }) => value !== undefined)
+      .map(({ name, inherit, value }) => (inherit ? name : `${name}=${value}`)),
+    "secret-env": environment.filter(({ value }) => value === undefined).map(({ name }) => name),
+    normalize: run.normalize ?? [],
+    tolerance: run.tolerance === undefined ? [] : [run.tolerance],
+    timeout: run.timeout === undefined ? [] : [String(run.timeout)],
+  };
+  const switches = {
+    stderr: run.byproducts.some(({ name }) => name === "stderr"),
+    recorded,
+    network: recorded?.network,
+    historical: recorded?.historical,
+  };
+  const words = [
+    run.id,
+    ...Object.entries(values).flatMap(([flag, list]) => list.map((value) => `--${flag}=${value}`)),
+    ...Object.entries(switches).flatMap(([flag, isSet]) => (isSet ? [`--${flag}`] : [])),
+    "--",
+    ...run.command.map((word) =>
+      directory === run.directory ? renameInWord(word, run, move) : word,
+    ),
+  ];
+  return `npx --no -- receipts add ${words.map(quoteArgument).join(" ")}`;
+}
+
+/** No trace would find the source of a compiled program again, and the manifest does not say which inputs `--reads` named. */
+function listNamedInputs(run: Run): readonly string[] {
+  const { recorded, materials, globs = [], unread = [] } = run;
+  if (!recorded || globs.includes(everyFile)) return [];
+  return materials
+    .filter(({ from, publish }) => !from && !publish)
+    .map(({ name }) => name)
+    .filter((name) => !isCovered(name, globs) && !unread.includes(name));
+}
+
+function renamePath(name: string, { from, to }: DirectoryMove): string {
+  return `${name}/`.startsWith(`${from}/`) ? to + name.slice(from.length) : name;
+}
+
+/** Renames the directory wherever an argument names it, as in `--data=posts/draft/rows.csv` or in a shell script. */
+function renameInWord(word: string, { directory }: Run, move: DirectoryMove): string {
+  const [from, to] = [
+    path.posix.relative(directory, move.from),
+    path.posix.relative(directory, move.to),
+  ];
+  if (from === "") return word;
+  const escaped = from.replaceAll(/[$()*+.?[\\\]^{|}]/g, "\\$&");
+  const pattern = new RegExp(`(?<=(?:^|[\\s"'=<>])(?:\\./)?)${escaped}(?=$|[/\\s"';])`, "g");
+  return word.replaceAll(pattern, () => to);
+}
