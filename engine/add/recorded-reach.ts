@@ -21,8 +21,9 @@ const shownNamesMax = 5;
 /** The directories of the system and its packages. */
 const systemPath = /^\/(?:s?bin|etc|gnu|lib\w*|nix|opt|snap|usr|var\/(?:cache|lib))(?:\/|$)/;
 
-/** Node and Java keep these in the temporary directory, whatever the program does. */
-const runtimeCache = /\/(?:node-compile-cache|hsperfdata_[^/]+)(?:\/|$)/;
+/** Node, Java and npm keep these, whatever the program does. `npx` creates those of npm even in an empty home directory. */
+const runtimeCache =
+  /\/(?:node-compile-cache|hsperfdata_[^/]+|\.npm\/(?:_logs|_update-notifier-last-checked))(?:\/|$)/;
 
 /** Throws `CannotRecordError` if the command read something that cannot be an input. */
 export function checkReach(run: Run, observation: Observation): void {

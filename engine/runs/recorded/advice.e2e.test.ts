@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import fs from "node:fs";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { runReceipts } from "../../command-line.testing.ts";
 import { acceptWith, commit, git, newRepository } from "../../git/repository.testing.ts";
 import { inRoot, manifestPath, root } from "../../project.ts";
@@ -93,4 +93,29 @@ test.for([
   if (again) expect(await receipts(...again.split(" "))).toMatchObject({ status: 0 });
   expect(await rerunReport()).toMatch(/^recorded job/);
   expect([theirs, ours].indexOf(read("t.txt"))).toBe(isEdited ? -1 : 1);
+});
+
+test("accept names the listed entries that a clone would lack, and its advice works", async () => {
+  newRepository({ "b/job.sh": "ls b | wc -l", "b/notes/a.md": "" });
+  write("b/scratch.txt", "");
+  await added("job", ["sh", "b/job.sh"], recorded);
+  const warning = "git does not track: b/scratch.txt. Commit";
+  expect(await acceptWith()).toContain(warning);
+  const { output } = await receipts("accept", "job", "--as", "recorded");
+  expect(output).toContain(warning);
+  fs.rmSync(inRoot("b/scratch.txt"));
+  const [, advice = ""] = /then run: npx --no -- receipts (.*)/.exec(output) ?? [];
+  expect((await receipts(...advice.split(" "))).output).not.toContain("does not track");
+  expect(await rerunReport()).toMatch(/^recorded job/);
+});
+
+test("an npm script can be recorded with an empty home directory in which npx has run", async () => {
+  const scripts = { bench: "date +%N" };
+  newRepository({ "package.json": JSON.stringify({ scripts }), ".npmrc": "update-notifier=false" });
+  vi.stubEnv("HOME", fs.mkdtempSync(inRoot("../home-")));
+  for (const name of Object.keys(process.env)) if (/^npm_/i.test(name)) vi.stubEnv(name, undefined);
+  execFileSync("npx", ["--no", "--call", "true"], { cwd: root });
+  await added("job", ["npm", "run", "--silent", "bench"], recorded);
+  await acceptWith();
+  expect(await rerunReport()).toMatch(/^recorded job/);
 });

@@ -63,6 +63,16 @@ export function findListingChanges(run: Run, view: ProjectView): readonly Listin
   });
 }
 
+/** Returns the listed entries that are present here, and that a clone must have too. No run writes them. */
+export function listRequiredEntries(run: Run, view: ProjectView): readonly string[] {
+  return (run.recorded?.listings ?? []).flatMap(({ directory, entries }) => {
+    const required = new Set(entries);
+    return view
+      .listEntries(directory)
+      .filter((name) => required.has(hashName(name, view)) && view.getProducers(name).length === 0);
+  });
+}
+
 export function isAboutListing({ message }: RerunFinding): boolean {
   return Object.values(messages).includes(message);
 }
