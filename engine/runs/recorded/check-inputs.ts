@@ -31,7 +31,8 @@ export function isAboutDeletedInput({ message }: RerunFinding): boolean {
 }
 
 /** Compares the inputs of a run with its digests. Withheld inputs and secrets may be absent. */
-export function checkInputs(run: Run, graph: RunGraph): CheckedInputs {
+export function checkInputs(entry: Run, graph: RunGraph): CheckedInputs {
+  const run = withSharedWithholding(entry, graph.runs);
   const current = withCurrentInputs(run, graph.getView(run), graph.runs);
   const contents = new Map<string, InputContent>();
   const absent = new Set<string>();
@@ -71,6 +72,16 @@ export function checkInputs(run: Run, graph: RunGraph): CheckedInputs {
     ({ finding }) => !changes.some(({ name }) => name === finding.name),
   );
   return { materials: new Map(unchanged), changes, listed };
+}
+
+/** The setting that withholds a file applies to all runs, but only one of them may have it. */
+function withSharedWithholding(run: Run, runs: readonly Run[]): Run {
+  const withheld = new Set(
+    runs.flatMap(({ materials }) => materials.filter(isWithheld).map(({ name }) => name)),
+  );
+  const mark = (input: Input): Input =>
+    !input.from && withheld.has(input.name) ? { ...input, publish: "name" } : input;
+  return { ...run, materials: run.materials.map(mark) };
 }
 
 /** Returns the recorded run whose withheld output an input is. A deploy does not have such an input. */

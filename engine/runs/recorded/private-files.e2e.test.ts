@@ -176,3 +176,13 @@ test.each([
   });
   expect(await exit).toEqual([0, null]);
 });
+
+test("a deploy may lack a private input that two recorded runs share", async () => {
+  newProject({ "data/a.csv": "1\n", ".gitignore": "data/\n" });
+  git("init", "-q");
+  await added("lines", "cat data/*.csv | wc -l", recorded);
+  await added("bytes", "cat data/*.csv | wc -c", recorded);
+  await acceptAll();
+  fs.rmSync(inRoot("data"), { recursive: true });
+  expect(await rerunReport()).toMatch(/^recorded lines\nrecorded bytes\n/);
+});
