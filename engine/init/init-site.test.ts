@@ -46,7 +46,7 @@ test("plain init mentions --site, which then adds the starter site, and changes 
   const files = readAllFiles();
   expect(files).toMatchObject({
     "README.md": "Mine",
-    ".gitignore": "secret.csv\n.receipts/\ndist/\nnode_modules/\n.astro/\n",
+    ".gitignore": "secret.csv\n.receipts/\ndist/\nnode_modules/\n.astro/\n.venv/\n__pycache__/\n",
   });
   expect(await initSite()).not.toMatch(/created|updated|Add /);
   expect(readAllFiles()).toEqual(files);

@@ -123,6 +123,42 @@ test("the starter's home page and feed list a new post first, and a draft is not
   expect(globSync("*", { cwd: `${starter}/dist/posts` }).sort()).toEqual(["primes", "second"]);
 });
 
+test.for(["md", "mdx"])(
+  "a build has no trace of a .%s draft's picture, even if an earlier build had the post",
+  async (extension) => {
+    const directory = path.join(starter, "src/posts/plan");
+    mkdirSync(directory);
+    onTestFinished(() => rmSync(directory, { recursive: true }));
+    const picture = '<svg xmlns="http://www.w3.org/2000/svg" width="7" height="7"/>';
+    writeFileSync(path.join(directory, "unreleased.svg"), picture);
+    for (const draft of [false, true]) {
+      const post = `---\ntitle: Plan\ndate: 2026-01-01\ndraft: ${draft}\n---\n\n![A plan](./unreleased.svg)`;
+      writeFileSync(path.join(directory, `index.${extension}`), post);
+      await runScript(starter, "npm run build");
+      const traces = await runScript(starter, "find dist; cat dist/receipts/execution.json");
+      expect(traces.includes("unreleased")).toBe(!draft);
+    }
+  },
+);
+
+test("the starter's development server shows a draft", async () => {
+  const url = await startPreview("npm run dev");
+  expect(await (await fetch(`${url}posts/next-post/`)).text()).toContain("Your next post");
+});
+
+test.for([
+  ['There are <Figure run="primes/count" at="/total" /> primes.', "Figure"],
+  ['<Table run="primes/count" columns={["a", "b"]} />', "Table"],
+  ['`<Figure />`\n\n```mdx\n<Table run="a" />\n```\n\n<figure id="a">A</figure>', undefined],
+] as const)("a .md post with %j fails the build for the component %s", async ([body, name]) => {
+  const file = path.join(starter, "src/posts/plain.md");
+  writeFileSync(file, `---\ntitle: Plain\ndate: 2026-01-01\n---\n\n${body}\n`);
+  onTestFinished(() => rmSync(file));
+  const build = runScript(starter, "npm run build");
+  if (name === undefined) await build;
+  else await expect(build).rejects.toThrow(new RegExp(`<${name}> .* to src/posts/plain\\.mdx`));
+});
+
 test("the deployed starter equals a rebuild elsewhere, which exposes forgeries with matching digests", async () => {
   const host = await startHost();
   const addAssets = `mkdir -p public; echo 'let total = 5;' > public/total.js; echo '<svg width="5"/>' > public/bar.svg

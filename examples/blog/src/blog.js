@@ -17,8 +17,17 @@ export function getPagePath(page) {
 
 /** Lists the posts, newest first. Only `npm run dev` includes drafts. */
 export async function listPosts() {
-  const posts = await getCollection("posts", ({ data }) => import.meta.env.DEV || !data.draft);
+  const posts = await getCollection("posts");
   return posts.sort((a, b) => b.data.date - a.data.date || (a.id < b.id ? -1 : 1));
+}
+
+/** Throws if a `.md` post uses a component, which a browser would take for an unknown tag and not show. */
+export function checkComponents({ filePath, rendered }, names) {
+  const prose = rendered?.html.replace(/<code\b.*?<\/code>|<!--.*?-->/gs, "") ?? "";
+  // Markdown escapes a tag that is not valid HTML, such as one with a list in braces.
+  const [, name] = new RegExp(`(?:<|&lt;)(${names.join("|")})[\\s/]`).exec(prose) ?? [];
+  if (name === undefined) return;
+  throw new Error(`${filePath}: <${name}> works only in MDX. Rename the file to ${filePath}x.`);
 }
 
 export function getPostPath({ id }) {
