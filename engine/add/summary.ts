@@ -12,6 +12,7 @@ import { formatVariableWarnings } from "../privacy/secret-values.ts";
 import { manifestPath, root } from "../project.ts";
 import { formatCacheWarnings } from "../runs/inputs/committed-caches.ts";
 import type { Proposal } from "./propose-run.ts";
+import { formatWorkflowWarnings } from "./workflow-virtualenvs.ts";
 
 const shownNamesMax = 20;
 
@@ -56,6 +57,7 @@ export function formatRunSummary(
     ...formatVariableWarnings(run, proposal.execution, runs),
     ...formatCacheWarnings([run]),
     ...formatUnlistedLibraries(proposal),
+    ...formatWorkflowWarnings(run),
     ...formatProcessNotes(proposal),
     ...formatBuildHint(proposal),
   ];

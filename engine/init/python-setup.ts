@@ -2,6 +2,7 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
 import { inRoot, root } from "../project.ts";
+import { isVirtualenv } from "../runs/inputs/dependencies.ts";
 import type { SiteProject } from "./site-project.ts";
 
 /** The Python that the workflows provide. Paths are relative to the site's directory. */
@@ -10,6 +11,13 @@ export type PythonSetup = {
   readonly virtualenvs: readonly string[];
   /** The files to install from. A missing one may be added later. */
   readonly requirements: readonly string[];
+};
+
+/** The setup of a project that does not use Python yet. Its empty version leaves the choice to each run of a workflow. */
+export const laterPythonSetup: PythonSetup = {
+  version: "",
+  virtualenvs: [".venv"],
+  requirements: ["requirements.txt"],
 };
 
 /** Returns undefined if the project does not use Python. */
@@ -58,10 +66,6 @@ export function listPythonCommands({ virtualenvs, requirements }: PythonSetup): 
 
 function isFile(file: string): boolean {
   return existsSync(file) && statSync(file).isFile();
-}
-
-function isVirtualenv(directory: string): boolean {
-  return isFile(path.join(directory, "pyvenv.cfg"));
 }
 
 /** `venv` writes `version`, and uv and virtualenv write `version_info`. */

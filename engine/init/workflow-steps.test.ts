@@ -3,17 +3,17 @@ import fs from "node:fs";
 import { expect, test } from "vitest";
 import { runReceipts } from "../command-line.testing.ts";
 import { root } from "../project.ts";
-import { newProject, read } from "../runs/discovery/project.testing.ts";
+import { addOutput, newProject, read, write } from "../runs/discovery/project.testing.ts";
 
 const workflows = ["pages", "check"].map((name) => `.github/workflows/receipts-${name}.yml`);
 
 /** Runs the script of a named step, which both workflows must have. */
 function runStep(name: string) {
-  const step = new RegExp(`name: ${name}.*\\n +run: \\|\\n((?: {10}.*\\n)+)`);
+  const step = new RegExp(`name: ${name}.*\\n(?: +if: .*\\n)? +run: \\|\\n((?: {10}.*\\n)+)`);
   const [pages, check] = workflows.map((file) => step.exec(read(file))?.[1]);
   expect(pages).toBeDefined();
   expect(check).toBe(pages);
-  const env = { ...process.env, GITHUB_PATH: "path.txt" };
+  const env = { ...process.env, GITHUB_PATH: "path.txt", GITHUB_OUTPUT: "output.txt" };
   return spawnSync("bash", ["-ec", pages ?? ""], { env, encoding: "utf8" });
 }
 
@@ -36,13 +36,58 @@ test.for([
   });
 });
 
-test("the workflows fetch Git LFS files, and create the project's virtualenv with its Python", async () => {
+test("the workflows fetch Git LFS files and submodules, and create the project's virtualenv with its Python", async () => {
   newProject({ "my env/pyvenv.cfg": "version_info = 3.12.4\n" });
   const { output } = await runReceipts(root, ["init", "--site"]);
   expect(output).toContain("create my env from requirements.txt, which is missing");
-  for (const file of workflows) expect(read(file)).toMatch(/lfs: true.*python-version: "3\.12"/s);
+  for (const file of workflows) expect(read(file)).toContain("lfs: true, submodules: recursive");
+  runStep("Find the Python");
+  expect(read("output.txt")).toBe("version=3.12\n");
   fs.rmSync("my env", { recursive: true });
   expect(runStep("Install the Python")).toMatchObject({ status: 0 });
   expect(read("path.txt")).toBe(`${fs.realpathSync("my env/bin")}\n`);
   expect(fs.existsSync("my env/bin/python")).toBe(true);
+});
+
+const pythonRun = (version: string) => ({ tools: [{ name: "python", version }] });
+
+test.for([
+  ["no Python", [{ tools: [{ name: "awk", version: "5.2" }] }], false, ""],
+  ["a Python run", [{}, pythonRun("3.11")], false, "3.11"],
+  ["a Python of any version", [pythonRun("any")], false, "3"],
+  ["a recorded Python run", [{ ...pythonRun("3.11"), recorded: {} }], false, ""],
+  ["a requirements file", [], true, "3"],
+] as const)(
+  "workflows that were written before a project had %s choose its Python",
+  async ([, runs, hasRequirements, version]) => {
+    newProject({ "a.md": "" });
+    await runReceipts(root, ["init", "--site"]);
+    write("deploy-manifest.json", JSON.stringify({ runs }));
+    if (hasRequirements) write("requirements.txt", "");
+    expect(runStep("Find the Python")).toMatchObject({ status: 0 });
+    expect(read("output.txt")).toBe(`version=${version}\n`);
+  },
+);
+
+test("workflows that were written before a project used Python install its requirements into .venv", async () => {
+  newProject({ "a.md": "" });
+  await runReceipts(root, ["init", "--site"]);
+  write("requirements.txt", "--no-index\nmissing-library\n");
+  expect(runStep("Install the Python").stderr).toContain("found for missing-library");
+  expect(fs.existsSync(".venv/bin/pip")).toBe(true);
+});
+
+test.for([
+  [".venv", false],
+  ["my env", true],
+] as const)("add warns that the workflows do not create %s: %s", async ([name, warns]) => {
+  newProject({ "a.md": "" });
+  await runReceipts(root, ["init", "--site"]);
+  spawnSync("python3", ["-m", "venv", "--without-pip", name]);
+  const add = (id: string) =>
+    addOutput(id, [`${name}/bin/python`, "-c", "print(1)"], { dependency: [name] });
+  expect((await add("one")).includes(`not create ${name}`)).toBe(warns);
+  for (const file of workflows) fs.rmSync(file);
+  await runReceipts(root, ["init", "--site"]);
+  expect(await add("two")).not.toContain("not create");
 });

@@ -1,5 +1,8 @@
+import { existsSync } from "node:fs";
 import path from "node:path";
-import { findPythonSetup, listPythonCommands } from "./python-setup.ts";
+import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
+import { inRoot, manifestPath } from "../project.ts";
+import { findPythonSetup, laterPythonSetup, listPythonCommands } from "./python-setup.ts";
 import { endsWithAstroBuild, type SiteProject } from "./site-project.ts";
 
 /** A test keeps these pins equal to those of this repository's own workflows. */
@@ -30,7 +33,7 @@ const packageSteps = `
 
 const installSteps = `
       - uses: ${actions.checkout}
-        with: { fetch-depth: 2, lfs: true, persist-credentials: false }
+        with: { fetch-depth: 2, lfs: true, submodules: recursive, persist-credentials: false }
       - uses: ${actions.setupNode}
         with: { node-version: 24, package-manager-cache: false }${packageSteps}`;
 
@@ -151,14 +154,31 @@ function renderDefaults({ repository, directory }: SiteProject): string {
   return `\ndefaults:\n  run: { working-directory: ${quoted} }`;
 }
 
+/** The steps read the project when they run, because its first Python run usually comes after `init --site`. */
 function renderToolSteps(project: SiteProject): string {
-  const comment = "\n      # Install any other tools and libraries of your runs here.";
-  const python = findPythonSetup(project);
-  if (python === undefined) return comment;
+  const python = findPythonSetup(project) ?? laterPythonSetup;
   return `
-      - uses: ${actions.setupPython}
-        with: { python-version: "${python.version}" }
-      - name: Install the Python libraries
+      - id: python
+        name: Find the Python version, if the project uses Python
         run: |
-          ${listPythonCommands(python).join("\n          ")}${comment}`;
+          node -e 'const [manifest, known] = process.argv.slice(1);
+            const tools = require(path.resolve(manifest)).runs.flatMap((run) => run.recorded ? [] : run.tools ?? []);
+            const python = tools.find(({ name }) => /^python3?$/.test(name));
+            const fallback = known || (python || fs.existsSync("requirements.txt") ? "3" : "");
+            console.log("version=" + (/^[0-9.]+$/.test(python?.version) ? python.version : fallback));
+          ' ${quoteArgument(locateManifest(project))} "${python.version}" >> "$GITHUB_OUTPUT"
+      - uses: ${actions.setupPython}
+        if: steps.python.outputs.version != ''
+        with: { python-version: "\${{ steps.python.outputs.version }}" }
+      - name: Install the Python libraries
+        if: steps.python.outputs.version != ''
+        run: |
+          ${listPythonCommands(python).join("\n          ")}
+      # Install any other tools and libraries of your runs here.`;
+}
+
+/** Returns the manifest's path from the site's directory, where it is created if the project has none. */
+function locateManifest({ directory, entries }: SiteProject): string {
+  const isAbove = !entries.includes(manifestPath) && existsSync(inRoot(manifestPath));
+  return isAbove ? path.relative(directory, inRoot(manifestPath)) : manifestPath;
 }

@@ -71,7 +71,9 @@ export async function runWorkflow(repository: string, file: string, host: Host):
     const temporary = mkdtempSync(path.join(host.scratch, `${name}-`));
     const directory = path.join(temporary, "clone", defaults?.run["working-directory"] ?? ".");
     values.set("runner.temp", temporary);
-    for (const step of job.steps.filter((each) => shouldRun(each.if, true, context))) {
+    let { PATH } = userEnvironment;
+    for (const step of job.steps) {
+      if (!shouldRun(step.if, true, context)) continue;
       if (step.run === undefined) {
         const inputs = interpolateValues(step.with, context);
         await runScript(temporary, getStandIn(step), {
@@ -81,9 +83,10 @@ export async function runWorkflow(repository: string, file: string, host: Host):
         });
         continue;
       }
-      const env = { ...job.env, ...interpolateValues(step.env, context) };
+      const env = { PATH, ...job.env, ...interpolateValues(step.env, context) };
       const { stdout, outputs } = await runShellStep(step, directory, temporary, env);
       log += stdout;
+      PATH = readFileSync(`${temporary}/path`, "utf8").replaceAll("\n", ":") + PATH;
       for (const [, key, value = ""] of outputs)
         values.set(`steps.${step.id}.outputs.${key}`, value);
     }
@@ -101,6 +104,7 @@ async function runShellStep(
 ) {
   const files = {
     GITHUB_OUTPUT: `${temporary}/output`,
+    GITHUB_PATH: `${temporary}/path`,
     GITHUB_STEP_SUMMARY: `${temporary}/summary`,
   };
   for (const file of Object.values(files)) writeFileSync(file, "");

@@ -25,6 +25,11 @@ export function isDependencyDirectory(name: string): boolean {
   return markers.some((marker) => existsSync(inRoot(name, marker)));
 }
 
+/** Returns whether a directory, by its absolute path or its name in the project, is a virtualenv. */
+export function isVirtualenv(directory: string): boolean {
+  return existsSync(path.resolve(inRoot(), directory, "pyvenv.cfg"));
+}
+
 /** Returns the dependency directory of the project that is or contains a path. */
 export function findEnclosingDependency(name: string): string | undefined {
   return [...listParents(name), name].find(isDependencyDirectory);
