@@ -198,6 +198,23 @@ test("the starter's pull request check passes in a fresh clone", async () => {
   );
 });
 
+test("a Python run that is added after init --site deploys from a fresh clone, and its page names the requirements", async () => {
+  const site = path.join(scratch, "later");
+  const addRun = `git clone --quiet starter later; cd later; npm ci
+touch requirements.txt
+python3 -m venv --without-pip .venv; . .venv/bin/activate
+npx --no -- receipts add isolated -- python -c 'import sys; print(sys.prefix != sys.base_prefix)'
+npx --no -- receipts accept
+${commit}`;
+  await runScript(starter, `git init --quiet; ${commit}`);
+  await runScript(scratch, addRun);
+  expect(await runScript(site, "git ls-files")).not.toContain(".venv");
+  const host = await startHost();
+  expect(await runWorkflow(site, "receipts-pages.yml", host)).toMatch(/^clean: .* you trust$/m);
+  const page = await fetch(new URL("receipts/runs/isolated/", host.url));
+  expect(await page.text()).toContain("listed in requirements.txt");
+});
+
 test("another generator's site in a subdirectory deploys, and its workflows fail on an old live site or a changed result", async () => {
   const host = await startHost();
   expect(await runWorkflow(existing, "receipts-pages.yml", host)).toMatch(/^clean: .* you trust$/m);

@@ -79,6 +79,7 @@ export const englishMessages = {
   withheld: "withheld: not published",
   fromRun: "output of {run}",
   libraries: "Libraries, which are not published: {names}",
+  requirements: "The Python libraries to install are listed in {name}, in the site’s repository.",
   variables: "Environment: {names}",
   inexact: "not compared byte for byte",
   normalized: "Text that matches {patterns} was replaced in the outputs before they were compared.",

@@ -78,6 +78,8 @@ export const japaneseMessages: Messages = {
   withheld: "非公開",
   fromRun: "{run} の出力",
   libraries: "公開していないライブラリ: {names}",
+  requirements:
+    "インストールするPythonライブラリは、サイトのリポジトリの{name}に記載されています。",
   variables: "環境変数: {names}",
   inexact: "バイト単位の比較ではありません",
   normalized: "出力のうち {patterns} に一致する部分は、比較の前に置き換えています。",

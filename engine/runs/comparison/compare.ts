@@ -15,6 +15,7 @@ import { getComparableBytes, getContentDigest, type InputContent } from "../inpu
 import { findManifestLine } from "../manifest/manifest-file.ts";
 import { getRunOptions } from "../manifest/run-options.ts";
 import { describeSoftwareChange } from "../png.ts";
+import { describeInactiveVirtualenvs } from "../programs/virtualenvs.ts";
 import { formatDifferingLines, isEquivalent, variationAdvice } from "../variation.ts";
 import { getAcceptedPath, readAccepted, readAcceptedFiles } from "./accepted-files.ts";
 import { describeChangedLines } from "./diff-message.ts";
@@ -51,7 +52,8 @@ export function compareExecution(
   if (failures.length > 0) {
     // A script often fails because git converted its line endings.
     const converted = findChangedInputs(run, execution.materials).filter(isAboutLineEndings);
-    return { ...ran, verdict: "fail", findings: [...failures, ...converted] };
+    const findings = [...failures, ...converted, ...findInactiveVirtualenvs(run)];
+    return { ...ran, verdict: "fail", findings };
   }
   if (isUnaccepted(run)) {
     const message = `has no accepted result yet. Review ${path.posix.join(artifactsDirectory, run.id)}/, then run \`npx --no -- receipts accept ${run.id}\``;
@@ -64,6 +66,10 @@ export function compareExecution(
   }));
   const findings = locate([...inputs, ...outputs], run, manifestText);
   return { ...ran, verdict: findings.length === 0 ? "good" : "bad", findings };
+}
+
+function findInactiveVirtualenvs(run: Run): readonly RerunFinding[] {
+  return describeInactiveVirtualenvs(run).map((text) => createFinding("process", run.id, text));
 }
 
 /** Returns whether a verdict lets the accepted result be published. Only `good` means that it was reproduced. */
@@ -123,16 +129,19 @@ export function compareUnavailable(
   { materials, accepted, reason }: UnavailableRun,
   manifestText: string,
 ): RunComparison {
-  const requirementFinding = createFinding("requires", run.requires.join(", "), reason);
+  const missing = [
+    createFinding("requires", run.requires.join(", "), reason),
+    ...findInactiveVirtualenvs(run),
+  ];
   if (accepted === undefined) {
     const message = "has no accepted result to show instead";
     const converted = findChangedInputs(run, materials).filter(isAboutLineEndings);
-    const findings = [requirementFinding, createFinding("process", run.id, message), ...converted];
+    const findings = [...missing, createFinding("process", run.id, message), ...converted];
     return { run, verdict: "unknown", findings };
   }
   const findings = locate(findChangedInputs(run, materials), run, manifestText);
   const verdict = findings.length === 0 ? "unavailable" : "bad";
-  return { run, verdict, findings: [requirementFinding, ...findings] };
+  return { run, verdict, findings: [...missing, ...findings] };
 }
 
 /** The current inputs and the accepted outputs of a run that was not executed. */
