@@ -110,7 +110,8 @@ async function fillPage(page: string, format: PageFormat, rerun: Results, write:
   // The place of a label depends on whether its marker holds a block, so figures come first.
   const recorded = mapRecordedSources(rerun.after.runs);
   const labelled = updateRecordedLabels(write ? filled.text : page, recorded, format);
-  return { ...labelled, stale: [...filled.stale, ...labelled.stale], errors: [] };
+  const warnings = [...(filled.warnings ?? []), ...labelled.warnings];
+  return { ...labelled, stale: [...filled.stale, ...labelled.stale], errors: [], warnings };
 }
 
 /** Returns the line and the problem if a file with markers is not UTF-8. */

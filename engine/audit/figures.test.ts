@@ -205,3 +205,33 @@ test("a formatted number passes without the locale data of its language, and fai
   });
   fc.assert(property, { numRuns: 1000 });
 });
+
+// biome-ignore format: one case per line
+test.for([
+  ["0.00004", { useGrouping: true }, "0.00004"],
+  ["12345678901234567890123.45678", {}, "12,345,678,901,234,567,890,123.45678"],
+  ["4e-25", { style: "unit", unit: "meter" }, "0.0000000000000000000000004 m"],
+  ["-0.001", { maximumFractionDigits: 2 }, "0"],
+  ["-0.001", { style: "currency", currency: "USD" }, "$0.00"],
+  ["-0.006", { maximumFractionDigits: 2 }, "-0.01"],
+  ["0.12345", { style: "percent" }, "12%"],
+  ["1234", { notation: "compact" }, "1.2K"],
+] as const)("%s in the format %j is shown as %s, which the audit accepts", ([value, format, text]) => {
+  const html = renderFigure({ value, format });
+  expect(html).toContain(`>${text}</a>`);
+  expect(check(html, { "a.json": `{"total": ${value}}` })).toEqual(["same"]);
+  const table = { run: "a/b", output: "a.csv", headers: ["a"], rowCount: 1, language: "en" };
+  expect(markTable({ ...table, rows: [[value]], formats: [format] }).rows).toEqual([[text]]);
+});
+
+test.for([
+  ["0.00004", "0", ["#", "#", 0]],
+  ["-0.00004", "-0", ["-#", "-#", 0]],
+  ["0.00004", "0", null],
+] as const)("the audit accepts %s as %s with a mark of release 0.6.0", ([value, text, layout]) => {
+  const rounding = { minimumFractionDigits: 0, maximumFractionDigits: 3 };
+  const format = { language: "en", options: { useGrouping: true }, rounding, layouts: [layout] };
+  const mark = { kind: "value", run: "a/b", output: "a.json", pointer: "/total", format };
+  const html = `<a ${toHtml({ [markAttribute]: JSON.stringify(mark) })}>${text}</a>`;
+  expect(check(html, { "a.json": `{"total": ${value}}` })).toEqual(["same"]);
+});

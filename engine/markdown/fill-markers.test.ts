@@ -9,7 +9,7 @@ const files: Readonly<Record<string, string | Buffer>> = {
   "text.json": '["<img src=x> [click](there)", "p < 0.05, snake_case & more", "a|b\\n# c"]',
   "broken.json": '{\n"a": 1.}',
   "table.csv": "city,share\nKyoto,80\nNara,19\n",
-  "my table.csv": "\ncity;total people\nKyoto;5;extra\n",
+  "my table.csv": "\ncity;total people\nKyoto;5;\n",
   "padded.csv": "city, n\n  \nNara,7\n",
   "twice.csv": "n,n\n1,2\n",
   "quote.csv": 'a\n"1\n',
@@ -63,10 +63,7 @@ test.for([
   ["progress.txt /0", "100%"],
   ["progress.txt", "\n\n```\n100%\nok\n\nend\n```\n\n"],
   ["table.csv", "\n\n| city | share |\n| --- | ---: |\n| Kyoto | 80 |\n| Nara | 19 |\n\n"],
-  [
-    "my table.csv",
-    "\n\n| city | total people |  |\n| --- | ---: | --- |\n| Kyoto | 5 | extra |\n\n",
-  ],
+  ["my table.csv", "\n\n| city | total people |  |\n| --- | ---: | --- |\n| Kyoto | 5 |  |\n\n"],
   ["said.txt", "\n\n```\nfirst\nsecond\n```\n\n"],
   ["fence.txt", "\n\n````\n```\n<!-- /receipts -->\n````\n\n"],
 ] as const)("%s is shown as %j", async ([copy, shown]) => {

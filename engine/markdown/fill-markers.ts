@@ -1,3 +1,4 @@
+import { describeLongRow, describeLongRowAt } from "../results/long-rows.ts";
 import { hasRecordsAt, readResultTable } from "../results/result-table.ts";
 import { decodeTerminalText, UnreadableResultError } from "../results/result-text.ts";
 import { getResultValue, isTableName } from "../results/result-value.ts";
@@ -28,10 +29,11 @@ type FillResult = {
   readonly text: string;
   readonly stale: readonly StaleFigure[];
   readonly errors: readonly MarkerProblem[];
+  readonly warnings?: readonly MarkerProblem[];
 };
 
 type ReadResult =
-  | { readonly ok: true; readonly value: MarkerContent }
+  | { readonly ok: true; readonly value: MarkerContent; readonly warning?: string }
   | ({ readonly ok: false } & Refusal);
 
 type ContentKind = MarkerContent["kind"];
@@ -96,19 +98,21 @@ async function fillPage<Found extends CommentPair>(
   if (errors.length > 0) return { text, stale: [], errors };
   const lineEnding = /\r\n?|\n/.exec(text)?.[0] ?? "\n";
   const stale: StaleFigure[] = [];
+  const warnings: MarkerProblem[] = [];
   const report = (line: number, { reason, isStale }: Refusal) =>
     (isStale ? stale : errors).push({ line, message: reason });
   const changed = new Map<Found, ContentKind>();
   let [filled, copied] = ["", 0];
   for (const marker of found.markers) {
     const { id, line, start, end } = marker;
-    const content = readContent(marker, await getOutputs(id));
+    const content = readContent(marker, await getOutputs(id), text);
     if (!content.ok) {
       report(line, content);
       continue;
     }
     const value = dialect.render(content.value, marker, text);
     const shown = text.slice(start, end).replaceAll(/\r\n?/g, "\n");
+    if (content.warning !== undefined) warnings.push({ line, message: content.warning });
     const control = describeControlCharacter(marker, value);
     if (control !== undefined) errors.push({ line, message: control });
     else if (value !== shown && !dialect.shows(content.value, marker, text)) {
@@ -125,7 +129,11 @@ async function fillPage<Found extends CommentPair>(
   filled += text.slice(copied);
   if (errors.length === 0 && changed.size > 0)
     errors.push(...findMisplacedMarker(found.markers, { changed, filled }, dialect));
-  return { text: errors.length > 0 ? text : filled, stale, errors };
+  return { text: errors.length > 0 ? text : filled, stale, errors, ...listIfAny(warnings) };
+}
+
+function listIfAny(warnings: readonly MarkerProblem[]): Pick<FillResult, "warnings"> {
+  return warnings.length > 0 ? { warnings } : {};
 }
 
 /** Leaves out the problems of comments that only resemble a marker. */
@@ -141,12 +149,17 @@ async function omitProse(
 }
 
 /** Reads the content of a marker. The reason for a failure starts with the run's ID. */
-function readContent(marker: CommentPair, outputs: MarkerOutputs): ReadResult {
+function readContent(marker: CommentPair, outputs: MarkerOutputs, page: string): ReadResult {
   const { id } = marker;
   if (outputs === "not accepted")
     return { ok: false, reason: `${id} has no accepted result`, isStale: true };
   const content = readFile(marker, outputs);
-  return content.ok ? content : { ...content, reason: `${id}: ${content.reason}` };
+  if (!content.ok) return { ...content, reason: `${id}: ${content.reason}` };
+  if (content.warning === undefined) return content;
+  const warning = `${id}: ${content.warning}`;
+  // Only a marker that an earlier release may have filled keeps working.
+  const isNew = page.slice(marker.start, marker.end).trim() === "" || marker.table !== undefined;
+  return isNew ? { ok: false, reason: warning } : { ...content, warning };
 }
 
 function readFile(marker: CommentPair, outputs: RunFiles | "unknown run"): ReadResult {
@@ -165,7 +178,10 @@ function readFile(marker: CommentPair, outputs: RunFiles | "unknown run"): ReadR
   }
   if ("reason" in bytes) return { ok: false, ...bytes };
   try {
-    return selectContent(marker, bytes);
+    const content = selectContent(marker, bytes);
+    const warning = findLongRow(marker, bytes);
+    if (warning === undefined) return content;
+    return content.ok ? { ...content, warning } : { ok: false, reason: warning };
   } catch (error) {
     if (!(error instanceof UnreadableResultError)) throw error;
     return { ok: false, reason: error.message };
@@ -194,6 +210,16 @@ function selectContent(
     Array.from({ length }, (_, column) => row[column] ?? ""),
   );
   return { ok: true, value: { kind: "table", rows } };
+}
+
+function findLongRow(
+  { file, pointer, isMarkdown }: CommentPair,
+  bytes: Uint8Array,
+): string | undefined {
+  if (isMarkdown) return undefined;
+  return pointer === undefined
+    ? describeLongRow(file, bytes)
+    : describeLongRowAt(file, bytes, pointer);
 }
 
 /** Reads generated Markdown, and refuses any that would end its marker early or hide the closing comment. */

@@ -8,6 +8,7 @@ const files = {
   "digits.json": '{"id": 9007199254740993, "price": 2.50, "means": [NaN]}',
   "broken.json": "{",
   "broken.csv": 'a,b\n1,"2\n',
+  "long.csv": "a,b\n1,2\n3,4,5\n",
   "log.txt": "one\ntwo\n",
 } as const;
 
@@ -52,6 +53,10 @@ const cases: readonly (readonly [
   ["digits.json", { at: "/id" }, "value", "/id 9007199254740993"],
   ["digits.json", { at: "/price" }, "value", "/price 2.50"],
   ["digits.json", { at: "/means" }, "count", "/means 1"],
+  ["long.csv", { at: "/0/b" }, "value", "/0/b 2"],
+  ["long.csv", { at: "" }, "count", " 2"],
+  ["long.csv", { at: "/1/b" }, "value", /^long\.csv: row 3 has 3 cells/],
+  ["long.csv", { row: 3, column: "b" }, "value", /^long\.csv: row 3 has 3 cells/],
   ["log.txt", { at: "/1" }, "value", "/1 two"],
   ["broken.json", { at: "/a" }, "value", /^broken\.json cannot be read/],
   ["broken.csv", { at: "/0/b" }, "value", /^broken\.csv cannot be read: .*row 2/],

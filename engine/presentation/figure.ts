@@ -1,6 +1,7 @@
 import { escapePointerToken } from "@receipts/formats/json/json-pointer.ts";
 import type { Result } from "@receipts/formats/result.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
+import { describeLongRowAt } from "../results/long-rows.ts";
 import {
   countEntries,
   getResultValue,
@@ -59,6 +60,8 @@ function readFigure(
   const pointer = pointerResult.value;
   const entryCount = kind === "count" ? countEntries(name, bytes, pointer) : undefined;
   if (entryCount !== undefined) return { ok: true, value: { pointer, value: entryCount } };
+  const longRow = describeLongRowAt(name, bytes, pointer);
+  if (longRow !== undefined) return { ok: false, error: longRow };
   const lookup = getResultValue(name, bytes, pointer);
   if (!lookup.ok)
     return {

@@ -51,13 +51,13 @@ export function renderVerdict(
     verdict === "good" && isInexact(run)
       ? [`${verdict} receipts-inexact`, `${messages[verdict]} (${messages.inexact})`]
       : [verdict, messages[verdict]];
-  const note = run.recorded ? "" : renderRecordedLabel({ run: run.id }, sources, messages);
+  const note = run.recorded ? "" : renderRecordedLabel(run.id, sources, messages);
   return `<span class="receipts-verdict ${classes}">${escapeHtml(label)}</span>${note}`;
 }
 
 /** Renders the label of a result that rests on the recorded runs `sources`, or nothing if there are none. */
 export function renderRecordedLabel(
-  { run, isLeading = false }: { readonly run: string; readonly isLeading?: boolean },
+  run: string,
   sources: readonly string[],
   messages: Messages,
 ): string {
@@ -66,6 +66,5 @@ export function renderRecordedLabel(
   const [label, title] = sources.includes(run)
     ? [messages.recorded, messages.recordedMeans]
     : [messages.fromRecorded, interpolate(messages.dependsOnRecorded, { runs })];
-  const text = isLeading ? `(${label}) ` : ` (${label})`;
-  return `<small class="receipts-recorded" title="${escapeHtml(title)}">${escapeHtml(text)}</small>`;
+  return `<small class="receipts-recorded" title="${escapeHtml(title)}"> (${escapeHtml(label)})</small>`;
 }

@@ -3,6 +3,13 @@ export type FigureFormat = Intl.NumberFormatOptions | "grouped";
 
 export type FigureValue = string | number | boolean;
 
+/** The highest precision that Node 20 accepts. */
+const allDigits = {
+  maximumFractionDigits: 20,
+  maximumSignificantDigits: 21,
+  roundingPriority: "morePrecision",
+} as const;
+
 /** Returns whether a value is a decimal number, with or without an exponent. */
 export function isNumeric(value: FigureValue): boolean {
   return /^-?\d+(\.\d+)?(e[+-]?\d+)?$/i.test(String(value));
@@ -26,6 +33,23 @@ export function formatFigureValue(
   // A number with a leading zero, such as a postal code, is not grouped.
   const digits = format === "grouped" ? text.replace(/(?<=^-?)[1-9]\d*/, groupThousands) : text;
   return digits.replace(/^-/, "\u2212");
+}
+
+/**
+ * Overrides two defaults of `Intl.NumberFormat` that misstate a value: rounding to three decimals where the format
+ * implies no rounding, and the minus sign of a number that rounds to zero. A mark records the result, so an audit never
+ * applies these defaults.
+ */
+export function applyFormatDefaults(format: FigureFormat | undefined): FigureFormat | undefined {
+  if (typeof format !== "object") return format;
+  const given = Object.entries(format).filter(([, value]) => value !== undefined);
+  const { style, notation = "standard" } = format;
+  const rounds =
+    style === "percent" ||
+    style === "currency" ||
+    notation !== "standard" ||
+    given.some(([name]) => /(?:Fraction|Significant)Digits$|^rounding/.test(name));
+  return { signDisplay: "negative", ...(!rounds && allDigits), ...Object.fromEntries(given) };
 }
 
 function groupThousands(digits: string): string {

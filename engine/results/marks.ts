@@ -1,4 +1,5 @@
 import {
+  applyFormatDefaults,
   type FigureFormat,
   type FigureValue,
   formatFigureValue,
@@ -66,9 +67,10 @@ export function markFigure(
   },
 ): { readonly text: string; readonly attributes: MarkAttributes } {
   const { kind = "value", run, output, pointer, value, language } = figure;
-  const format = figure.format && describeFormat([String(value)], language, figure.format);
+  const options = applyFormatDefaults(figure.format);
+  const format = options && describeFormat([String(value)], language, options);
   return {
-    text: formatFigureValue(value, language, figure.format),
+    text: formatFigureValue(value, language, options),
     attributes: toAttributes({ kind, run, output, pointer, format }),
   };
 }
@@ -111,14 +113,15 @@ export function markTable(
     },
 ): { readonly rows: Cells; readonly attributes: MarkAttributes } {
   const { run, output, pointer, columns, headers, rowCount, language } = table;
+  const options = table.formats?.map(applyFormatDefaults);
   const rows = table.rows.map((cells) =>
     headers.map((_, column) => {
-      const [cell = "", format] = [cells[column], table.formats?.[column]];
+      const [cell = "", format] = [cells[column], options?.[column]];
       return format === undefined ? cell : formatFigureValue(cell.trim(), language, format);
     }),
   );
   const formats = headers.map((_, column) => {
-    const format = table.formats?.[column];
+    const format = options?.[column];
     const values = table.rows.map((cells) => cells[column]?.trim() ?? "");
     return format === undefined ? null : describeFormat(values, language, format);
   });

@@ -83,3 +83,31 @@ test("a table that a page already has keeps its alignment, whether or not it is 
   expect(await fill(page(1))).toEqual({ text: page(1), stale: [], errors: [] });
   expect((await fill(page(2))).text).toBe(page(1));
 });
+
+const fillFromCsv = (csv: string, target: string, shown: string) =>
+  fillMarkers(
+    `<!-- receipts a/b ${target} -->${shown}<!-- /receipts -->\n`,
+    async () => new Map([["t.csv", Buffer.from(csv)]]),
+  );
+
+// biome-ignore format: one case per line
+test.for([
+  ["a,b\n\n1,2\n3,4,5\n", "t.csv", "t.csv: row 4 has 3 cells, but the header has 2"],
+  ["a,b\n1,2\n3,4,5\n", "t.csv /1/b", "row 3 has 3 cells"],
+  ["a,b\n1,2\n3,4,5\n", "t.csv as table a", "row 3 has 3 cells"],
+  ["Report\na,b\n1,2\n", "t.csv /0/b", "a title above the header"],
+  ["a,b\nr1,1,\nr2,3,4\n", "t.csv /0/a", "row 3 has 3 cells"],
+  ["a,b\n1,2\n3,4,5\n", "t.csv /0/b", undefined],
+  ["a,b\n1,2,\n3,4, ,\n", "t.csv", undefined],
+  [",a,b\nr1,1,2\nr2,3\n", "t.csv", undefined],
+] as const)("for the CSV %j, the new marker %s has the error %s", async ([csv, target, error]) => {
+  const { errors } = await fillFromCsv(csv, target, "");
+  expect(errors.map(({ message }) => message)).toEqual(error ? [expect.stringContaining(error)] : []);
+});
+
+test("a filled marker keeps working with a row that is longer than the header, and gets a warning", async () => {
+  const { text, errors, warnings } = await fillFromCsv("a,b\n1,2,note\n", "t.csv /0/b", "7");
+  expect(errors).toEqual([]);
+  expect(text).toContain("-->2<!--");
+  expect(warnings).toEqual([{ line: 1, message: expect.stringContaining("row 2 has 3 cells") }]);
+});

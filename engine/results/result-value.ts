@@ -71,7 +71,7 @@ const ambiguous = Symbol("ambiguous");
 function readResult(name: string, bytes: Uint8Array, pointer: string): unknown {
   if (isReadAsJson(name, pointer)) return parseOnce(parsedJson, name, bytes, parseJsonResult);
   if (!isTableName(name)) return decodeTerminalText(name, bytes).replace(/\n$/, "").split("\n");
-  const [rawHeading = [], ...rows] = parseOnce(parsedTables, name, bytes, parseTableResult);
+  const [rawHeading = [], ...rows] = parseTableResult(name, bytes);
   // A pointer may leave out the spaces around a heading, as in `city, people`.
   const heading = rawHeading.map((head) =>
     pointer.endsWith(`/${escapePointerToken(head)}`) ? head : head.trim(),
@@ -127,6 +127,19 @@ export function isTableName(name: string): boolean {
 
 /** Returns the cells of a table, its heading first. Throws `UnreadableResultError`, which names the row. */
 export function parseTableResult(name: string, bytes: Uint8Array): readonly (readonly string[])[] {
+  return splitTableResult(name, bytes).filter(hasText);
+}
+
+/** Returns every row of a table, including the empty ones. Throws `UnreadableResultError`. */
+export function splitTableResult(name: string, bytes: Uint8Array): readonly (readonly string[])[] {
+  return parseOnce(parsedTables, name, bytes, splitTable);
+}
+
+export function hasText(cells: readonly string[]): boolean {
+  return cells.some((cell) => cell.trim() !== "");
+}
+
+function splitTable(name: string, bytes: Uint8Array): readonly (readonly string[])[] {
   const text = decodeResultText(name, bytes);
   const split = splitRows(text, guessSeparator(text));
   if (!split.ok) {
@@ -134,7 +147,7 @@ export function parseTableResult(name: string, bytes: Uint8Array): readonly (rea
     const reason = code === "quote" ? "has a misplaced quote" : "exceeds the row limit";
     throw new UnreadableResultError(`${name}: row ${row} ${reason}`);
   }
-  return split.value.filter((cells) => cells.some((cell) => cell.trim() !== ""));
+  return split.value;
 }
 
 /** Guesses the separator: the candidate that occurs most often in the heading. */

@@ -17,6 +17,7 @@ const results = ["heap", "merge"].flatMap((name, index) =>
 fs.writeFileSync("sorts.json", JSON.stringify({ results }));
 for (const { name, size, steps } of results) console.log(name, size, steps);
 console.log("see sorts.mjs:4, not other.mjs:1");
+fs.writeFileSync("notes.csv", "name,size\\nheap,1,surplus\\n");
 `,
   "days.txt":
     "day,place,rides\n2024-01-01,Central station north,12000\n2024-02-01,Harbour,-3100\n2024-03-15,University library,45000\n",
@@ -69,6 +70,12 @@ test("a post shows a listing, a transcript, a table from JSON and charts without
   expect(page.match(/<svg /g)).toHaveLength(8);
   expect(page.match(/class="receipts-recorded"/g)).toHaveLength(2);
   expect(page).not.toMatch(/<script| style=/);
+});
+
+test("a run's page shows a CSV file as text if a row is longer than the header", () => {
+  const page = read("built/receipts/runs/sorts/index.html");
+  expect(page).toContain("heap,1,surplus");
+  expect(page).not.toContain('<th scope="row"');
 });
 
 test("the audit compares every component and marker of the post", () => {

@@ -13,6 +13,23 @@ export function getLabelStep(labels: readonly unknown[], width: number): number 
   return Math.ceil((labels.length * (measure(labels) + 12)) / width);
 }
 
+/** Returns the values whose labels do not overlap on a logarithmic axis that spans them in `width`. */
+export function spaceLogTicks(
+  values: readonly number[],
+  format: (value: number) => string,
+  width: number,
+): readonly number[] {
+  const [first = 1, ...others] = values.toSorted((a, b) => a - b);
+  const scale = width / Math.log(Math.max(...values) / first);
+  const ticks = [first];
+  for (const value of others) {
+    const previous = ticks.at(-1) ?? first;
+    const needed = (measure([format(previous)]) + measure([format(value)])) / 2 + 6;
+    if (Math.log(value / previous) * scale >= needed) ticks.push(value);
+  }
+  return ticks;
+}
+
 /**
  * Takes the unit from a column's format, but not its rounding, which would mislabel a tick. Four digits stay as they
  * are, because they may be a year, unless another of the axis's `ticks` is abbreviated.

@@ -1,5 +1,5 @@
-import { expect, test } from "vitest";
-import { checkPropsStrictly, oneOf } from "../context/props.ts";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { checkProps, checkPropsStrictly, oneOf } from "../context/props.ts";
 import { listColumns } from "../reading/table.ts";
 import { type ChartType, parseChartData } from "./chart-data.ts";
 import { drawChart } from "./draw-chart.ts";
@@ -104,7 +104,7 @@ test.for([
 test.for([
   [["2001-01-01", "2017-01-01"], ["2005", "2010", "2015"]],
   [["2015-03-08 01:00", "2015-03-08 11:00"], ["03:00", "2015-03-08", "09:00"]],
-  [["a", "b", "c"], ["0", "1", "2", "3"]],
+  [["a", "b", "c"], ["1", "2", "3"]],
   [[..."abcdefghijkl"].map((name) => name.repeat(9)), ["bbbbbbbbb", "lllllllll"]],
 ] as const)("a line over %j has the labels %j", ([values, labels]) => {
   expect(labelLine(values)).toEqual(expect.arrayContaining([...labels]));
@@ -153,10 +153,15 @@ test("a point without an x value is not drawn, and a row without a series is ref
 
 test.for([
   [{ color: "s" }, '<Chart>: unknown attribute "color". Available attributes: type'],
+  [{ where: { year: 2021 } }, "/post: <Chart>: where does not select rows"],
+  [{ where: "year = 2021" }, "/post: <Chart>: where does not select rows"],
+  [{ where: "a.mdx:3", color: "s" }, /^a\.mdx:3: .*Available attributes: type$/],
   [{ type: "area" }, "<Chart>: The option type must be one of bar"],
 ] as const)("a chart refuses the attributes %j", ([props, message]) => {
-  const page = { url: new URL("file:///post"), props: props as { type?: string } };
-  expect(() => checkPropsStrictly(page, "Chart", { type: oneOf(["bar"]) })).toThrow(message);
+  const page = { url: new URL("file:///post"), props: props as { type?: string; where?: string } };
+  expect(() => checkPropsStrictly(page, "Chart", { where: true, type: oneOf(["bar"]) })).toThrow(
+    message,
+  );
 });
 
 test("pairs keep the order of columns that are named by numbers", () => {
@@ -174,4 +179,77 @@ test.for([
   const numbers = labels.filter((label) => /^\d/.test(label ?? ""));
   expect(numbers).toContain("10K");
   for (const label of numbers) expect(label).toMatch(notation);
+});
+
+test("a table refuses an object in where, and warns about a string that is no location", () => {
+  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  const check = (where: unknown) =>
+    checkProps({ url: new URL("file:///post"), props: { where: where as string } }, "Table", {
+      where: true,
+    });
+  expect(() => check({ year: 2021 })).toThrow("/post: <Table>: where does not select rows");
+  check("posts/a.mdx:3");
+  expect(warn).not.toHaveBeenCalled();
+  check("share > 0.5");
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining("where does not select rows"));
+});
+
+test.for([
+  ["linear", "a,315.7 b,412.1", ["300", "320", "340", "360", "380", "400", "420"]],
+  ["log", "a,315.7 b,432.1", ["300", "350", "400", "450"]],
+  ["log", "a,61 b,98", ["60", "70", "80", "90", "100"]],
+  ["log", "a,0.03 b,0.08", ["0.03", "0.04", "0.05", "0.06", "0.07", "0.08"]],
+  ["log", "a,0.91 b,1.3", ["0.9", "1", "1.1", "1.2", "1.3"]],
+  ["linear", "a,7 b,7", ["7"]],
+] as const)("the %s axis of a line through %s has the labels %j", ([yScale, rows, labels]) => {
+  const svg = drawChart(parse(rows), { ...options, type: "line", yScale });
+  expect(listLabels(svg).filter((label) => /^\d/.test(label ?? ""))).toEqual(labels);
+});
+
+test("the labels of a narrow range of large values fit beside the axis", () => {
+  const svg = drawChart(parse("a,100000.1 b,100000.9"), { ...options, type: "line" });
+  const margin = Number(/<line[^>]* x1="([\d.]+)"/.exec(svg)?.[1]);
+  expect(listLabels(svg)).toContain("100.0002K");
+  expect(margin).toBeGreaterThan("100.0002K".length * 7.5);
+});
+
+test.for(["", "-with-a-very-long-name"])(
+  "a bar%s that is alone in its category fills it",
+  (suffix) => {
+    const listBars = (second: string) =>
+      drawChart(parse(`a${suffix},1,A b${suffix},2,${second}`, "bar"), {
+        ...options,
+        type: "bar",
+      }).match(/<rect[^>]*>/g) ?? [];
+    const removeColor = (bar: string) => bar.replace(/ fill="[^"]*"/, "");
+    expect(listBars("B").map(removeColor)).toEqual(listBars("A").map(removeColor));
+    expect(listBars("B")[1]).toContain("--_series-2");
+  },
+);
+
+test.for([
+  "25 Oct 2016",
+  "Oct. 25, 2016",
+  "25-OCT-16",
+  "Tue, 25 Oct 2016 09:00",
+  "October 2016",
+  "2016年10月25日",
+])("a line refuses the date %s instead of drawing it in the order of the rows", (date) => {
+  expect(() => parseColumn([date], { type: "line" })).toThrow("not a valid ISO date");
+});
+
+test("names that only resemble dates are categories", () => {
+  expect(parseColumn(["May", "Mars 2020", "Octane 95"], { type: "line" }).xKind).toBe("category");
+});
+
+// biome-ignore format: one case per line
+test.for([
+  [[4, 8, 64, 512, 4096, 65536], ["4", "8", "64", "512", "4096", "65.536K"]],
+  [[1, 1000, 1001], ["1", "1000"]],
+] as const)("a logarithmic x axis through %j has the labels %j", ([sizes, labels]) => {
+  const cells = [["x", "y"], ...sizes.map((size) => [String(size), "0.5"])];
+  const data = parseChartData(cells, { type: "line" });
+  const svg = drawChart(data, { ...options, type: "line", xScale: "log", width: 640 });
+  expect(listLabels(svg).filter((label) => /^[1-9]/.test(label ?? ""))).toEqual(labels);
 });

@@ -1,7 +1,7 @@
 import * as Plot from "@observablehq/plot";
 import { parseHTML } from "linkedom";
 import { failBuild } from "receipts/presentation/fail-build.ts";
-import { formatDates, formatTick, getLabelStep, measure } from "./axis-labels.ts";
+import { formatDates, formatTick, getLabelStep, measure, spaceLogTicks } from "./axis-labels.ts";
 import type { ChartData, ChartType } from "./chart-data.ts";
 import type { XScale, yScales } from "./x-values.ts";
 
@@ -74,21 +74,34 @@ function layOutPoints(data: ChartData, options: ChartOptions): Plot.PlotOptions 
   const label = zone === undefined ? xLabel : `${xLabel} (${zone})`;
   const dot = { x: "x", y: "y", fill: "series", symbol: "series", r: 3.5 };
   const hasDots = type === "point" || points.length <= 40 * series.length;
+  const x = { ...axis, label, labelAnchor: "center", labelArrow: "none", inset: 8 } as const;
+  const y = getValueAxis(data, options, 5);
   return {
     height: getHeight(width) + extraHeight,
     marginBottom: marginBottom + extraHeight,
     marginLeft,
     marginRight,
-    x: { ...axis, label, labelAnchor: "center", labelArrow: "none", inset: 8 },
-    y: { ...getValueAxis(data, options, 5), zero: type === "line" && options.yScale === "linear" },
+    x,
+    y,
     symbol: { domain: series, range: symbols },
     marks: [
+      x.type === "log" ? Plot.axisX(labelEveryTick(x, options.xFormat)) : null,
+      y.type === "log" ? Plot.axisY(labelEveryTick(y, options.yFormat)) : null,
       type === "line"
         ? Plot.line(ordered, { x: "x", y: "y", stroke: "series", strokeWidth: 2 })
         : null,
       hasDots ? Plot.dot(points, dot) : null,
     ],
   };
+}
+
+/** Returns the options of a logarithmic axis. With `tickFormat`, Plot would leave out labels such as 8 and 65536. */
+function labelEveryTick(
+  { ticks, label, labelAnchor, labelArrow }: Plot.ScaleOptions,
+  format: Intl.NumberFormatOptions | undefined,
+): Plot.AxisXOptions & Plot.AxisYOptions {
+  const scale = { ticks, label, labelAnchor, labelArrow };
+  return { ...(scale as Plot.AxisOptions), text: (tick: number) => formatTick(tick, format) };
 }
 
 function getHeight(width: number): number {
@@ -119,8 +132,9 @@ function getPositionAxis(
   const format = (value: number, _: number, ticks?: readonly number[]) =>
     formatTick(value, xFormat, ticks);
   if (xScale === "log") {
-    const ticks = values.length <= 2 * count ? { ticks: values } : getLogTicks(values, count);
-    return { axis: { type: "log", ...ticks, tickFormat: format } };
+    if (values.length > 2 * count) return { axis: { type: "log", ...getLogTicks(values, count) } };
+    const ticks = spaceLogTicks(values, (value) => formatTick(value, xFormat), room - 16);
+    return { axis: { type: "log", ticks } };
   }
   const tickFormat = labelTicks((ticks: readonly number[]) => ticks.map(format), room);
   return { axis: { type: "linear", ...getNumberTicks(values, "linear", count), tickFormat } };
@@ -138,7 +152,11 @@ function labelTicks<Tick>(format: (ticks: readonly Tick[]) => readonly string[],
 function layOutBars(data: ChartData, options: ChartOptions): Plot.PlotOptions {
   const { points, series, positions: domain } = data;
   const { width, xLabel } = options;
-  const bars = { domain: series, axis: null, padding: 0.05 };
+  // If no category has several rows, the series only colour the bars.
+  const isGrouped = points.length > domain.length;
+  const slots = isGrouped ? series : [""];
+  const getSlot = (point: { readonly series: string }) => (isGrouped ? point.series : "");
+  const bars = { domain: slots, axis: null, padding: 0.05 };
   const categories = { domain, label: xLabel, padding: 0.2 };
   const marginLeft = getValueMargin(data, options);
   const fits = domain.length * (measure(domain) + 8) <= width - marginLeft;
@@ -152,12 +170,12 @@ function layOutBars(data: ChartData, options: ChartOptions): Plot.PlotOptions {
       fx: { ...categories, axis: "bottom", ticks, round: fits },
       x: { ...bars, round: fits },
       y: getValueAxis(data, options, 5),
-      marks: [Plot.barY(points, { fx: "x", x: "series", y1: 0, y2: "y", fill: "series" })],
+      marks: [Plot.barY(points, { fx: "x", x: getSlot, y1: 0, y2: "y", fill: "series" })],
     };
   }
   const labelWidth = Math.min(measure(domain), width * 0.4);
   const lineCount = Math.ceil(measure(domain) / labelWidth);
-  const rowHeight = Math.max(28, series.length * 16 + 8, lineCount * 16 + 12);
+  const rowHeight = Math.max(28, slots.length * 16 + 8, lineCount * 16 + 12);
   return {
     height: 76 + domain.length * rowHeight,
     marginLeft: labelWidth + 14,
@@ -172,7 +190,7 @@ function layOutBars(data: ChartData, options: ChartOptions): Plot.PlotOptions {
         label: xLabel,
         labelAnchor: "top",
       }),
-      Plot.barX(points, { fy: "x", y: "series", x1: 0, x2: "y", fill: "series" }),
+      Plot.barX(points, { fy: "x", y: getSlot, x1: 0, x2: "y", fill: "series" }),
     ],
   };
 }
@@ -193,14 +211,13 @@ function getValueAxis(
   count: number,
 ): Plot.ScaleOptions {
   const values = points.flatMap(({ y }) => y ?? []);
-  const hasZero = type !== "point" && yScale === "linear";
   return {
     type: yScale,
     label: yLabel,
     labelArrow: "none",
     grid: true,
     nice: count,
-    ...getNumberTicks(hasZero ? [0, ...values] : values, yScale, count),
+    ...getNumberTicks(type === "bar" ? [0, ...values] : values, yScale, count),
     tickFormat: (value: number, _: number, ticks?: readonly number[]) =>
       formatTick(value, yFormat, ticks),
   };
@@ -218,9 +235,14 @@ function getNumberTicks(
   return { ticks };
 }
 
-/** Plot would label 0.5 as "500m". These ticks are at 1, 2 and 5 if there is room, and otherwise at powers of ten. */
+/**
+ * Plot would label 0.5 as "500m". These ticks are at 1, 2 and 5 if there is room, and otherwise at powers of ten. A
+ * narrow range has the ticks of a linear axis.
+ */
 function getLogTicks(values: readonly number[], count: number): Plot.ScaleOptions {
   const [low, high] = [Math.min(...values), Math.max(...values)];
+  const even = low < high && high < 3 * low ? getEvenTicks(low, high, count) : [];
+  if (Number(even[0]) > 0) return { domain: [even[0], even.at(-1)], nice: false, ticks: even };
   const first = Math.floor(Math.log10(low)) - 1;
   const length = Math.ceil(Math.log10(high)) + 2 - first;
   const digits = Math.log10(high / low) * 3 <= count ? [1, 2, 5] : [1];
@@ -234,13 +256,25 @@ function getLogTicks(values: readonly number[], count: number): Plot.ScaleOption
   return { domain: [all[start], all[end]], nice: false, ticks };
 }
 
-/** Returns the room for the labels of the value axis, whose ticks have about two significant digits. */
+/** Returns the multiples of a round step that enclose a range in about `count` steps. */
+function getEvenTicks(low: number, high: number, count: number): readonly number[] {
+  const least = (high - low) / count;
+  const power = Math.floor(Math.log10(least));
+  const steps = [1, 2, 5].map((digit) => Number(`${digit}e${power}`));
+  const step = steps.find((each) => each >= least) ?? Number(`1e${power + 1}`);
+  const round = (value: number) => Number(value.toPrecision(15));
+  const first = Math.floor(round(low / step));
+  const length = Math.ceil(round(high / step)) - first + 1;
+  return Array.from({ length }, (_, index) => round((first + index) * step));
+}
+
+/** Returns the room for the labels of the value axis. Its ticks have two significant digits, or more in a narrow range. */
 function getValueMargin({ points }: ChartData, { yFormat }: ChartOptions): number {
   const values = points.flatMap(({ y }) => y ?? []);
   const [low, high] = [Math.min(...values), Math.max(...values)];
-  const samples = [low, high, (high - low) / 5].map((value) =>
-    formatTick(Number(value.toPrecision(2)), yFormat),
-  );
+  const rounded = [low, high, (high - low) / 5].map((value) => Number(value.toPrecision(2)));
+  const ticks = low < high ? getEvenTicks(low, high, 10) : [low];
+  const samples = [...rounded, ...ticks].map((value) => formatTick(value, yFormat));
   return Math.min(measure(samples), 110) + 22;
 }
 

@@ -25,6 +25,15 @@ const timestamp =
 /** Also matches dates that cannot be read, such as 1/2/2020. */
 const dateLike = /^(?:\d{4}-\d\d$|\d{1,4}([/-])\d\d?\1\d|\d\d?\.\d\d?\.\d{4}|\d{4}\.\d\d\.\d\d)/;
 
+const monthName =
+  "(?:jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?|may|june?|july?|aug(?:ust)?|sep(?:t|tember)?|oct(?:ober)?|(?:nov|dec)(?:ember)?)";
+
+/** Dates such as 25 Oct 2016, Tue, Oct 25, 2016 and 2016年10月. */
+const dateInWords = new RegExp(
+  String.raw`^(?:(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*,? )?(?:\d+(?:st|nd|rd|th)?\.?[ /-]?${monthName}\b|${monthName}\.?,?[ /-]+\d)|^\d+年\d\d?月`,
+  "i",
+);
+
 const declareCategories = 'set xScale="category" to space the values evenly';
 
 /** Reads the column `name` as numbers, times or categories. Fails the build if it could be more than one of them. */
@@ -40,7 +49,7 @@ export function parseXValues(
   const fail = (problem: string) => failBuild(usage, `${name} ${problem}, or ${declareCategories}`);
   const getKind = ({ text, isString }: XCell) => {
     if (isFiniteNumber(text)) return isString && scale === undefined ? "text" : "a number";
-    return dateLike.test(text) ? "a date" : "text";
+    return dateLike.test(text) || dateInWords.test(text) ? "a date" : "text";
   };
   const [first] = cells;
   if (first === undefined) return { kind: "category", positions: [] };

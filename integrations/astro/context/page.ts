@@ -3,7 +3,7 @@ import { getRunTitle, type Run } from "@receipts/formats/engine/manifest.ts";
 import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
 import type { Messages } from "receipts/presentation/language/english.ts";
 import { builtInMessages } from "receipts/presentation/language/messages.ts";
-import type { RunProps } from "./props.ts";
+import { getLocation, type RunProps } from "./props.ts";
 
 /** The information that a component has about the current page. */
 type CurrentPage = { readonly url: URL; readonly currentLocale?: string | undefined };
@@ -72,7 +72,7 @@ export function describeUsage(
   const attributes = Object.entries(props)
     .filter(([, value]) => ["string", "number"].includes(typeof value))
     .map(([name, value]) => ` ${name}=${JSON.stringify(String(value))}`);
-  return `${where ?? decodeURI(url.pathname)}: <${component}${attributes.join("")}>`;
+  return `${getLocation(url, where)}: <${component}${attributes.join("")}>`;
 }
 
 function toUrlPath(path: string): string {

@@ -6,7 +6,7 @@ import { failBuild } from "receipts/presentation/fail-build.ts";
 export type RunProps = {
   /** The run's ID in the manifest. */
   readonly run: string;
-  /** The location that error messages name, such as a file and line. Default: the page's path. */
+  /** The location that error messages name, such as `post.mdx:12`. It selects no rows. Default: the page's path. */
   readonly where?: string | undefined;
 };
 
@@ -27,15 +27,25 @@ export type CodeComponent = (props: {
 /** A component that renders what a run printed. */
 export type StreamComponent = (props: { text: string; run: Run }) => unknown;
 
+const whereIsNoFilter =
+  "where does not select rows. Remove it, and make the run write only the rows to show";
+
 /** Fails the build if a prop of a component is misspelled, and warns about other unknown props. */
 export function checkProps<Props extends object>(
   { url, props }: { readonly url: URL; readonly props: Props & Pick<RunProps, "where"> },
   component: string,
   table: NoInfer<OptionTable<Props>>,
 ): void {
+  const location = getLocation(url, props.where);
+  if (props.where !== undefined && !isLocation(props.where)) {
+    const message = `<${component}>: ${whereIsNoFilter}`;
+    if (typeof props.where !== "string") failBuild(location, message);
+    // biome-ignore lint/suspicious/noConsole: a component has no logger, and earlier releases took any string.
+    console.warn(`${location}: ${message}`);
+  }
   const ownProps = Object.fromEntries(listOwnProps(props)) as Props;
   const problem = checkOptions(`<${component}>`, ownProps, table);
-  if (problem !== undefined) failBuild(props.where ?? decodeURI(url.pathname), problem.message);
+  if (problem !== undefined) failBuild(location, problem.message);
 }
 
 /** Fails the build if a prop is unknown or invalid. Components that earlier releases had use `checkProps`. */
@@ -47,15 +57,27 @@ export function checkPropsStrictly<Props extends object>(
   const subject = `<${component}>`;
   const fail = (message: string) =>
     failBuild(
-      props.where ?? decodeURI(url.pathname),
+      getLocation(url, props.where),
       message.startsWith(subject) ? message : `${subject}: ${message}`,
     );
+  if (props.where !== undefined && !isLocation(props.where)) fail(whereIsNoFilter);
   const ownProps = listOwnProps(props);
+  const available = Object.keys(table).filter((name) => name !== "where");
   const [unknown] = ownProps.find(([name]) => !Object.hasOwn(table, name)) ?? [];
   if (unknown !== undefined)
-    fail(`unknown attribute "${unknown}". Available attributes: ${Object.keys(table).join(", ")}`);
+    fail(`unknown attribute "${unknown}". Available attributes: ${available.join(", ")}`);
   const problem = checkOptions(subject, Object.fromEntries(ownProps) as Props, table);
   if (problem !== undefined) fail(problem.message);
+}
+
+/** Returns the location that an error message names. */
+export function getLocation(url: URL, where: unknown): string {
+  return isLocation(where) ? where : decodeURI(url.pathname);
+}
+
+/** Returns whether `where` is a path, and not a condition such as `year = 2021`. */
+function isLocation(where: unknown): where is string {
+  return typeof where === "string" && /[/.:]/.test(where) && !/[=<>]/.test(where);
 }
 
 /** Leaves out the props that Astro itself passes to a component in a named slot, or on a page with scoped styles. */

@@ -10,6 +10,7 @@ import {
   selectOutput,
 } from "receipts/presentation/results.ts";
 import { isNumeric as isPlainNumber } from "receipts/results/figure-format.ts";
+import { describeLongRow } from "receipts/results/long-rows.ts";
 import { type MarkAttributes, markTable } from "receipts/results/marks.ts";
 import {
   findJsonStrings,
@@ -17,6 +18,7 @@ import {
   type TableColumn,
   type TableSelection,
 } from "receipts/results/result-table.ts";
+import { UnreadableResultError } from "receipts/results/result-text.ts";
 import { isTableName, parseTableResult } from "receipts/results/result-value.ts";
 
 /** `Intl.NumberFormat` options by column name or heading. */
@@ -85,7 +87,7 @@ export function parseTableView(
   { run, language, rowsMax, format = {}, ...selection }: TableRequest,
   usage?: string,
 ): TableView {
-  const [headers = [], ...rows] = readCells({ name, bytes }, selection, usage);
+  const [headers = [], ...rows] = readCells({ name, bytes }, selection, usage, rowsMax);
   const isNumeric = headers.map(
     (_, column) =>
       rows.length > 0 &&
@@ -112,6 +114,21 @@ export function parseTableView(
     formats,
   });
   return { ...marked, headers, rowCount: rows.length, isNumeric };
+}
+
+/** Returns whether one of a table's first rows is longer than the header. Fails the build if the file is malformed. */
+export function hasLongRow({ name, bytes }: LoadedFile, rows: number, usage: string): boolean {
+  try {
+    return describeLongRow(name, bytes, 0, rows) !== undefined;
+  } catch (error) {
+    return failBuild(usage, getErrorMessage(error));
+  }
+}
+
+/** Returns the classes that decide how a cell wraps: a date never does, and a sentence keeps some width. */
+export function getCellClasses(cell = ""): { readonly date: boolean; readonly long: boolean } {
+  const date = /^\d{4}-\d\d[-\d T:.+Z]{0,28}$/.test(cell.trim());
+  return { date, long: !date && /\s/.test(cell) && cell.length > 24 };
 }
 
 /** Describes the cell at a pointer by the first cell of its row and its own value, each after its heading. */
@@ -157,13 +174,19 @@ export function findStrings({ name, bytes }: LoadedFile, pointer: string | undef
   return findJsonStrings(name, bytes, pointer ?? "", key);
 }
 
-/** Returns the unformatted cells of a table, the heading first. Fails the build if the selection does not exist. */
+/**
+ * Returns the unformatted cells of a table, the heading first. Fails the build if the selection does not exist, or if
+ * one of the first `shownRows` is longer than the header.
+ */
 export function readCells(
   { name, bytes }: Omit<LoadedFile, "sha256">,
   selection: TableSelection,
   usage: string | undefined,
+  shownRows = Infinity,
 ) {
   try {
+    const longRow = describeLongRow(name, bytes, 0, shownRows);
+    if (longRow !== undefined) throw new UnreadableResultError(longRow);
     return readResultTable(name, bytes, selection);
   } catch (error) {
     return failBuild(usage, getErrorMessage(error));
