@@ -209,7 +209,9 @@ test("a formatted number passes without the locale data of its language, and fai
 // biome-ignore format: one case per line
 test.for([
   ["0.00004", { useGrouping: true }, "0.00004"],
-  ["12345678901234567890123.45678", {}, "12,345,678,901,234,567,890,123.45678"],
+  ["12345678901234567890123.45678", {}, "12,345,678,901,234,567,890,123.457"],
+  ["0.012345", { useGrouping: true }, "0.012"],
+  ["-0.000456", { useGrouping: true }, "-0.0005"],
   ["4e-25", { style: "unit", unit: "meter" }, "0.0000000000000000000000004 m"],
   ["-0.001", { maximumFractionDigits: 2 }, "0"],
   ["-0.001", { style: "currency", currency: "USD" }, "$0.00"],

@@ -3,10 +3,10 @@ export type FigureFormat = Intl.NumberFormatOptions | "grouped";
 
 export type FigureValue = string | number | boolean;
 
-/** The highest precision that Node 20 accepts. */
-const allDigits = {
-  maximumFractionDigits: 20,
-  maximumSignificantDigits: 21,
+/** Rounds to three decimals, as `Intl.NumberFormat` does, but keeps the first digit of a smaller number. */
+const defaultRounding = {
+  maximumFractionDigits: 3,
+  maximumSignificantDigits: 1,
   roundingPriority: "morePrecision",
 } as const;
 
@@ -36,7 +36,7 @@ export function formatFigureValue(
 }
 
 /**
- * Overrides two defaults of `Intl.NumberFormat` that misstate a value: rounding to three decimals where the format
+ * Overrides two defaults of `Intl.NumberFormat` that misstate a value: rounding a small number to zero where the format
  * implies no rounding, and the minus sign of a number that rounds to zero. A mark records the result, so an audit never
  * applies these defaults.
  */
@@ -49,7 +49,7 @@ export function applyFormatDefaults(format: FigureFormat | undefined): FigureFor
     style === "currency" ||
     notation !== "standard" ||
     given.some(([name]) => /(?:Fraction|Significant)Digits$|^rounding/.test(name));
-  return { signDisplay: "negative", ...(!rounds && allDigits), ...Object.fromEntries(given) };
+  return { signDisplay: "negative", ...(!rounds && defaultRounding), ...Object.fromEntries(given) };
 }
 
 function groupThousands(digits: string): string {
