@@ -34,6 +34,17 @@ test.each([
   },
 );
 
+const linkItem = '<li><b>Next:</b> read <a href="b/">the guide</a>.</li>';
+
+test.each([
+  ["items that each have a link", `<ul>\n${linkItem}\n${linkItem}</ul>`, true],
+  ["an item without a link", `<ul><li>A fact.</li>${linkItem}</ul>`, undefined],
+  ["a paragraph after the links", `<ul>${linkItem}</ul><p>A fact.</p>`, undefined],
+  ["a link in a paragraph", '<p><a href="b/">The guide</a></p>', undefined],
+])("a section with %s is a list of links only if it has no other text", (_, body, isLinkList) => {
+  expect(extractSections(page(body), "blog/a/").map((it) => it.isLinkList)).toEqual([isLinkList]);
+});
+
 test("a redirect page, which has no main element, yields no sections", () => {
   expect(extractSections("<p>Moved</p>", "a/")).toEqual([]);
 });

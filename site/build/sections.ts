@@ -54,6 +54,8 @@ type SectionDraft = {
   readonly parent?: string | undefined;
   readonly heading: string;
   text: string;
+  /** Whether all of the text so far is in list items that have a link. Undefined until there is text. */
+  isLinkList?: boolean;
   /** Extra search terms for the section, which are not displayed. */
   readonly also?: string | undefined;
   /** The former names of the next heading, which become its extra search terms. */
@@ -66,6 +68,13 @@ type SectionCollector = {
   /** The elements that begin a section. */
   readonly headings: readonly string[];
   readonly sections: SectionDraft[];
+};
+
+/** The elements that enclose a node. */
+type Ancestry = {
+  readonly isCode: boolean;
+  /** Whether the node is in a list item that has a link. */
+  readonly isLinkItem: boolean;
 };
 
 /**
@@ -90,9 +99,9 @@ export function extractSections(page: string, url: string): readonly SearchSecti
   const isUntranslated =
     title.type === ELEMENT_NODE && title.attributes["lang"] === defaultLanguage;
   const headings = url.startsWith("docs/") ? ["h2", "h3"] : ["h2"];
-  collectSections(main, { title, headings, sections }, false);
+  collectSections(main, { title, headings, sections }, { isCode: false, isLinkItem: false });
   return sections
-    .map(({ anchor, parent, heading, text, also }) => ({
+    .map(({ anchor, parent, heading, text, isLinkList, also }) => ({
       address: `${url}${anchor}`,
       group,
       title: fullTitle,
@@ -100,6 +109,7 @@ export function extractSections(page: string, url: string): readonly SearchSecti
       heading,
       text: formatRows(text),
       also,
+      ...(isLinkList ? { isLinkList } : {}),
       ...(isUntranslated ? { lang: defaultLanguage } : {}),
     }))
     .filter(({ text, heading }) => text !== "" || heading !== "");
@@ -119,9 +129,9 @@ function findGroup(main: Node): string | undefined {
   return last && getText(last);
 }
 
-function collectSections(node: Node, collector: SectionCollector, isCode: boolean): void {
+function collectSections(node: Node, collector: SectionCollector, ancestry: Ancestry): void {
   const { title, headings, sections } = collector;
-  if (node.type === TEXT_NODE) appendText(sections, node.value);
+  if (node.type === TEXT_NODE) appendText(sections, node.value, ancestry.isLinkItem);
   if (node.type !== ELEMENT_NODE || node === title || isExcluded(node)) return;
   const id = node.attributes["id"];
   const currentSection = sections.at(-1);
@@ -145,16 +155,31 @@ function collectSections(node: Node, collector: SectionCollector, isCode: boolea
       .join(" ");
   }
   // In code, spans only style the tokens, so they do not separate words.
-  const separator = isCode || inlineElements.has(node.name) ? "" : (tableMarks[node.name] ?? " ");
+  const separator =
+    ancestry.isCode || inlineElements.has(node.name) ? "" : (tableMarks[node.name] ?? " ");
   appendText(sections, separator);
-  for (const child of node.children)
-    collectSections(child, collector, isCode || node.name === "pre" || node.name === "code");
+  const inner = enterElement(ancestry, node);
+  for (const child of node.children) collectSections(child, collector, inner);
   appendText(sections, separator);
 }
 
-function appendText(sections: readonly SectionDraft[], text: string): void {
+function enterElement({ isCode, isLinkItem }: Ancestry, node: ElementNode): Ancestry {
+  return {
+    isCode: isCode || node.name === "pre" || node.name === "code",
+    isLinkItem: isLinkItem || (node.name === "li" && hasLink(node)),
+  };
+}
+
+function hasLink(node: Node): boolean {
+  return node.type === ELEMENT_NODE && (node.name === "a" || node.children.some(hasLink));
+}
+
+function appendText(sections: readonly SectionDraft[], text: string, isLinkItem = false): void {
   const currentSection = sections.at(-1);
-  if (currentSection !== undefined) currentSection.text += text;
+  if (currentSection === undefined) return;
+  currentSection.text += text;
+  if (text.trim() !== "")
+    currentSection.isLinkList = isLinkItem && currentSection.isLinkList !== false;
 }
 
 function isExcluded({ name, attributes }: ElementNode): boolean {

@@ -86,6 +86,60 @@ test.for([
   expect(find(query).sections[0]?.address).toBe(address);
 });
 
+test.for([
+  ["add a post", "docs/guide/#adding-a-post"],
+  ["model drift", "notes/replay/"],
+  ["further reading", "demos/a/#further-reading"],
+  ["outbox", "blog/translated/"],
+] as const)(
+  "among sections with similar words, the first result for %s is %s",
+  ([query, address]) => {
+    const find = createSearch([
+      {
+        address: "docs/guide/#adding-a-post",
+        title: "",
+        heading: "Adding a post",
+        text: "Run it.",
+      },
+      {
+        address: "blog/a/#b",
+        title: "",
+        heading: "Add a journal and post it",
+        text: "Add a post.",
+      },
+      {
+        address: "demos/a/#further-reading",
+        title: "",
+        heading: "Further reading",
+        also: "model drift",
+        text: "Model drift",
+        isLinkList: true,
+      },
+      {
+        address: "notes/replay/",
+        title: "",
+        heading: "",
+        text: "Reading further finds model drift.",
+      },
+      {
+        address: "docs/b/#c",
+        title: "",
+        heading: "コンシューマー",
+        also: "outbox",
+        text: "outbox",
+      },
+      {
+        address: "blog/translated/",
+        title: "アウトボックス",
+        originalTitle: "Transactional outbox",
+        heading: "",
+        text: "リレー",
+      },
+    ]);
+    expect(find(query).sections[0]?.address).toBe(address);
+  },
+);
+
 test("an excerpt omits the table rows above its match", () => {
   expect(getExcerpt("Command · Purpose\nmigrate · Upgrade a ledger", "upgrade", 180)).toBe(
     "migrate · Upgrade a ledger",

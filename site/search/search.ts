@@ -11,6 +11,8 @@ export type SearchSection = {
   readonly group?: string | undefined;
   /** The page's title. */
   readonly title: string;
+  /** The title of the English page, if this is the first section of its translation. */
+  readonly originalTitle?: string | undefined;
   /** The heading above a subheading, such as the version in the changelog. */
   readonly parent?: string | undefined;
   /** Empty for the text above the first heading. */
@@ -19,6 +21,8 @@ export type SearchSection = {
   readonly text: string;
   /** Extra search terms: former names of the heading, the page's label in the sidebar, and the words of its URL. */
   readonly also?: string | undefined;
+  /** Whether the text is only a list in which each item has a link, as under "Further reading". */
+  readonly isLinkList?: boolean | undefined;
   /** The language of the text. It is set only for an untranslated page, whose text is in English. */
   readonly lang?: Language;
 };
@@ -70,12 +74,12 @@ export function createSearch(sections: readonly SearchSection[]): SearchFunction
     },
   });
   index.addAll(
-    sections.map(({ title, ...section }, id) => ({
+    sections.map(({ title, originalTitle = "", ...section }, id) => ({
       id,
       ...section,
       // Only a page's first section is indexed with its title. Otherwise a title match would return every section of
       // the page.
-      title: section.heading === "" ? title : "",
+      title: section.heading === "" ? `${title} ${originalTitle}` : "",
     })),
   );
   const matchWord = (word: string): WordMatch => {
@@ -115,18 +119,17 @@ function rankMatches(
         {
           section,
           matched,
-          isListing:
-            !/[./]/.test(phrase) && /^(sources\/|runs\/|docs\/changelog\/#)/.test(section.address),
+          isListing: isListing(section, phrase),
+          isNamed: isNamedBy(section, phrase),
           score: sum * getWeight(section) * getPhraseBonus(section, phrase),
         },
       ];
     })
-    // Source files, runs and changelog entries come last, unless the query looks like a file name, a run's id or a
-    // version.
     .sort(
       (a, b) =>
         b.matched.length - a.matched.length ||
         Number(a.isListing) - Number(b.isListing) ||
+        Number(b.isNamed) - Number(a.isNamed) ||
         b.score - a.score,
     );
   const bestMatched = ranked[0]?.matched ?? [];
@@ -140,6 +143,24 @@ function rankMatches(
   };
 }
 
+/**
+ * Checks whether a section only lists or points to things, and so comes last. Source files, runs and changelog entries
+ * do, unless the query looks like a file name, a run's id or a version. A list of links does, unless the query is in its
+ * heading.
+ */
+function isListing({ address, heading, isLinkList }: SearchSection, phrase: string): boolean {
+  if (isLinkList && !heading.toLowerCase().includes(phrase.toLowerCase())) return true;
+  return !/[./]/.test(phrase) && /^(sources\/|runs\/|docs\/changelog\/#)/.test(address);
+}
+
+/** Checks whether a phrase of several words is a section's whole name, apart from word endings: "add a post" names "Adding a post". */
+function isNamedBy({ title, heading }: SearchSection, phrase: string): boolean {
+  const words = tokenizeQuery(phrase);
+  const name = tokenizeQuery(heading || title);
+  const isFormOf = (word: string, index: number) => name[index]?.startsWith(word);
+  return words.length > 1 && words.length === name.length && words.every(isFormOf);
+}
+
 function getWeight({ address, lang }: SearchSection): number {
   const weight = weights.find(([pattern]) => pattern.test(address))?.[1] ?? otherWeight;
   return lang === undefined ? weight : weight * untranslatedWeight;
@@ -150,8 +171,12 @@ function getWeight({ address, lang }: SearchSection): number {
  * lower, but still above one, for a section in which the phrase's words are adjacent, as in "double-entry" or "getting
  * started".
  */
-function getPhraseBonus({ title, heading, text }: SearchSection, phrase: string): number {
-  if (heading === "" && title.toLowerCase().includes(phrase.toLowerCase())) return 4;
+function getPhraseBonus(
+  { title, originalTitle = "", heading, text }: SearchSection,
+  phrase: string,
+): number {
+  if (heading === "" && `${title}\n${originalTitle}`.toLowerCase().includes(phrase.toLowerCase()))
+    return 4;
   const tokens = tokenizeQuery(phrase);
   if (tokens.length < 2 || tokens.some(isUnspaced)) return 1;
   const adjacent = new RegExp(String.raw`\b${tokens.join(String.raw`\W+`)}`, "i");

@@ -20,6 +20,8 @@ const sharedCases: readonly SearchCase[] = [
   ["複式簿記", ledgerPost],
   ["vitest", "docs/race/expect-no-race/"],
   ["license", "docs/license/"],
+  ["outbox", watermarkPost],
+  ["transactional outbox", watermarkPost],
 ];
 
 const englishCases: readonly SearchCase[] = [
@@ -37,10 +39,12 @@ const englishCases: readonly SearchCase[] = [
   // These words occur only in a former heading of that section.
   ["letting go", `${ledgerPost}#a-write-off-is-not-a-payment`],
   ["lost update", "demos/anomalies/", "demos/interleavings/"],
-  ["outbox", watermarkPost],
   ["changelog", "docs/changelog/"],
   ["wattermark", watermarkPost],
   ["why the watermark", watermarkPost],
+  ["add a post", "docs/adding-content/#adding-a-post"],
+  ["add a demo", "docs/adding-content/#adding-a-demo"],
+  ["model drift", "notes/how-admission-decides/", "docs/glossary/"],
 ];
 
 const japaneseCases: readonly SearchCase[] = [
@@ -53,6 +57,7 @@ const japaneseCases: readonly SearchCase[] = [
   ["ウォーターマークより下", watermarkPost],
   ["チェックサム", "audit/", "docs/receipts/audit/"],
   ["円", ledgerPost],
+  ["モデルのずれ", "notes/how-admission-decides/", "docs/glossary/"],
   ["勧告的ロック", ledgerPost],
   ["検算", `${admissionPost}#独立したチェッカーが結果を検証します`],
   ["残高を捨てる", `${ledgerPost}#残高を削除して再構築します`],
