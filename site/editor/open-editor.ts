@@ -14,6 +14,7 @@ import { jsonTokens } from "../highlight/json-tokens.ts";
 import { markedLine, markLine } from "./marked-line.ts";
 import { editorTheme } from "./theme.ts";
 import { createStreamLanguage } from "./token-language.ts";
+import { typeOverSelection } from "./type-over-selection.ts";
 import { createTypeTooltipExtension, type TypeInfo } from "./type-tooltip.ts";
 
 type EditedFile = {
@@ -47,7 +48,7 @@ export type CodeEditor = {
   /** Replaces a file's text without calling `onChange`. */
   readonly replace: (name: string, text: string) => void;
   readonly setDiagnostics: (diagnostics: readonly EditorDiagnostic[]) => void;
-  /** Shows the file, highlights the line at a position, and moves the cursor there. */
+  /** Shows the file, highlights the line at a position, and moves the cursor there. Does not scroll the page. */
   readonly markPosition: (
     name: string,
     position: { readonly line: number; readonly column: number },
@@ -126,10 +127,11 @@ export function openEditor(host: HTMLElement, options: EditorOptions): CodeEdito
       const { doc } = view.state;
       const { from, length } = doc.line(Math.min(line, doc.lines));
       const anchor = from + Math.min(column - 1, length);
-      view.dispatch(markLine(from), {
-        selection: { anchor },
-        // Centring the line would also scroll the page, and push the verdict off the screen.
-        effects: EditorView.scrollIntoView(anchor, { y: "nearest", yMargin: 60 }),
+      view.dispatch(markLine(from), { selection: { anchor } });
+      // `EditorView.scrollIntoView` would also scroll the page, away from the button that the reader pressed.
+      view.requestMeasure({
+        read: () => view.lineBlockAt(from).top - view.scrollDOM.clientHeight / 2,
+        write: (top) => view.scrollDOM.scrollTo({ top }),
       });
     },
     unmark: () => {
@@ -188,6 +190,7 @@ function createFileState(
       indentUnit.of("  "),
       isBosatsu ? bosatsuLanguage : jsonLanguage,
       markedLine,
+      typeOverSelection,
       editorTheme,
       // The content is focusable anyway, but tools that only read attributes need the tabindex.
       EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),

@@ -66,7 +66,9 @@ async function expectInWindow(...selectors: readonly string[]): Promise<void> {
   for (const selector of selectors) {
     const box = await workbench().locator(selector).boundingBox();
     expect(box?.y, selector).toBeGreaterThanOrEqual(0);
-    expect(Math.floor((box?.y ?? 0) + (box?.height ?? 0)), selector).toBeLessThanOrEqual(800);
+    expect(Math.floor((box?.y ?? 0) + (box?.height ?? 0)), selector).toBeLessThanOrEqual(
+      page.viewportSize()?.height ?? 0,
+    );
   }
 }
 
@@ -77,7 +79,7 @@ describe("the admission workbench", () => {
     await page.waitForLoadState("networkidle");
     expect(workerRequests).toEqual([]);
     const readPicture = () =>
-      workbench().locator(".chart, .tile, .explanation p").allTextContents();
+      workbench().locator(".headline .finding, .chart, .tile, .explanation p").allTextContents();
     const recorded = await readPicture();
     await workbench().hover();
     expect(await waitForStatus("good")).toContain("reproduced");
@@ -134,14 +136,14 @@ describe("the admission workbench", () => {
     expect(style).toEqual([expect.stringContaining("○"), false]);
   });
 
-  test("Parity reproduces its published run, and Break the handler marks the first diverging transfer and its line", async () => {
+  test("Parity reproduces its published run, and Credit twice marks the first diverging transfer and its line", async () => {
     await openDemo();
     await button("parity").press("Enter");
     await expect.poll(() => waitForStatus("good")).toContain("admission-parity.json");
     expect(await chartRow("D").textContent()).toContain("t5: no safe order");
     expect(await readText(".lessons")).toContain("To exceed the bound, drag the hot-account share");
 
-    await button("break").press("Enter");
+    await button("credit-twice").press("Enter");
     expect(await waitForStatus("edited")).toContain("the handlers");
     expect(await readText(".tiles label:has(.mark.bad)")).toContain("t1 A→D 30 diverges");
     expect(await chartRow("D").locator(".drift").textContent()).toBe("t1: 210, not 180");
@@ -150,7 +152,7 @@ describe("the admission workbench", () => {
     await button("show-line").press("Enter");
     await expect.poll(() => editorContent().evaluate(hasFocusInShadow)).toBe(true);
     expect(await readText(".marked-line")).toContain("accounts.write(now)");
-    await expectInWindow(".picture", ".cm-editor");
+    await expectInWindow(".picture", ".cm-editor", ".editor-verdict");
     // The cursor is at the write, so typed text appears there.
     await page.keyboard.type("§");
     expect(await editorContent().textContent()).toContain("<- §accounts.write");
@@ -210,26 +212,66 @@ describe("the admission workbench", () => {
     });
     const names = [
       "Hot account",
+      "Credit twice",
       "hotShare",
       "selected",
       "amount",
-      "Credit twice",
       "seed",
       "Download",
     ];
     for (const name of names) expect(stops.join("\n")).toContain(name);
   });
 
-  test("dropping the handler's debit marks its line, and deleting its guard changes no verdict", async () => {
+  test.for([
+    ["hot", "deferred, 0 inconclusive", /^Write rounds: \d+ serially, 1 as a batch\.$/],
+    ["credit-twice", "8 inconclusive", /^model drift After t1, D should be 180 and is 210\.$/],
+    ["drop-the-debit", "8 inconclusive", /^model drift After t1, A should be 170 and is 200\.$/],
+    ["delete-the-guard", "5 admitted, 3 deferred", /^The guard was not needed\.$/],
+  ] as const)(
+    "on a phone, the verdict of the preset %s appears near its button, although the editor is open",
+    async ([preset, counts, finding]) => {
+      await page.setViewportSize({ width: 390, height: 664 });
+      await openDemo();
+      await button("editor").press("Enter");
+      await editorContent().waitFor();
+      await waitForStatus("good");
+      await button(preset).evaluate((it) => it.scrollIntoView({ block: "center" }));
+      await button(preset).click();
+      expect(await waitForStatus("edited")).not.toContain("/keys/");
+      await expectInWindow(".presets", ".headline");
+      expect(await readText(".headline .counts")).toContain(counts);
+      expect(await readText(".headline .finding")).toMatch(finding);
+      expect(await readText(".editor-verdict .counts")).toContain(counts);
+      expect(await readText(".editor-verdict .finding")).toMatch(finding);
+      expect(await readText(".flaws")).toBe("");
+    },
+  );
+
+  test("the editor opens at the line of a prepared edit, and deleting the guard changes no verdict", async () => {
     await openDemo();
-    await button("editor").press("Enter");
-    await editorContent().waitFor();
     await button("drop-the-debit").press("Enter");
-    expect(await readText(".marked-line")).toContain("accounts.write(now)");
+    await waitForStatus("edited");
     expect(await chartRow("A").locator(".drift").textContent()).toBe("t1: 200, not 170");
+    await button("editor").press("Enter");
+    expect(await readText(".marked-line")).toContain("balance_of(now, source))");
+    await expectInWindow(".marked-line", ".editor-verdict");
     await button("delete-the-guard").press("Enter");
     expect(await waitForStatus("edited")).toContain("only the input digests differ");
-    expect(await readText(".counts")).toContain("5 admitted, 3 deferred, 0 inconclusive");
+  });
+
+  test("typing over highlighted text replaces it without violating the content security policy", async () => {
+    await openDemo();
+    await button("editor").press("Enter");
+    await workbench().locator("[role=tab][data-tab=handlers]").click();
+    await editorContent().getByText("permits").first().waitFor();
+    await editorContent().press("Control+a");
+    await page.keyboard.insertText("package A\nx = 1");
+    await expect
+      .poll(() => editorContent().locator(".cm-line").allTextContents())
+      .toEqual(["package A", "x = 1"]);
+    await waitForStatus("fail");
+    const verdict = workbench().locator(".editor-verdict > :visible");
+    expect(await verdict.allTextContents()).toEqual(["The current inputs have no result."]);
   });
 
   test("handlers that are edited by hand run although they leave names unused, and the result says why the guard was not needed", async () => {
@@ -240,13 +282,15 @@ describe("the admission workbench", () => {
     const handlers = readSiteFile("sources/content/demos/admission/ledger_handlers.bosatsu");
     const replaceHandlers = async (from: RegExp, to: string) => {
       await editorContent().press("Control+a");
-      await page.keyboard.press("Backspace");
       await page.keyboard.insertText(handlers.toString().replace(from, to));
     };
     await replaceHandlers(/now\.permits\(request\)/, "True");
     expect(await waitForStatus("edited")).toContain("only the input digests differ");
     expect(await readText(".lessons")).toContain("The guard was not needed.");
-    await expectInWindow(".lessons");
+    await expectInWindow(".lessons", ".editor-verdict");
+    // The unused names are underlined, but not listed as problems.
+    await workbench().locator(".cm-lintRange-warning").first().waitFor();
+    expect(await readText(".flaws")).toBe("");
     await replaceHandlers(/ +now = .*sub\(amount\).*\n/, "");
     await expect.poll(() => readText(".explanation p")).toContain("A should be 170 and is 200");
     expect(await readText(".lessons")).toBe("");
@@ -352,7 +396,7 @@ describe("the admission demo's editor", () => {
     await workbench().locator(".flaws button", { hasText: "Tr" }).first().waitFor();
     await page.keyboard.press("Escape");
     await page.keyboard.press("Control+z");
-    await workbench().getByText("No problems.").waitFor();
+    await waitForStatus("good");
     await page.keyboard.press("F12");
     await expect.poll(() => tab("ledger").getAttribute("aria-selected")).toBe("true");
     expect(await editorContent().evaluate(hasFocusInShadow)).toBe(true);
@@ -405,7 +449,7 @@ describe("the admission demo's editor", () => {
   if (includesNightly) {
     test("has no axe violations in either colour scheme", async () => {
       await openDemo("", "ja");
-      await button("break").press("Enter");
+      await button("credit-twice").press("Enter");
       await waitForStatus("edited");
       await openFolds();
       await button("show-line").press("Enter");
@@ -420,7 +464,7 @@ describe("the admission demo's editor", () => {
 describe("a share link of the admission demo", () => {
   test("restores the settings and edits in a new page", async () => {
     await openDemo();
-    await button("break").press("Enter");
+    await button("credit-twice").press("Enter");
     await waitForStatus("edited");
     await openFolds();
     await control("parity").check();

@@ -1,3 +1,4 @@
+import type { Admission, ModelDrift } from "@receipts/formats/solver/admission.ts";
 import type { Lesson } from "../../islands/workbench/lesson.ts";
 import type { InputChange } from "../../islands/workbench/texts.ts";
 import { importTranslations } from "../catalogues.ts";
@@ -19,14 +20,25 @@ const changeLabels: Readonly<Record<InputChange, string>> = {
 
 const messages = {
   presetGroup: "Presets",
-  presets: { hot: "Hot account", parity: "Parity", break: "Break the handler" },
+  presets: {
+    hot: "Hot account",
+    parity: "Parity",
+    "credit-twice": "Credit twice",
+    "drop-the-debit": "Drop the debit",
+    "delete-the-guard": "Delete the guard",
+  },
   reset: "Reset",
   // What to do next, in each preset.
   hints: {
     none: "Drag a slider or try a preset. Select a transfer below to see why it is admitted or deferred.",
     hot: "Transfers to D compete for the headroom below its cap. Drag the share down and up.",
     parity: "D must also stay even, so the solver searches for a safe order. Try an even amount.",
-    break: "The handler now credits twice. The replay finds where it first diverges from the spec.",
+    "credit-twice":
+      "The handler now adds the amount twice. Select “Edit the rules” to see the line.",
+    "drop-the-debit":
+      "The handler no longer subtracts the amount. Select “Edit the rules” to see the line.",
+    "delete-the-guard":
+      "The handler no longer checks the bounds. Drag a slider to try to overdraw an account.",
   },
   transfers: "Transfers in arrival order",
   amount: (id: string) => `Amount of ${id}`,
@@ -91,12 +103,6 @@ const messages = {
   trafficPatterns: { payments: "payments to D", random: "both directions" },
   parity: "parity rule: D stays even",
   searchBound: "search bound",
-  edits: "Handler edits",
-  edit: {
-    "credit-twice": "Credit twice",
-    "drop-the-debit": "Drop the debit",
-    "delete-the-guard": "Delete the guard",
-  },
   downloadSizes: (solverKilobytes: number, editorKilobytes: number) =>
     `Downloads, compressed: the solver (up to ${solverKilobytes} kB) when you point at the workbench or use it, and the editor (up to ${editorKilobytes} kB) when you open it.`,
   openEditor: "Edit the rules",
@@ -117,6 +123,12 @@ const messages = {
     `${name}: enter an integer from ${min} to ${max}.`,
   counts: ({ admitted, deferred, inconclusive, refused }: VerdictCounts) =>
     `${admitted} admitted, ${deferred} deferred, ${inconclusive} inconclusive${refused > 0 ? `, ${refused} refused` : ""}.`,
+  // The finding that follows the counts.
+  rounds: ({ serial, escrow }: Admission["rounds"]) =>
+    `Write rounds: ${serial} serially, ${escrow} as a batch.`,
+  driftBadge: "model drift",
+  driftSummary: ({ id, key, expected, got }: ModelDrift) =>
+    `${id === null ? "Initially" : `After ${id}`}, ${key} should be ${expected ?? "missing"} and is ${got ?? "missing"}.`,
   elapsed: (milliseconds: string) => `Decided in ${milliseconds} ms.`,
   couldNotRun: "could not run",
   matchesBadge: "reproduced",
@@ -132,9 +144,6 @@ const messages = {
     `You changed ${[...new Set(changes.map((it) => changeLabels[it]))].join(", ")}.`,
   onlyDigestsDiffer:
     "Every verdict, interval and count matches the published result; only the input digests differ.",
-  firstDifference: (pointer: string, before: string, after: string) =>
-    `First difference at ${pointer}: published ${before}, here ${after}.`,
-  absent: "nothing",
   showLine: "Go to line",
   truncatedList: (visible: number, all: number) => `The first ${visible} of ${all} operations:`,
   accounts: "Summary by account",

@@ -13,13 +13,23 @@ const changeLabels: Readonly<Record<InputChange, string>> = {
 
 export const messages: WorkbenchMessages = {
   presetGroup: "プリセット",
-  presets: { hot: "ホット口座", parity: "偶数", break: "ハンドラーを壊す" },
+  presets: {
+    hot: "ホット口座",
+    parity: "偶数",
+    "credit-twice": "2回入金する",
+    "drop-the-debit": "出金を忘れる",
+    "delete-the-guard": "ガードを外す",
+  },
   reset: "リセット",
   hints: {
     none: "スライダーやプリセットを試してください。下の振替を選ぶと、判定の理由が分かります。",
     hot: "Dへの振替が、上限までの余裕を取り合います。割合を上下に動かしてください。",
     parity: "Dは常に偶数という条件が加わり、安全な順序を探索します。金額を偶数にしてください。",
-    break: "ハンドラーが2回入金します。仕様と最初にずれる操作を、リプレイが見つけます。",
+    "credit-twice": "ハンドラーが金額を2回加算します。変更した行は「ルールを編集」で確認できます。",
+    "drop-the-debit":
+      "ハンドラーが金額を減算しません。変更した行は「ルールを編集」で確認できます。",
+    "delete-the-guard":
+      "ハンドラーが境界を確認しません。残高がマイナスになるか、スライダーで試してください。",
   },
   transfers: "届いた順の振替",
   amount: (id) => `${id}の金額`,
@@ -80,12 +90,6 @@ export const messages: WorkbenchMessages = {
   trafficPatterns: { payments: "Dへの支払い", random: "双方向" },
   parity: "偶数ルール：Dは偶数のまま",
   searchBound: "探索の上限",
-  edits: "ハンドラーの編集",
-  edit: {
-    "credit-twice": "2回入金する",
-    "drop-the-debit": "出金を忘れる",
-    "delete-the-guard": "ガードを外す",
-  },
   downloadSizes: (solverKilobytes, editorKilobytes) =>
     `ダウンロード量（圧縮後）：ワークベンチにポインターを合わせるか操作するとソルバー（最大${solverKilobytes} kB）、エディターを開くとエディター（最大${editorKilobytes} kB）を読み込みます。`,
   openEditor: "ルールを編集",
@@ -103,6 +107,10 @@ export const messages: WorkbenchMessages = {
   outOfRange: (name, min, max) => `${name}：${min}から${max}までの整数を入力してください。`,
   counts: ({ admitted, deferred, inconclusive, refused }) =>
     `受理${admitted}件、見送り${deferred}件、判定不能${inconclusive}件${refused > 0 ? `、却下${refused}件` : ""}。`,
+  rounds: ({ serial, escrow }) => `書き込み：1件ずつなら${serial}回、バッチなら${escrow}回。`,
+  driftBadge: "モデルのずれ",
+  driftSummary: ({ id, key, expected, got }) =>
+    `${id === null ? "開始時" : `${id}の後`}、${key}は${expected ?? "なし"}のはずが${got ?? "なし"}です。`,
   elapsed: (milliseconds) => `判定時間は${milliseconds}ミリ秒です。`,
   couldNotRun: "実行できず",
   matchesBadge: "再現",
@@ -115,9 +123,6 @@ export const messages: WorkbenchMessages = {
   changedInputs: (changes) =>
     `変更した入力：${[...new Set(changes.map((it) => changeLabels[it]))].join("、")}。`,
   onlyDigestsDiffer: "判定はすべて公開中の結果と同じです。違うのは入力のダイジェストだけです。",
-  firstDifference: (pointer, before, after) =>
-    `最初の違いは${pointer}です（公開中：${before}、今回：${after}）。`,
-  absent: "なし",
   showLine: "該当する行を表示",
   truncatedList: (visible, all) => `${all}件のうち、最初の${visible}件：`,
   accounts: "口座ごとの集計",

@@ -16,6 +16,13 @@ export type EditorPanelOptions<Name extends string> = {
   readonly sources: EditedSources;
   /** Returns the file that a path in a message refers to. */
   readonly findFile: (path: string) => Name | undefined;
+  /** Shown directly below the editor. */
+  readonly verdict?: Content;
+};
+
+export type PanelDiagnostics = CheckDiagnostics & {
+  /** If false, the diagnostics are only underlined, and the list below the editor is empty. */
+  readonly isListed?: boolean;
 };
 
 export type EditorPanel<Name extends string> = ReturnType<typeof createEditorPanel<Name>>;
@@ -28,7 +35,7 @@ export function createEditorPanel<Name extends string>(
   host: HTMLElement,
   options: EditorPanelOptions<Name>,
 ) {
-  const { files, findFile, getText, sources } = options;
+  const { files, findFile, getText, sources, verdict } = options;
   let editor: CodeEditor | undefined;
   const tabPanel = element("div", {
     class: "editor-place",
@@ -37,7 +44,7 @@ export function createEditorPanel<Name extends string>(
   });
   const list = element("div", "flaws");
   const tabs = createFileTabs(files, tabPanel, (name) => editor?.show(name));
-  setContent(host, tabs.host, tabPanel, element("p", "keys", messages.shortcuts), list);
+  setContent(host, tabs.host, tabPanel, verdict, element("p", "keys", messages.shortcuts), list);
   const findByName = (name: string) => files.find((file) => file.name === name);
   const getPath = (name: string) => findByName(name)?.path ?? "";
   const goTo = ({ path, region }: Pick<SourceDiagnostic, "path" | "region">): void => {
@@ -82,13 +89,13 @@ export function createEditorPanel<Name extends string>(
     refresh: (names: Iterable<Name>) => {
       for (const name of names) editor?.replace(name, getText(name));
     },
-    showDiagnostics: (checkResult: CheckDiagnostics) => {
+    showDiagnostics: ({ isListed = true, ...checkResult }: PanelDiagnostics) => {
       const diagnostics = checkResult.located.flatMap((item): EditorDiagnostic[] => {
         const name = findFile(item.path);
         return name === undefined ? [] : [{ ...item, name }];
       });
       editor?.setDiagnostics(diagnostics);
-      replaceDiagnosticList(list, createDiagnosticList(checkResult, goTo));
+      replaceDiagnosticList(list, isListed ? createDiagnosticList(checkResult, goTo) : undefined);
     },
     mark: (name: Name, position: { readonly line: number; readonly column: number }) => {
       tabs.select(name);

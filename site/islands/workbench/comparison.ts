@@ -9,10 +9,7 @@ import type { InputChange } from "./texts.ts";
 
 const messages = workbenchMessages[pageLanguage];
 
-/**
- * Compares a result with the published one and describes how they differ. If the reader has changed the inputs, a
- * difference is not reported as a failure.
- */
+/** Compares a result with the published one. If the reader has changed the inputs, a difference is not a failure. */
 export async function renderComparison(
   bytes: Uint8Array<ArrayBuffer>,
   changes: readonly InputChange[],
@@ -24,7 +21,8 @@ export async function renderComparison(
   ];
   if (changes.includes("batch") || changes.includes("generated")) return editedNotice;
   const published = await fetchBytes(url, { cache: "no-cache" });
-  if (changes.length > 0) return [editedNotice, describeFirstDifference(published, bytes)];
+  if (changes.length > 0)
+    return [editedNotice, differsOnlyInDigests(published, bytes) ? messages.onlyDigestsDiffer : ""];
   const { verdict } = await compareBytes(path, published, bytes);
   return verdict === "good"
     ? [
@@ -34,14 +32,11 @@ export async function renderComparison(
     : [createVerdictBadge("bad", messages.differsBadge), ` ${messages.differsText(path)}`];
 }
 
-/** Describes the first difference between two results, ignoring the digests of their inputs. */
-function describeFirstDifference(published: Uint8Array, actual: Uint8Array): string {
-  const first = findJsonDifferences(parseJson(published), parseJson(actual)).find(
-    ({ pointer }) => !/^\/(?:sources\/\d+|batch)\/sha256$/.test(pointer),
+/** Checks whether two results are equal except for the digests of their inputs. */
+function differsOnlyInDigests(published: Uint8Array, actual: Uint8Array): boolean {
+  return findJsonDifferences(parseJson(published), parseJson(actual)).every(({ pointer }) =>
+    /^\/(?:sources\/\d+|batch)\/sha256$/.test(pointer),
   );
-  if (first === undefined) return messages.onlyDigestsDiffer;
-  const truncate = (text = messages.absent) => (text.length <= 60 ? text : `${text.slice(0, 60)}…`);
-  return messages.firstDifference(first.pointer, truncate(first.before), truncate(first.after));
 }
 
 function parseJson(bytes: Uint8Array): unknown {

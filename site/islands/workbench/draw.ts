@@ -23,7 +23,6 @@ export function drawPicture(state: WorkbenchState): void {
   const selected = selectOperation(view.admission, chosenId);
   const scene = { view, selected, messages, admissionText };
   const { length } = view.admission.operations;
-  setContent(queryRequired(host, ".counts"), messages.counts(view.counts));
   setContent(queryRequired(host, ".chart"), renderChartWithLegend(scene));
   setContent(queryRequired(host, ".explanation > p"), explainSelection(scene));
   setContent(

@@ -30,6 +30,14 @@ export function applyPreparedEdit(handlers: string, edit: PreparedEdit): string 
   }, handlers);
 }
 
+/** Returns the number of the first line in the handler's body that a prepared edit changes. */
+export function findEditedLine(handlers: string, edit: PreparedEdit): number {
+  const lines = handlers.split("\n");
+  const signature = lines.findIndex((line) => line.startsWith("def "));
+  const editedLines = applyPreparedEdit(handlers, edit).split("\n");
+  return editedLines.findIndex((line, index) => index > signature && line !== lines[index]) + 1;
+}
+
 export function isPreparedEdit(name: string): name is PreparedEdit {
   return preparedEdits.some((edit) => edit === name);
 }

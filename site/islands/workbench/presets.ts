@@ -1,10 +1,11 @@
+import { preparedEdits } from "./prepared-edits.ts";
 import {
   defaultGeneratorParams,
   defaultSearchBound,
   type SharedWorkbenchState,
 } from "./settings.ts";
 
-export const presetNames = ["hot", "parity", "break"] as const;
+export const presetNames = ["hot", "parity", ...preparedEdits] as const;
 
 export type PresetName = (typeof presetNames)[number];
 
@@ -25,7 +26,9 @@ export const presets: Readonly<Record<PresetName, SharedWorkbenchState>> = {
     },
   },
   parity: { ...sampleState, settings: { ...sampleState.settings, parity: true } },
-  break: { ...sampleState, edit: "credit-twice" },
+  "credit-twice": { ...sampleState, edit: "credit-twice" },
+  "drop-the-debit": { ...sampleState, edit: "drop-the-debit" },
+  "delete-the-guard": { ...sampleState, edit: "delete-the-guard" },
 };
 
 /** Returns the preset that describes a state. The sliders and the generator's settings do not leave a preset. */
@@ -35,7 +38,7 @@ export function findPreset({
   texts,
 }: SharedWorkbenchState): PresetName | undefined {
   if ([...texts.keys()].some((tab) => tab !== "batch")) return undefined;
-  if (edit !== undefined) return edit === presets.break.edit ? "break" : undefined;
+  if (edit !== undefined) return edit;
   if (settings.parity) return "parity";
   return settings.generatorParams === undefined ? undefined : "hot";
 }

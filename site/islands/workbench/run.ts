@@ -18,6 +18,7 @@ import { type Lesson, listLessons } from "./lesson.ts";
 import { renderCertificate, renderResult } from "./result-view.ts";
 import type { WorkbenchState } from "./state.ts";
 import { buildInputs } from "./texts.ts";
+import { showVerdict } from "./verdict.ts";
 
 const messages = workbenchMessages[pageLanguage];
 
@@ -39,13 +40,15 @@ export async function runAdmission(state: WorkbenchState, ticket: RunTicket): Pr
     const badge = createVerdictBadge("fail", messages.couldNotRun);
     if (settings === undefined) return fail([badge, " ", controls.explainInvalid()]);
     const { sources, batch, changes } = buildInputs(plan, texts, settings, editedTexts);
+    const handlers = state.getText("handlers");
     const { diagnostics, decision, milliseconds } = await runner.send<"admit">(
       { tag: "admit", sources, batch, searchBound: settings.searchBound },
       { onStage: ticket.onProgress },
     );
+    // A result comes only with lints, such as the names that a deleted line leaves unused.
+    state.diagnostics = { ...diagnostics, isListed: decision === undefined };
     // The positions of an outdated diagnostic refer to an older text.
-    if (ticket.isLatest()) panel.showDiagnostics(diagnostics);
-    state.diagnostics = diagnostics;
+    if (ticket.isLatest()) panel.showDiagnostics(state.diagnostics);
     if (decision === undefined) {
       const printed = element("samp", { lang: "en", tabindex: 0 }, diagnostics.printed);
       return fail(badge, printed);
@@ -56,9 +59,11 @@ export async function runAdmission(state: WorkbenchState, ticket: RunTicket): Pr
     if (ticket.isLatest()) delete host.dataset["outdated"];
     // An outdated result is drawn too, so that the bands follow a slider while it moves.
     drawPicture(state);
+    const lessons = listLessons(decision.view.admission, handlers, changes);
+    showVerdict(host, decision.view, lessons);
     if (!ticket.isLatest()) return;
     showStatus(status, comparison);
-    showLessons(host, listLessons(decision.view.admission, state.getText("handlers"), changes));
+    showLessons(host, lessons);
     await showDetails(state, decision, milliseconds);
   } catch (error) {
     fail([createVerdictBadge("unknown", ""), formatFailure(toTaskFailure(error), messages)]);

@@ -1,8 +1,11 @@
 import type { ModelDrift } from "@receipts/formats/solver/admission.ts";
 import { workbenchMessages } from "../../i18n/en/workbench.ts";
 import type { AdmissionView } from "../../workers/admission-view.ts";
-import type { CheckDiagnostics } from "../../workers/editor-messages.ts";
-import { createEditorPanel, type EditorPanel } from "../editing/editor-panel.ts";
+import {
+  createEditorPanel,
+  type EditorPanel,
+  type PanelDiagnostics,
+} from "../editing/editor-panel.ts";
 import { createEditorWorker, type EditorWorker } from "../editing/editor-worker.ts";
 import { pageLanguage, queryRequired } from "../widget/define.ts";
 import { lazy } from "../widget/load.ts";
@@ -16,6 +19,7 @@ import {
   getOriginalText,
   type TabTexts,
 } from "./texts.ts";
+import { createEditorVerdict } from "./verdict.ts";
 
 export type WorkbenchState = {
   readonly host: HTMLElement;
@@ -30,7 +34,7 @@ export type WorkbenchState = {
   /** The result that the picture shows, with the text of its batch. Undefined while it shows the recorded run. */
   shown: { readonly view: AdmissionView; readonly batch: string } | undefined;
   /** The diagnostics of the last run, for an editor that opens later. */
-  diagnostics: CheckDiagnostics | undefined;
+  diagnostics: PanelDiagnostics | undefined;
   /** The id of the operation that the reader selected, if any. */
   chosenId: string | undefined;
   /** Returns a tab's current text. The published texts must have loaded. */
@@ -88,6 +92,7 @@ export function createWorkbenchState(host: HTMLElement, onEdit: () => void): Wor
     // The editor has its own worker, so that a long run does not delay completion.
     sources: { worker: createEditorWorker(), getPrograms },
     findFile: (path) => findTabForPath(path, plan),
+    verdict: createEditorVerdict(),
   });
   const state: WorkbenchState = {
     host,

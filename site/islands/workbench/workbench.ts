@@ -9,7 +9,7 @@ import { replaceAmount } from "./amounts.ts";
 import { drawPicture } from "./draw.ts";
 import { decodeFragment, encodeFragment } from "./fragment.ts";
 import { createLatestRunner } from "./latest-run.ts";
-import { applyPreparedEdit, preparedEdits } from "./prepared-edits.ts";
+import { applyPreparedEdit, findEditedLine } from "./prepared-edits.ts";
 import { findPreset, presetNames, presets, sampleState } from "./presets.ts";
 import { runAdmission } from "./run.ts";
 import type { SharedWorkbenchState, WorkbenchTab } from "./settings.ts";
@@ -96,27 +96,13 @@ function bindButtons(state: WorkbenchState, update: Update): void {
   const { controls, panel, status } = state;
   const onPress = (name: string, work: () => Promise<void>) =>
     state.getButton(name).addEventListener("click", () => void work());
-  const markDriftLine = (): void => {
-    const driftLine = state.findDriftLine();
-    if (driftLine !== undefined) panel.mark(driftLine.tab, driftLine.position);
-  };
   for (const name of presetNames) onPress(name, () => update(() => restore(state, presets[name])));
   onPress("reset", () => update(() => restore(state, sampleState)));
-  for (const edit of preparedEdits) {
-    onPress(edit, async () => {
-      await update(async () => {
-        const { handlers } = await state.loadPublishedTexts();
-        state.setText("handlers", applyPreparedEdit(handlers, edit));
-        refresh(state, ["handlers"]);
-        panel.select("handlers");
-      });
-      markDriftLine();
-    });
-  }
   onPress("editor", () => showEditor(state, !panel.isOpen()));
   onPress("show-line", async () => {
     await showEditor(state, true);
-    markDriftLine();
+    const driftLine = state.findDriftLine();
+    if (driftLine !== undefined) panel.mark(driftLine.tab, driftLine.position);
     panel.focus();
   });
   onPress("copy", async () => {
@@ -167,6 +153,19 @@ async function restore(
   for (const [tab, text] of texts) editedTexts.set(tab, text);
   if (edit !== undefined) editedTexts.set("handlers", applyPreparedEdit(handlers, edit));
   refresh(state, ["batch", ...previouslyEdited, ...editedTexts.keys()]);
+  await markPreparedEdit(state);
+}
+
+/** If the handlers are those of a prepared edit, selects their tab and highlights the edited line. */
+async function markPreparedEdit({
+  panel,
+  editedTexts,
+  loadPublishedTexts,
+}: WorkbenchState): Promise<void> {
+  const texts = await loadPublishedTexts();
+  const edit = findPreparedEdit(editedTexts.get("handlers"), texts);
+  if (edit !== undefined)
+    panel.mark("handlers", { line: findEditedLine(texts.handlers, edit), column: 1 });
 }
 
 /** Shows the tab of the selected specification, and reloads the text of the tabs that have changed. */
@@ -191,8 +190,10 @@ async function showEditor(state: WorkbenchState, isShown: boolean): Promise<void
     if (state.diagnostics !== undefined) panel.showDiagnostics(state.diagnostics);
     getButton("editor").setAttribute("aria-expanded", String(isShown));
     getButton("editor").textContent = isShown ? messages.closeEditor : messages.openEditor;
+    if (!isShown) return;
+    await markPreparedEdit(state);
     // On a wide screen, the picture stays in view above the editor.
-    if (isShown) queryRequired(host, ".editor-place").scrollIntoView({ block: "nearest" });
+    queryRequired(host, ".editor-verdict").scrollIntoView({ block: "nearest" });
   } catch (error) {
     showStatus(status, messages.editorLoadFailed(getErrorMessage(error)));
   }
