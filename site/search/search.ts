@@ -158,7 +158,7 @@ function isNamedBy({ title, heading }: SearchSection, phrase: string): boolean {
   const words = tokenizeQuery(phrase);
   const name = tokenizeQuery(heading || title);
   const isFormOf = (word: string, index: number) => name[index]?.startsWith(word);
-  return words.length > 1 && words.length === name.length && words.every(isFormOf);
+  return phrase.includes(" ") && words.length === name.length && words.every(isFormOf);
 }
 
 function getWeight({ address, lang }: SearchSection): number {

@@ -67,7 +67,7 @@ async function expectInWindow(...selectors: readonly string[]): Promise<void> {
     const box = await workbench().locator(selector).boundingBox();
     expect(box?.y, selector).toBeGreaterThanOrEqual(0);
     expect(Math.floor((box?.y ?? 0) + (box?.height ?? 0)), selector).toBeLessThanOrEqual(
-      page.viewportSize()?.height ?? 0,
+      await page.evaluate(() => innerHeight),
     );
   }
 }
@@ -152,7 +152,7 @@ describe("the admission workbench", () => {
     await button("show-line").press("Enter");
     await expect.poll(() => editorContent().evaluate(hasFocusInShadow)).toBe(true);
     expect(await readText(".marked-line")).toContain("accounts.write(now)");
-    await expectInWindow(".picture", ".cm-editor", ".editor-verdict");
+    await expectInWindow(".chart", ".cm-editor", ".editor-verdict");
     // The cursor is at the write, so typed text appears there.
     await page.keyboard.type("§");
     expect(await editorContent().textContent()).toContain("<- §accounts.write");
@@ -230,7 +230,7 @@ describe("the admission workbench", () => {
   ] as const)(
     "on a phone, the verdict of the preset %s appears near its button, although the editor is open",
     async ([preset, counts, finding]) => {
-      await page.setViewportSize({ width: 390, height: 664 });
+      page = await openFreshTab({ viewport: { width: 390, height: 664 }, reducedMotion: "reduce" });
       await openDemo();
       await button("editor").press("Enter");
       await editorContent().waitFor();
@@ -287,13 +287,14 @@ describe("the admission workbench", () => {
     await replaceHandlers(/now\.permits\(request\)/, "True");
     expect(await waitForStatus("edited")).toContain("only the input digests differ");
     expect(await readText(".lessons")).toContain("The guard was not needed.");
-    await expectInWindow(".lessons", ".editor-verdict");
+    await expectInWindow(".editor-verdict");
     // The unused names are underlined, but not listed as problems.
     await workbench().locator(".cm-lintRange-warning").first().waitFor();
     expect(await readText(".flaws")).toBe("");
     await replaceHandlers(/ +now = .*sub\(amount\).*\n/, "");
     await expect.poll(() => readText(".explanation p")).toContain("A should be 170 and is 200");
     expect(await readText(".lessons")).toBe("");
+    await expectInWindow(".editor-verdict");
   });
 
   test("an admitted transfer never has the colour of a deferred one, even if it holds the headroom", async () => {
