@@ -17,6 +17,7 @@ import { readInputs } from "../runs/inputs/read-inputs.ts";
 import { withListingsOf } from "../runs/recorded/listings.ts";
 import { withUpgradableInputs } from "../runs/recorded/upgrades.ts";
 import { normalizeOutput } from "../runs/variation.ts";
+import { planLibraries } from "./kept-libraries.ts";
 import { findListedDirectories, planPlaceholders } from "./listed-directories.ts";
 import { createProjectGuard } from "./project-guard.ts";
 import { checkReach } from "./recorded-reach.ts";
@@ -62,9 +63,11 @@ async function executeBare(
   executor: Executor,
   context: RecordingContext,
 ): Promise<Recording> {
-  const placeholders = planPlaceholders(run, observation, executor.view);
+  const { used: libraries, named } = planLibraries(observation);
+  const listed = planPlaceholders(run, observation, executor.view);
+  const placeholders = { ...listed, directories: [...listed.directories, ...named] };
   const verify = (using: Executor, settings: ExecutionSettings) => {
-    const isolate = (entry: Run) => using.isolate(entry, { ...settings, placeholders });
+    const isolate = (entry: Run) => using.isolate(entry, { ...settings, placeholders, libraries });
     return verifyObservation(run, observation, { ...executor, isolate }).catch((error: unknown) => {
       throw error instanceof UsedPlaceholderError ? new CannotRecordError(error.message) : error;
     });

@@ -4,7 +4,7 @@ import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { isWithin } from "../paths/globs.ts";
 import { resolveRealPath } from "../paths/real-path.ts";
-import { root } from "../project.ts";
+import { manifestPath, root } from "../project.ts";
 import { CannotRecordError, type Observation } from "../runs/discovery/observe.ts";
 import { getNetworkVariables } from "../runs/execution/fixed-settings.ts";
 import { findGitDirectory } from "../runs/execution/git-directory.ts";
@@ -29,6 +29,12 @@ const runtimeCache =
 export function checkReach(run: Run, observation: Observation): void {
   const { accesses } = observation;
   if (accesses === undefined) return;
+  const searched = findSearchedState(accesses);
+  if (searched !== undefined) {
+    throw new CannotRecordError(
+      `the command searches ${searched}, but a recorded run sees no files of git or receipts, so its result would be wrong. Give it a subdirectory, or exclude .git, accepted, .receipts and ${manifestPath} from the search.`,
+    );
+  }
   if (readsRepository(accesses)) {
     throw new CannotRecordError(
       "the command reads git's history, which cannot be an input. Write what it needs into a file. If a tool only looks up the version, turn that off, as `go build -buildvcs=false` does.",
@@ -67,6 +73,13 @@ function hasExecuted({ machine, project }: Accesses, program: RegExp): boolean {
   return [...machine, ...project].some(
     ([file, { uses }]) => uses.has("execute") && program.test(path.basename(file)),
   );
+}
+
+/** The observation has no `accepted/`, but a search that would enter it also lists `.git` or reads the manifest. */
+function findSearchedState({ withoutGit }: Accesses): string | undefined {
+  if (!withoutGit.get(".")?.uses.has("list")) return undefined;
+  if (withoutGit.get(".git")?.uses.has("list")) return ".git";
+  return withoutGit.get(manifestPath)?.uses.has("read") ? manifestPath : undefined;
 }
 
 /** Many tools only check whether `.git` exists. The trace omits the files of a repository above the project. */

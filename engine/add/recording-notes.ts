@@ -14,11 +14,8 @@ export const variablesNote =
 export function formatRecordingNotes(run: Run, observation: Observation, execution: Execution) {
   const mentioned = listMentionedVariables(run, execution);
   const programs = listOutsidePrograms(observation);
-  const walked = run.recorded?.network ? [] : listWalkedDirectories(run, observation);
   return [
     variablesNote,
-    walked.length > 0 &&
-      `warning: the command lists ${walked.join(", ")}, which the kept execution lacked or had only as a link. If it searches, counts or archives the files there, the result is wrong: pass --reads for that directory.`,
     programs.length > 0 &&
       `warning: a change of these programs outside the project is not noticed: ${programs.join(", ")}. If you measure one of them, copy or build it into the project, and add the run again with that path.`,
     run.recorded?.network &&
@@ -32,13 +29,6 @@ export function formatRecordingNotes(run: Run, observation: Observation, executi
     observation.accesses === undefined &&
       "warning: the command was not traced, so its use of git's history or of files outside the project cannot be noticed. If it uses the size of a file that it does not read, name the file with `add --reads`.",
   ].filter((note) => typeof note === "string");
-}
-
-/** Returns the libraries and caches whose top directory the command listed. Loading a library does not list it. */
-function listWalkedDirectories(run: Run, { accesses, copy }: Observation): readonly string[] {
-  return copy.readOnly
-    .filter((name) => accesses?.project.get(name)?.uses.has("list"))
-    .filter((name) => !run.globs?.includes(`${name}/**`));
 }
 
 function listMentionedVariables(run: Run, { materials }: Execution): readonly string[] {

@@ -44,7 +44,8 @@ export async function execute(
   settings = defaultSettings,
 ): Promise<Execution> {
   const materials = readInputs(run, settings.inputDirectory ?? root, settings.readOutput);
-  const { directories = [], dependencies: readOnly = [], links = [], modifiedInputs = [] } = run;
+  const { directories = [], dependencies = [], links = [], modifiedInputs = [] } = run;
+  const readOnly = [...dependencies, ...(settings.libraries ?? [])];
   const layout = { files: materials, directories, readOnly, links, writable: modifiedInputs };
   const { placeholders } = settings;
   const staged = placeholders ? withPlaceholders(layout, placeholders) : layout;

@@ -34,6 +34,8 @@ export type ExecutionSettings = {
   readonly isBare?: boolean;
   /** The execution throws if the command reads one of them. */
   readonly placeholders?: Placeholders;
+  /** Directories of libraries and tools to show besides the run's dependencies. */
+  readonly libraries?: readonly string[];
   /** The directory of a published copy's inputs, in place of the project. */
   readonly inputDirectory?: string;
   /** Provides the inputs that other runs write. By default they are read like the others. */

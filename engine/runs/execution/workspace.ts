@@ -12,6 +12,7 @@ import { findEnclosingDependency, getDependencyPath, isInHome } from "../inputs/
 import type { Link } from "../inputs/links.ts";
 import { getRunOptions, type RunOptions } from "../manifest/run-options.ts";
 import { listProgramFiles, type Program, splitSearchPath } from "../programs/program.ts";
+import { copyLibraries } from "./copied-libraries.ts";
 import { setDirectoryTimes, setTime } from "./file-times.ts";
 import { getMatplotlibSettings } from "./fixed-settings.ts";
 import { copyGitDirectory, type GitDirectory } from "./git-directory.ts";
@@ -87,6 +88,11 @@ export function createWorkspace(request: WorkspaceRequest, layout: WorkspaceLayo
   const libraries = layout.readOnly.filter((each) => fs.existsSync(getDependencyPath(each)));
   const inHome = libraries.filter(isInHome);
   const { outside = [], inProject = [] } = isTraced ? findTools(program, libraries) : {};
+  // The layout of a kept execution names the tools that the command uses.
+  const shown = [
+    ...libraries.filter((each) => !isInHome(each)),
+    ...(settings.isBare ? [] : inProject),
+  ];
   const workspace: Workspace = {
     ...request,
     options,
@@ -94,7 +100,7 @@ export function createWorkspace(request: WorkspaceRequest, layout: WorkspaceLayo
     links: new Map(layout.links.map((link) => [link.name, link.target])),
     copy: path.join(scratch, name),
     visible: { scratch: base, copy, directory: path.join(copy, run.directory), home },
-    readOnly: keepOutermost([...libraries.filter((each) => !isInHome(each)), ...inProject]),
+    readOnly: keepOutermost(shown),
     inHome,
     tools: [...outside, ...inHome.map(getDependencyPath)],
     mounts: new Map(),
@@ -169,10 +175,7 @@ function stageFiles(workspace: Workspace, layout: WorkspaceLayout): void {
   const { copy, readOnly, mounts, copies, options, settings } = workspace;
   const canMount = options.isTraced && usesBubblewrap(settings);
   const isShown = (name: string) => readOnly.some((directory) => isWithin(name, directory));
-  for (const name of readOnly) {
-    if (canMount) mounts.set(name, resolveRealPath(inRoot(name)));
-    else linkLibraries(name, copy);
-  }
+  stageLibraries(workspace, canMount);
   const directories = layout.directories.filter((each) => !isShown(each));
   for (const name of directories) fs.mkdirSync(path.join(copy, name), { recursive: true });
   const files = [...layout.files].filter(([name]) => !isShown(name));
@@ -189,6 +192,12 @@ function stageFiles(workspace: Workspace, layout: WorkspaceLayout): void {
   stageLinks(workspace, isShown);
   const paths = files.map(([name]) => name);
   if (options.isTraced) setDirectoryTimes(copy, { directories, paths }, settings);
+}
+
+function stageLibraries({ run, copy, readOnly, mounts }: Workspace, canMount: boolean): void {
+  if (canMount) for (const name of readOnly) mounts.set(name, resolveRealPath(inRoot(name)));
+  else if (run.recorded) copyLibraries(readOnly, copy);
+  else for (const name of readOnly) linkLibraries(name, copy);
 }
 
 /** A mounted file is read-only, and has its real modification time. */

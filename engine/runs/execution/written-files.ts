@@ -39,8 +39,12 @@ export function collectWrittenFiles(workspace: Workspace, accesses?: Accesses): 
     options.isTraced && !declared.some((output) => isWithin(output, name));
   const isNewCache = (name: string) =>
     !copies.has(`${name}/CACHEDIR.TAG`) && exists(`${name}/CACHEDIR.TAG`);
+  // Vite and Babel create a `node_modules` for their caches.
+  const isInLibraries = (name: string) =>
+    path.basename(path.dirname(name)) === "node_modules" && !copies.has(name);
   const isTemporary = (name: string) =>
-    mayIgnore(name) && (isNewCache(name) || isCovered(name, run.temporary ?? []));
+    mayIgnore(name) &&
+    (isNewCache(name) || isInLibraries(name) || isCovered(name, run.temporary ?? []));
   const addFile = (name: string) => {
     const bytes = fs.readFileSync(path.join(copy, name));
     const isCompiled = compiledStarts.includes(bytes.toString("hex", 0, 4));

@@ -195,14 +195,3 @@ test("the audit fails if a copy lacks the package.json of a nested package", asy
   write("site/SHA256SUMS", read("site/SHA256SUMS").replace(/.*sources\/lib\/package.json\n/, ""));
   expect((await auditSite()).output).toContain("sources/lib/package.json is missing");
 });
-
-test("add warns if the command walks a directory of libraries, and its advice works", async () => {
-  newProject({ "app/node_modules/fast/index.js": "", "app/main.cjs": 'require("fast");' });
-  const script = "find app -type f | wc -l";
-  const warning = "lists app/node_modules, which the kept execution lacked";
-  expect(await addOutput("load", ["node", "app/main.cjs"], recorded)).not.toContain(warning);
-  expect(await addOutput("count", script, recorded)).toContain(warning);
-  const options = { ...recorded, reads: ["app/node_modules"] };
-  expect(await addOutput("count", script, options)).not.toContain(warning);
-  expect(read(".receipts/artifacts/count/stdout.txt")).toBe("2\n");
-});
