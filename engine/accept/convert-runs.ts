@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printLine } from "@receipts/command-line/terminal.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
@@ -27,7 +28,7 @@ import {
 } from "../runs/recorded/upgrades.ts";
 import { writeVerdicts } from "../runs/report/artifacts.ts";
 import { formatFinding, formatFindings } from "../runs/report/report.ts";
-import { findDirectoriesToPin, findUnacceptedInputs } from "./converted-listings.ts";
+import { findDirectoriesToPin, findUnacceptedInputs, hasFailedLastRerun } from "./converted-listings.ts";
 import { checkMarkedFiles } from "./marked-files.ts";
 
 export type RunKind = "recorded" | "historical" | "rerun";
@@ -64,16 +65,20 @@ export async function convertRuns(
       printLine(`${id} is not accepted yet. Accept it: npx --no -- receipts accept ${id}`);
       continue;
     }
-    printLine(
-      kind === "rerun"
-        ? `${id} is rerun from now on. Execute it: npx --no -- receipts rerun ${id}`
-        : `${id} is now a ${kind} run. Its accepted result stays, and is not rerun.`,
-    );
+    printLine(formatOutcome(entry, kind));
   }
   const results = { after, executions: new Map(), unavailable: new Map() };
   const { stale, errors, warnings } = await checkMarkedFiles(results, { write: true });
   for (const message of [...stale, ...warnings, ...errors]) printLine(message);
+  if (stale.length === 0 && isDeepStrictEqual(after, manifest)) return;
   printLine(`Commit ${manifestPath}${stale.length > 0 ? ", with the changed pages" : ""}.`);
+}
+
+function formatOutcome({ id, recorded }: Run, kind: RunKind): string {
+  if (kind === "rerun") return `${id} is rerun from now on. Execute it: npx --no -- receipts rerun ${id}`;
+  return recorded && Boolean(recorded.historical) === (kind === "historical")
+    ? `${id} is already a ${kind} run. Its accepted result stays.`
+    : `${id} is now a ${kind} run. Its accepted result stays, and is not rerun.`;
 }
 
 function convertRun(
@@ -156,10 +161,15 @@ function pinListings(entry: Run, pipeline: Pipeline, manifestText: string): Conv
     pinned,
     edits.map(({ name }) => name),
   );
-  const names = run.recorded?.listings?.map(({ directory }) => `${directory}/`).join(", ");
-  const warning = `warning: ${entry.id} is not known to pass with its present files and tools. A file that was added to ${names} since it was accepted may have outdated its result. To check, convert it back with --as rerun, rerun it, and convert it again.`;
-  const notes = isVerified ? [] : [warning, ...formatDeclaration(entry, edits)];
+  const notes = isVerified ? [] : [formatUnverified(run), ...formatDeclaration(entry, edits)];
   return { run: withSeal(run, run.recorded ?? {}), notes };
+}
+
+function formatUnverified(run: Run): string {
+  if (hasFailedLastRerun(run))
+    return `warning: ${run.id} no longer gives its accepted result: its last rerun failed or gave another one. The old result stays published. To publish a new one: npx --no -- receipts accept ${run.id} --record`;
+  const names = run.recorded?.listings?.map(({ directory }) => `${directory}/`).join(", ");
+  return `warning: ${run.id} is not known to pass with its present files and tools. A file that was added to ${names} since it was accepted may have outdated its result. To check, convert it back with --as rerun, rerun it, and convert it again.`;
 }
 
 /** Declares that the result does not depend on the entries that came or went, or on the edits of package files. A broken seal stays broken. */

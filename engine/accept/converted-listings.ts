@@ -1,4 +1,5 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { isPackageFileName } from "@receipts/formats/engine/package-files.ts";
 import { compareRun } from "../runs/comparison/compare-run.ts";
 import { resolveRun } from "../runs/inputs/resolve-run.ts";
 import type { Pipeline } from "../runs/pipeline.ts";
@@ -31,4 +32,11 @@ export function findUnacceptedInputs(entry: Run, { graph }: Pipeline): readonly 
     .flatMap(({ part, name }) => (part === "material" ? name : []))
     .filter((name) => !entry.materials.some((input) => input.name === name))
     .filter((name) => graph.getView(entry).getKind(name) === "file");
+}
+
+/** Returns whether a run's last rerun failed or gave another result, although only its libraries may have changed. */
+export function hasFailedLastRerun({ id }: Run): boolean {
+  const last = readLastReport().find((run) => run.id === id);
+  if (last?.verdict !== "bad" && last?.verdict !== "fail") return false;
+  return !last.findings.some(({ part, name }) => part === "material" && !isPackageFileName(name));
 }

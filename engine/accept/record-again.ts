@@ -45,7 +45,7 @@ export async function recordAgain(
     printLine(`recording ${entry.id}`);
     const recording = withRecordingLock(() => execute(entry, graph, provider));
     const { run: executed, execution } = await recording.catch((error: unknown) => {
-      throw new CannotRunError(`accept: ${explainFailure(entry, error)}\nNothing was accepted.`);
+      throw new CannotRunError(`accept: ${explainFailure(entry, error, runs)}\nNothing was accepted.`);
     });
     const run = withNewFilesWithheld(executed, entry, runs);
     saveRecording(entry, describeRecording(run, execution), execution);
@@ -55,9 +55,9 @@ export async function recordAgain(
 }
 
 /** The errors of an execution are written for `add`, and name its flags. */
-function explainFailure(entry: Run, error: unknown): string {
+function explainFailure(entry: Run, error: unknown, runs: readonly Run[]): string {
   const problem = `${entry.id}: ${getErrorMessage(error)}`;
-  const move = formatMoveAdvice(entry);
+  const move = formatMoveAdvice(entry, runs);
   if (move !== undefined)
     return `${problem.split("\n")[0]?.replace(/:$/, ".")}\n${entry.id} ${move}`;
   if (!entry.observed) return problem;

@@ -10,6 +10,9 @@ import { listOutsidePrograms } from "./recorded-reach.ts";
 export const variablesNote =
   "A recorded run gets none of your environment variables but PATH. Pass --env NAME or --secret-env NAME to `add` for each that it needs.";
 
+/** What precedes the name in `$A`, `${A}`, `process.env.A`, `os.environ.get("A")` or `ENV["A"]`. */
+const variableLookup = String.raw`(?:\$[{(]?|(?:[Ee]nv|ENV)[\w.:]{0,20}[.([{]\s*["']?)`;
+
 /** Returns the lines that say what the kept execution lacked, and no trace can show that it did not need. */
 export function formatRecordingNotes(run: Run, observation: Observation, execution: Execution) {
   const mentioned = listMentionedVariables(run, execution);
@@ -41,6 +44,6 @@ function listMentionedVariables(run: Run, { materials }: Execution): readonly st
   const sources = [run.command.join(" "), ...texts.map(String)];
   return Object.keys(process.env)
     .filter((name) => /^\w+$/.test(name) && !given.has(name))
-    .filter((name) => sources.some((text) => new RegExp(`\\b${name}\\b`).test(text)))
+    .filter((name) => sources.some((text) => new RegExp(`${variableLookup}${name}\\b`).test(text)))
     .sort();
 }

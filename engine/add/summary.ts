@@ -8,6 +8,7 @@ import {
   formatProducerWarnings,
   formatWithheldInputs,
 } from "../privacy/notices.ts";
+import { findPrivateFiles, ignoredReason } from "../privacy/private-files.ts";
 import { formatVariableWarnings } from "../privacy/secret-values.ts";
 import { manifestPath, root } from "../project.ts";
 import { formatCacheWarnings } from "../runs/inputs/committed-caches.ts";
@@ -15,6 +16,9 @@ import type { Proposal } from "./propose-run.ts";
 import { formatWorkflowWarnings } from "./workflow-virtualenvs.ts";
 
 const shownNamesMax = 20;
+
+/** The files of code that a runtime loads instead of executing them. */
+const codeName = /\.(?:[cm]?js|class|dll|dylib|jar|node|so|wasm)$/;
 
 /** Returns the lines that describe a new run. `runs` includes it. */
 export function formatRunSummary(
@@ -53,6 +57,7 @@ export function formatRunSummary(
       "nothing",
     ),
     ...formatNotes(run, proposal, runs),
+    ...formatIgnoredInputs(run),
     ...formatProducerWarnings([run], runs),
     ...formatVariableWarnings(run, proposal.execution, runs),
     ...formatCacheWarnings([run]),
@@ -94,10 +99,24 @@ function formatNotes(run: Run, { observation }: Proposal, runs: readonly Run[]):
   return notes;
 }
 
+function formatIgnoredInputs({ recorded, materials }: Run): readonly string[] {
+  if (recorded) return [];
+  const names = materials.filter(({ from }) => !from).map(({ name }) => name);
+  const [first, ...more] = [...findPrivateFiles(names, root)].flatMap(([name, reason]) =>
+    reason === ignoredReason ? name : [],
+  );
+  if (first === undefined) return [];
+  return [
+    `A deploy from a clone will lack ${first}${more.length > 0 ? ` and ${more.length} more` : ""}, which git ignores, and fail. To deploy without ignored inputs, add the run again with --recorded.`,
+  ];
+}
+
 /** No trace shows the sources of a file that was built earlier. */
-function formatBuildHint({ run, execution }: Proposal): readonly string[] {
+function formatBuildHint({ run, observation, execution }: Proposal): readonly string[] {
   if (!run.recorded) return [];
-  const names = run.materials.filter(({ from }) => !from).map(({ name }) => name);
+  const isCode = (name: string) =>
+    codeName.test(name) || observation.used?.get(name)?.uses.has("execute");
+  const names = run.materials.filter(({ name, from }) => !from && isCode(name)).map(({ name }) => name);
   const ignored = findGitIgnored(names, root);
   const built = names.filter((name) => {
     const content = execution.materials.get(name);

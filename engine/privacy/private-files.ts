@@ -8,6 +8,8 @@ import { createPatternMatcher, listedReason, readWithheldList } from "./withheld
 /** Project files by name, each with a reason such as `git ignores it`. */
 type Reasons = ReadonlyMap<string, string>;
 
+export const ignoredReason = "git ignores it";
+
 const noGitReason = "git is missing or failed, so it may be private";
 
 /** One step of a command asks about the same files many times, and each answer takes several git processes. */
@@ -56,7 +58,7 @@ function askAboutFiles(names: readonly string[], project: string): Reasons {
     if (isTarget && !isInWorkingTree(file, boundary))
       return "it is behind a link that leaves the repository";
     if (typeof rule === "symbol" || typeof filter === "symbol") return noGitReason;
-    if (rule !== undefined) return "git ignores it";
+    if (rule !== undefined) return ignoredReason;
     const name = path.relative(root, file).normalize();
     if (listed.has(name) || matchesPattern(name)) return listedReason;
     return filter === undefined || filter === "lfs"

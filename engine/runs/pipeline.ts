@@ -53,7 +53,7 @@ export async function processRun(entry: Run, pipeline: PipelineOptions): Promise
   const compared = entry.recorded
     ? checkRecordedRun(entry, pipeline)
     : await reproduceRun(entry, pipeline);
-  const comparison = withMoveAdvice(entry, compared.comparison);
+  const comparison = withMoveAdvice(entry, compared.comparison, pipeline.graph.runs);
   const result = finishComparison({ ...compared, comparison }, pipeline);
   recordResult(entry, result, pipeline);
   return result;

@@ -3,8 +3,9 @@ import fs from "node:fs";
 import { expect, test, vi } from "vitest";
 import { runReceipts } from "../../command-line.testing.ts";
 import { acceptWith, commit, git, newRepository } from "../../git/repository.testing.ts";
+import { findWithheldInputs } from "../../privacy/withheld-inputs.ts";
 import { inRoot, manifestPath, root } from "../../project.ts";
-import { added, read, rerunReport, runNamed, write } from "../discovery/project.testing.ts";
+import { added, addOutput, read, rerunReport, runNamed, write } from "../discovery/project.testing.ts";
 
 const recorded = { recorded: true };
 const receipts = (...args: readonly string[]) => runReceipts(root, args);
@@ -36,6 +37,25 @@ test.for(reports)("after a move, %s ends with a repair that keeps every input", 
   await addAgain(output);
   write("new/source.c", "2");
   expect(await rerunReport()).toMatch(/^bad job/);
+});
+
+test("after a move, the repair keeps what was public and what was withheld", async () => {
+  const script = "cat a.csv b.csv c.csv d.csv | wc -l";
+  const files = { "old/job.sh": script, "old/a.csv": "1", "old/b.csv": "2", "old/c.csv": "3" };
+  newRepository({ ...files, "old/d.csv": "4" });
+  await added("other", "wc -l old/b.csv", { withhold: ["old/b.csv"] });
+  const command = ["--recorded", "--withhold", "a.csv", "--", "sh", "job.sh"];
+  await runReceipts(inRoot("old"), ["add", "job", ...command]);
+  await acceptWith();
+  commit();
+  git("mv", "old", "new");
+  git("rm", "--cached", "new/d.csv");
+  write("new/.gitignore", "d.csv\n");
+  const { output } = await receipts("rerun", "job");
+  await receipts("remove", "other");
+  await addAgain(output);
+  const withheld = findWithheldInputs([runNamed("job")], root);
+  expect([...withheld.keys()].sort()).toEqual(["new/a.csv", "new/b.csv", "new/d.csv"]);
 });
 
 test.for(reports)("after a private file is deleted, %s keeps the other private", async (args) => {
@@ -118,4 +138,35 @@ test("an npm script can be recorded with an empty home directory in which npx ha
   await added("job", ["npm", "run", "--silent", "bench"], recorded);
   await acceptWith();
   expect(await rerunReport()).toMatch(/^recorded job/);
+});
+
+test.for([
+  ["cat data/a.csv", false],
+  ["cat data/a.csv; echo $P", true],
+  ["node -p process.env.P", true],
+] as const)("add of `%s` warns about the variable P: %s", async ([script, isWarned]) => {
+  newRepository({ "data/a.csv": "P,U\n" });
+  vi.stubEnv("P", "1");
+  expect((await addOutput("job", script, recorded)).includes("mentions P,")).toBe(isWarned);
+});
+
+test.for([
+  ["wc -l out/a.csv out/a.parquet", false],
+  ["node out/a.js", true],
+  ["out/main; true", true],
+] as const)("add of `%s` asks for the sources of an input: %s", async ([script, isAsked]) => {
+  newRepository({ ".gitignore": "out\n.receipts\n" });
+  for (const name of ["a.csv", "a.js"]) write(`out/${name}`, "1\n");
+  write("out/a.parquet", "\0");
+  fs.copyFileSync("/bin/true", inRoot("out/main"));
+  expect((await addOutput("job", script, recorded)).includes("built from sources")).toBe(isAsked);
+});
+
+test("add says that a clone lacks an ignored input, unless the run is recorded", async () => {
+  newRepository({ ".gitignore": "a.csv\n.receipts\n", "b.csv": "2\n" });
+  write("a.csv", "1\n");
+  const note = /A deploy from a clone will lack a\.csv,.*--recorded/;
+  expect(await addOutput("job", "cat a.csv b.csv | wc -l")).toMatch(note);
+  expect(await addOutput("job", "cat a.csv b.csv | wc -l", recorded)).not.toContain("will lack");
+  expect(await addOutput("other", "wc -l b.csv", { withhold: ["b.csv"] })).not.toContain("will lack");
 });

@@ -1,11 +1,32 @@
 import path from "node:path";
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
-import { everyFile, isCovered } from "../../paths/globs.ts";
+import { everyFile, isCovered, isWithin } from "../../paths/globs.ts";
 import { getOutputPath } from "../../paths/outputs.ts";
+import { findPrivateFiles } from "../../privacy/private-files.ts";
+import { findWithheldFiles } from "../../privacy/withheld-files.ts";
+import { root } from "../../project.ts";
 import { isInHome } from "../inputs/dependencies.ts";
 import type { DirectoryMove } from "../inputs/moved-directory.ts";
 import { getKindOnDisk } from "../inputs/project-view.ts";
+
+/**
+ * Returns a run with the `publish` settings that keep its moved inputs public or withheld. Once a withheld file has
+ * vanished, `add` withholds every file that may be it. `runs` are those of the manifest.
+ */
+export function withMovedSettings(run: Run, move: DirectoryMove, runs: readonly Run[]): Run {
+  const { inputs } = findWithheldFiles(runs, root);
+  const isMoved = (name: string) => isWithin(name, move.from);
+  if (run.globs?.includes(everyFile) || ![...inputs.keys()].some(isMoved)) return run;
+  const moved = run.materials.filter(({ name, from }) => !from && isMoved(name));
+  const nowPrivate = findPrivateFiles(moved.map(({ name }) => renamePath(name, move)), root);
+  const materials = run.materials.map((input): typeof input => {
+    if (!moved.includes(input)) return input;
+    if (inputs.has(input.name)) return { ...input, publish: "name" };
+    return nowPrivate.has(renamePath(input.name, move)) ? input : { ...input, publish: "content" };
+  });
+  return { ...run, materials };
+}
 
 /** Returns the advice to add a run again: after a move, or in place and without the inputs that are gone. */
 export function formatAddAgain(run: Run, move?: DirectoryMove): string {

@@ -4,12 +4,12 @@ import { createFinding, type RunComparison } from "../comparison/compare.ts";
 import { findMovedDirectory } from "../inputs/moved-directory.ts";
 import { getKindOnDisk } from "../inputs/project-view.ts";
 import { isAboutDeletedInput } from "../recorded/check-inputs.ts";
-import { formatAddAgain, formatAddCommand } from "./add-command.ts";
+import { formatAddAgain, formatAddCommand, withMovedSettings } from "./add-command.ts";
 
 /** Adds the repair to the findings of an unsuccessful run whose directory has moved, or whose private input is gone. */
-export function withMoveAdvice(entry: Run, comparison: RunComparison): RunComparison {
+export function withMoveAdvice(entry: Run, comparison: RunComparison, runs: readonly Run[]): RunComparison {
   const { findings } = comparison;
-  const advice = formatAdvice(entry, comparison);
+  const advice = formatAdvice(entry, comparison, runs);
   if (advice === undefined) return comparison;
   return { ...comparison, findings: [...findings, createFinding("process", entry.id, advice)] };
 }
@@ -22,7 +22,7 @@ export function formatMoveRepairs(
   const byId = new Map(entries.map((entry) => [entry.id, entry]));
   return comparisons.flatMap((comparison) => {
     const entry = byId.get(comparison.run.id);
-    const advice = entry && formatAdvice(entry, comparison);
+    const advice = entry && formatAdvice(entry, comparison, entries);
     return advice === undefined ? [] : [`${comparison.run.id} ${advice}`];
   });
 }
@@ -31,15 +31,15 @@ export function isAboutAddingAgain({ part, message }: RunComparison["findings"][
   return part === "process" && message.includes("npx --no -- receipts add ");
 }
 
-function formatAdvice(run: Run, { verdict, findings }: RunComparison): string | undefined {
+function formatAdvice(run: Run, { verdict, findings }: RunComparison, runs: readonly Run[]): string | undefined {
   if (verdict !== "fail" && verdict !== "bad") return undefined;
-  const advice = formatMoveAdvice(run);
+  const advice = formatMoveAdvice(run, runs);
   if (advice !== undefined || !run.observed || !findings.some(isAboutDeletedInput)) return advice;
   return `lacks a withheld input. Restore the file. If the run no longer needs it, ${formatAddAgain(run)}`;
 }
 
 /** Returns the repair of a run whose directory has moved. It follows the run's ID. */
-export function formatMoveAdvice(run: Run): string | undefined {
+export function formatMoveAdvice(run: Run, runs: readonly Run[]): string | undefined {
   const move = findMovedDirectory(run);
   if (move === undefined) {
     const { observed, directory, materials } = run;
@@ -50,5 +50,5 @@ export function formatMoveAdvice(run: Run): string | undefined {
   }
   const problem = `uses ${move.from}, which seems to have moved to ${move.to}`;
   if (!run.observed) return `${problem}. Change its paths in ${manifestPath}`;
-  return `${problem}. To repair the run, ${formatAddAgain(run, move)}`;
+  return `${problem}. To repair the run, ${formatAddAgain(withMovedSettings(run, move, runs), move)}`;
 }
