@@ -28,7 +28,11 @@ import {
 } from "../runs/recorded/upgrades.ts";
 import { writeVerdicts } from "../runs/report/artifacts.ts";
 import { formatFinding, formatFindings } from "../runs/report/report.ts";
-import { findDirectoriesToPin, findUnacceptedInputs, hasFailedLastRerun } from "./converted-listings.ts";
+import {
+  findDirectoriesToPin,
+  findUnacceptedInputs,
+  hasFailedLastRerun,
+} from "./converted-listings.ts";
 import { checkMarkedFiles } from "./marked-files.ts";
 
 export type RunKind = "recorded" | "historical" | "rerun";
@@ -75,7 +79,8 @@ export async function convertRuns(
 }
 
 function formatOutcome({ id, recorded }: Run, kind: RunKind): string {
-  if (kind === "rerun") return `${id} is rerun from now on. Execute it: npx --no -- receipts rerun ${id}`;
+  if (kind === "rerun")
+    return `${id} is rerun from now on. Execute it: npx --no -- receipts rerun ${id}`;
   return recorded && Boolean(recorded.historical) === (kind === "historical")
     ? `${id} is already a ${kind} run. Its accepted result stays.`
     : `${id} is now a ${kind} run. Its accepted result stays, and is not rerun.`;

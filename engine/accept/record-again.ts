@@ -45,7 +45,9 @@ export async function recordAgain(
     printLine(`recording ${entry.id}`);
     const recording = withRecordingLock(() => execute(entry, graph, provider));
     const { run: executed, execution } = await recording.catch((error: unknown) => {
-      throw new CannotRunError(`accept: ${explainFailure(entry, error, runs)}\nNothing was accepted.`);
+      throw new CannotRunError(
+        `accept: ${explainFailure(entry, error, runs)}\nNothing was accepted.`,
+      );
     });
     const run = withNewFilesWithheld(executed, entry, runs);
     saveRecording(entry, describeRecording(run, execution), execution);

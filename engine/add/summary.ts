@@ -116,7 +116,9 @@ function formatBuildHint({ run, observation, execution }: Proposal): readonly st
   if (!run.recorded) return [];
   const isCode = (name: string) =>
     codeName.test(name) || observation.used?.get(name)?.uses.has("execute");
-  const names = run.materials.filter(({ name, from }) => !from && isCode(name)).map(({ name }) => name);
+  const names = run.materials
+    .filter(({ name, from }) => !from && isCode(name))
+    .map(({ name }) => name);
   const ignored = findGitIgnored(names, root);
   const built = names.filter((name) => {
     const content = execution.materials.get(name);

@@ -5,7 +5,14 @@ import { runReceipts } from "../../command-line.testing.ts";
 import { acceptWith, commit, git, newRepository } from "../../git/repository.testing.ts";
 import { findWithheldInputs } from "../../privacy/withheld-inputs.ts";
 import { inRoot, manifestPath, root } from "../../project.ts";
-import { added, addOutput, read, rerunReport, runNamed, write } from "../discovery/project.testing.ts";
+import {
+  added,
+  addOutput,
+  read,
+  rerunReport,
+  runNamed,
+  write,
+} from "../discovery/project.testing.ts";
 
 const recorded = { recorded: true };
 const receipts = (...args: readonly string[]) => runReceipts(root, args);
@@ -168,5 +175,7 @@ test("add says that a clone lacks an ignored input, unless the run is recorded",
   const note = /A deploy from a clone will lack a\.csv,.*--recorded/;
   expect(await addOutput("job", "cat a.csv b.csv | wc -l")).toMatch(note);
   expect(await addOutput("job", "cat a.csv b.csv | wc -l", recorded)).not.toContain("will lack");
-  expect(await addOutput("other", "wc -l b.csv", { withhold: ["b.csv"] })).not.toContain("will lack");
+  expect(await addOutput("other", "wc -l b.csv", { withhold: ["b.csv"] })).not.toContain(
+    "will lack",
+  );
 });

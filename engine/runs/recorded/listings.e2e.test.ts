@@ -170,7 +170,9 @@ test("a run that fails after a library upgrade is converted with a warning", asy
   write("node_modules/chart/version", "2\n");
   expect(await rerunReport()).toMatch(/^bad sum/);
   const output = await convert();
-  expect(output).toMatch(/warning: sum no longer gives its accepted result[\s\S]*is now a recorded/);
+  expect(output).toMatch(
+    /warning: sum no longer gives its accepted result[\s\S]*is now a recorded/,
+  );
   expect(output).not.toContain("was added");
   expect(await convert()).toBe("sum is already a recorded run. Its accepted result stays.\n");
   expect(await rerunReport()).toMatch(/^recorded sum/);

@@ -19,7 +19,10 @@ export function withMovedSettings(run: Run, move: DirectoryMove, runs: readonly 
   const isMoved = (name: string) => isWithin(name, move.from);
   if (run.globs?.includes(everyFile) || ![...inputs.keys()].some(isMoved)) return run;
   const moved = run.materials.filter(({ name, from }) => !from && isMoved(name));
-  const nowPrivate = findPrivateFiles(moved.map(({ name }) => renamePath(name, move)), root);
+  const nowPrivate = findPrivateFiles(
+    moved.map(({ name }) => renamePath(name, move)),
+    root,
+  );
   const materials = run.materials.map((input): typeof input => {
     if (!moved.includes(input)) return input;
     if (inputs.has(input.name)) return { ...input, publish: "name" };

@@ -7,7 +7,11 @@ import { isAboutDeletedInput } from "../recorded/check-inputs.ts";
 import { formatAddAgain, formatAddCommand, withMovedSettings } from "./add-command.ts";
 
 /** Adds the repair to the findings of an unsuccessful run whose directory has moved, or whose private input is gone. */
-export function withMoveAdvice(entry: Run, comparison: RunComparison, runs: readonly Run[]): RunComparison {
+export function withMoveAdvice(
+  entry: Run,
+  comparison: RunComparison,
+  runs: readonly Run[],
+): RunComparison {
   const { findings } = comparison;
   const advice = formatAdvice(entry, comparison, runs);
   if (advice === undefined) return comparison;
@@ -31,7 +35,11 @@ export function isAboutAddingAgain({ part, message }: RunComparison["findings"][
   return part === "process" && message.includes("npx --no -- receipts add ");
 }
 
-function formatAdvice(run: Run, { verdict, findings }: RunComparison, runs: readonly Run[]): string | undefined {
+function formatAdvice(
+  run: Run,
+  { verdict, findings }: RunComparison,
+  runs: readonly Run[],
+): string | undefined {
   if (verdict !== "fail" && verdict !== "bad") return undefined;
   const advice = formatMoveAdvice(run, runs);
   if (advice !== undefined || !run.observed || !findings.some(isAboutDeletedInput)) return advice;
