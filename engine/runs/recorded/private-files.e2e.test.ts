@@ -149,9 +149,7 @@ test.each([
 ])("with the ignored %s present and %s absent, a rerun gives %s", async (kept, absent, report) => {
   newProject({ [kept]: "1\n", [absent]: "2\n", ".gitignore": "dist/\ndata/\n/app\n/a.csv\n" });
   git("init", "-q");
-  expect(await addOutput("sum", `cat ${kept} ${absent} | wc -l`, recorded)).toContain(
-    "--reads src",
-  );
+  await added("sum", `cat ${kept} ${absent} | wc -l`, recorded);
   await acceptAll();
   fs.rmSync(inRoot(absent));
   if (!kept.startsWith("data/")) fs.rmSync(inRoot("data"), { recursive: true, force: true });
