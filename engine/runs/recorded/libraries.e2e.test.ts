@@ -3,6 +3,7 @@ import fs from "node:fs";
 import { expect, test, vi } from "vitest";
 import { newRepository } from "../../git/repository.testing.ts";
 import { inRoot, root } from "../../project.ts";
+import { allMachines, newProjectOn } from "../discovery/machines.testing.ts";
 import { added, listNames, newProject, read, write } from "../discovery/project.testing.ts";
 
 const recorded = { recorded: true };
@@ -39,12 +40,13 @@ test.each([
   expect(read(".receipts/artifacts/job/stdout.txt")).toBe(byHand(script));
 });
 
-test("an untraced recording sees the libraries as they are", async () => {
-  createLibraries();
-  vi.stubEnv("RECEIPTS_TRACE", "0");
+test.each(allMachines)("a search finds the libraries on a machine with $name", async (machine) => {
+  newProjectOn(machine, { "app/node_modules/fast/index.js": "size", "env/pyvenv.cfg": "size" });
   const script = "grep -r size app env | sort";
-  await added("job", script, recorded);
-  expect(read(".receipts/artifacts/job/stdout.txt")).toBe(byHand(script));
+  for (const network of [false, true]) {
+    await added("job", script, { ...recorded, network });
+    expect(read(".receipts/artifacts/job/stdout.txt")).toBe(byHand(script));
+  }
 });
 
 test("the kept execution cannot change a library of the project", async () => {
