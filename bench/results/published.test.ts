@@ -33,13 +33,12 @@ test("the README quotes the published results", () => {
     if (outcome?.status !== "measured") throw new Error(`${id} was not measured`);
     return outcome;
   };
-  const race = getMeasurement("interleaving/race-doctors");
-  const [own, baseline] = [race.value, race.reference].map((ms) => (ms.median / 1000).toFixed(1));
+  const raceGain = (1 / getMeasurement("interleaving/race-doctors").ratio.median).toFixed(1);
   const [gain, hotGain] = ["uniform", "hot"].map((workload) =>
     getMeasurement(`admission/postgres-history-${workload}-100`).ratio.median.toFixed(1),
   );
   const readme = readFileSync("README.md", "utf8").replaceAll("\n", " ");
-  expect(readme).toContain(`in ${own} s; PostgreSQL's \`isolationtester\` takes ${baseline} s.`);
+  expect(readme).toContain(`${raceGain} times as fast as PostgreSQL's \`isolationtester\``);
   expect(readme).toContain(`commits ${gain} times as many`);
   expect(readme).toContain(`${hotGain} times with a hot account`);
 });

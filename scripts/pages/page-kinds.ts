@@ -10,7 +10,6 @@ export const samplePagePaths: readonly string[] = [
   "ja/demos/interleavings/",
   "en/demos/ledger-live/",
   "ja/demos/races/",
-  "en/demos/anomalies/",
   "en/docs/race/",
   "en/notes/how-admission-decides/",
   "en/audit/",

@@ -136,3 +136,14 @@ test("the scale handles an empty range without dividing by zero, and rejects an 
   expect(findRange([3n, -2n, 8n])).toEqual({ low: -2n, high: 8n });
   expect(() => findRange([])).toThrow("no amounts");
 });
+
+test.each([
+  ["60", "120", [false, false]],
+  ["20", "120", [true, false]],
+  ["60", "140", [false, true]],
+])("with a band from %s to %s, the limit lines under a label have a gap", (low, high, gaps) => {
+  const wideEnough = { ...frame, width: 148, gutter: 40 };
+  const admission = createAdmission([{ ...account, interval: { low, high } }], []);
+  const [row] = layOutEscrowBands(admission, wideEnough).rows;
+  expect(row?.limits.map(({ hasGap }) => hasGap)).toEqual(gaps);
+});

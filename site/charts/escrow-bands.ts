@@ -62,6 +62,8 @@ export type BandLimit = {
   readonly limit: string;
   readonly x: number;
   readonly labelSide: "left" | "right";
+  /** Whether the label of the lowest or highest balance lies across the line, which then has a gap. */
+  readonly hasGap: boolean;
 };
 
 export type BandRow = {
@@ -195,6 +197,7 @@ function layOutRow(key: BandKey, deferrals: readonly Deferral[], context: RowCon
   const drawnDeferrals = deferrals.slice(0, overshootsMax);
   const hiddenCount = deferrals.length - drawnDeferrals.length;
   const lines = drawnDeferrals.length + (hiddenCount > 0 ? 1 : 0);
+  const ends = layOutEnds(key, context);
   return {
     key,
     y,
@@ -203,10 +206,16 @@ function layOutRow(key: BandKey, deferrals: readonly Deferral[], context: RowCon
       ...layOutSegments(key, "debits", context),
       ...layOutSegments(key, "credits", context),
     ],
-    ends: layOutEnds(key, context),
+    ends,
     limits: key.bounds.map(({ kind, limit }) => {
       const x = scale(BigInt(limit));
-      return { kind, limit, x, labelSide: chooseLabelSide(x, start.x, frame) };
+      return {
+        kind,
+        limit,
+        x,
+        labelSide: chooseLabelSide(x, start.x, frame),
+        hasGap: ends.some((end) => isUnderLabel(x, end)),
+      };
     }),
     overshoots: drawnDeferrals.map((deferral, index) =>
       layOutOvershoot(deferral, scale, bandBottom + 10 + index * overshootHeight),
@@ -233,6 +242,12 @@ function layOutEnds(
     const room = anchor === "end" ? x - frame.gutter / 2 : frame.width - x;
     return !labelled.includes(text) && text.length * digitWidth <= room;
   });
+}
+
+function isUnderLabel(x: number, end: BandEnd): boolean {
+  const width = end.text.length * digitWidth;
+  const left = end.anchor === "end" ? end.x - width : end.x;
+  return Math.abs(x - (left + width / 2)) < width / 2 + endGap;
 }
 
 export function layOutOvershoot(deferral: Deferral, scale: Scale, y: number): BandOvershoot {

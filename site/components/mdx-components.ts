@@ -26,6 +26,7 @@ import Receipt from "./receipt-with-rerun.astro";
 import RelayLanes from "./relay-lanes.astro";
 import RepositoryLink from "./repository-link.astro";
 import RerunWidget from "./rerun-widget.astro";
+import RunLink from "./run-link.astro";
 import Schedule from "./schedule.astro";
 import Source from "./source.astro";
 import TakeHome from "./take-home.astro";
@@ -73,6 +74,7 @@ export const mdxComponents = {
   RepositoryLink,
   RerunHere: RerunWidget,
   Rounds: WriteRounds,
+  RunLink,
   Schedule,
   Source,
   Table,

@@ -20,7 +20,7 @@ const files = {
 
 export type StressTestKind = keyof typeof files;
 
-/** The kinds of stress test, in the order in which the page shows their tables. */
+/** The kinds of stress test, in the order in which the page lists them. */
 export const stressTestKinds: readonly StressTestKind[] = ["fuzz", "faults", "mutation"];
 
 /** Returns the path under which the site publishes the results of a stress test. */

@@ -140,12 +140,12 @@ test.each(["ja", ...nightly("en")])(
   async (language) => {
     const page = await open(`${language}/`, { viewport: { width: 390, height: 844 } });
     expect(await page.locator(".home > :first-child").evaluate((it) => it.localName)).toBe("h1");
-    const figure = page.locator(".receipts-figure").first();
+    const figure = page.locator(".example .receipts-figure").last();
     expect((await figure.boundingBox())?.y).toBeLessThan(844);
     await figure.press("Enter");
     await page.locator(".said-line", { hasText: "admitted" }).waitFor();
     const sections = await page.locator("h2[id]").evaluateAll((all) => all.map(({ id }) => id));
-    expect(sections.slice(0, 4)).toEqual(["admission", "ledger", "puzzle", "tools"]);
+    expect(sections).toEqual(["admission", "ledger", "tools", "demos"]);
   },
 );
 
@@ -276,14 +276,20 @@ const formerAnchors = {
     "the-escrow-interval",
     "soundness-rules",
   ],
-  "en/demos/races/": ["both-doctors-go-home", "a-deposit-disappears", "what-counts-as-an-order"],
+  "en/demos/races/": [
+    "both-doctors-go-home",
+    "a-deposit-disappears",
+    "sources",
+    "p4-lost-update",
+    "what-counts-as-an-order",
+  ],
   "en/demos/interleavings/": [
     "mended-in-one-step",
     "three-withdrawals-were-not-tried",
     "a-relay-that-reads-by-id-skips-an-event",
     "fix-take-the-lock-before-the-id",
   ],
-  "en/": ["tools", "your-code", "ledger", "admission", "demos"],
+  "en/": ["puzzle", "tools", "your-code", "ledger", "admission", "demos"],
   "en/audit/": ["here", "runs", "since", "elsewhere", "proof"],
 };
 

@@ -12,12 +12,27 @@ const site = setUpSite();
 /** For the tests that do not open the editor. */
 const unrenderedSite = setUpSite({ rendersFrames: false });
 
-const scheduleCount = 10;
+const scenarios = [
+  "correction-in-two",
+  "correction-in-one",
+  "lost-update",
+  "lost-update-mended",
+  "outbox-by-id",
+  "outbox-below-watermark",
+  "overtaking",
+  "overtaking-mended",
+  "check-then-act",
+  "unique-key",
+];
+const demoPath = "demos/interleavings";
+const getRunPath = (scenario: string) => `runs/interleaving/${scenario}`;
+/** The demo shows one schedule, and each scenario's run page shows its own. */
+const schedulePaths = [demoPath, ...(includesNightly ? scenarios : ["unique-key"]).map(getRunPath)];
 const pageErrors: string[] = [];
 
 async function open(
   language: string,
-  { fragment = "", javaScriptEnabled = true, fixture = site } = {},
+  { path = demoPath, fragment = "", javaScriptEnabled = true, fixture = site } = {},
 ): Promise<Page> {
   // Reduced motion brings a focused element into view at once, without smooth scrolling.
   const page = javaScriptEnabled
@@ -27,7 +42,7 @@ async function open(
     if (/Content Security Policy/i.test(message.text())) pageErrors.push(message.text());
   });
   page.on("pageerror", (error) => pageErrors.push(error.message));
-  await page.goto(fixture.url(`${language}/demos/interleavings/${fragment}`));
+  await page.goto(fixture.url(`${language}/${path}/${fragment}`));
   return page;
 }
 
@@ -44,13 +59,13 @@ const getStepControls = (figure: Locator) => ({
   currentRow: figure.locator("tr[aria-current=step]"),
 });
 
-test("without JavaScript, every schedule is shown as a diagram and a table", async () => {
-  const page = await openAllFolds(
-    await open("ja", { javaScriptEnabled: false, fixture: unrenderedSite }),
-  );
-  const figures = page.locator("figure.schedule");
-  expect(await figures.count()).toBe(scheduleCount);
-  for (const figure of includesNightly ? await figures.all() : [figures.last()]) {
+test.each(schedulePaths)(
+  "without JavaScript, %s shows its schedule as a diagram and a table",
+  async (path) => {
+    const page = await openAllFolds(
+      await open("ja", { path, javaScriptEnabled: false, fixture: unrenderedSite }),
+    );
+    const figure = page.locator("figure.schedule");
     expect(await figure.locator(".turns table:visible").count()).toBe(1);
     expect(await figure.getByRole("img").getAttribute("aria-label")).toContain("1. ");
     const boxes = await figure.locator(".turns table:visible .box").allTextContents();
@@ -58,17 +73,26 @@ test("without JavaScript, every schedule is shown as a diagram and a table", asy
     const steps = Number(await figure.getAttribute("data-steps"));
     expect(await figure.locator("tr[data-step]").count()).toBe(steps + 1);
     expect(await figure.locator(".turns .column:visible").count()).toBe(steps);
-  }
-  // Every schedule that ran on a server matched the model.
-  expect(await page.locator("figure.schedule .mark.good").count()).toBeGreaterThan(scheduleCount);
-  expect(await page.locator("figure.schedule .mark.bad").count()).toBe(0);
-});
+    // Every schedule that ran on a server matched the model.
+    expect((await figure.locator(".mark.good").count()) > 0).toBe(!path.includes("lost-update"));
+    expect(await figure.locator(".mark.bad").count()).toBe(0);
+  },
+);
 
-test("a schedule can be stepped through by keyboard, and each step is announced and highlighted", async () => {
-  const page = await openAllFolds(await open("en", { fixture: unrenderedSite }));
-  const figures = await page.locator("//figure[contains(@class, 'schedule')]").all();
-  expect(figures).toHaveLength(scheduleCount);
-  for (const figure of includesNightly ? figures : figures.slice(-1)) {
+test.each([390, 1280])(
+  "the demo's diagram starts in the first screen at %i pixels",
+  async (width) => {
+    const page = await createSharedTab(unrenderedSite)({ viewport: { width, height: 800 } });
+    await page.goto(unrenderedSite.url(`en/${demoPath}/`));
+    expect((await page.locator(".turns .box:visible").first().boundingBox())?.y).toBeLessThan(750);
+  },
+);
+
+test.each(schedulePaths)(
+  "the schedule of %s can be stepped through by keyboard, and each step is announced and highlighted",
+  async (path) => {
+    const page = await openAllFolds(await open("en", { path, fixture: unrenderedSite }));
+    const figure = page.locator("figure.schedule");
     const { slider, status, currentRow } = getStepControls(figure);
     const steps = Number(await figure.getAttribute("data-steps"));
     for (let step = 1; step <= steps; step += 1) {
@@ -81,10 +105,20 @@ test("a schedule can be stepped through by keyboard, and each step is announced 
     }
     const id = await figure.getAttribute("id");
     expect(new URL(page.url()).hash).toBe(`#${id}:${steps}`);
-  }
+  },
+);
+
+test.each([
+  ["#schedule-interleaving-overtaking", "interleaving/overtaking", "figure:target"],
+  ["#outbox.bosatsu-L12", "interleaving/outbox-by-id", ":target"],
+  ["#r1:run=race/ledger-once&level=read-committed&turns=0", "race/ledger-once", ".turn.now"],
+])("the link %s continues on the page of %s", async (fragment, run, selector) => {
+  const page = await open("en", { fragment, fixture: unrenderedSite });
+  await page.waitForURL(unrenderedSite.url(`en/runs/${run}/${fragment}`));
+  await page.locator(selector).first().waitFor();
 });
 
-test("a URL fragment opens a schedule at a step and highlights the handler's line, and Previous goes back one step", async () => {
+test("a link to a step of a moved schedule opens that step and highlights the handler's line, and Previous goes back one step", async () => {
   const page = await open("en", {
     fragment: "#schedule-interleaving-lost-update:4",
     fixture: unrenderedSite,
@@ -148,8 +182,9 @@ function getLab(page: Page) {
 
 test("the scenario editor reproduces the published result, and runs edits of the handlers and properties", async () => {
   const page = await open("en");
-  const { workbench, status, openEditor, write, run } = getLab(page);
+  const { workbench, status, openEditor, choose, write, run } = getLab(page);
   await openEditor();
+  await choose("lost-update");
   await run("matches the published result");
   expect(await status.textContent()).toContain("Violated: no withdrawal is lost.");
   expect(await workbench.locator("#schedule-here .turns table:visible").count()).toBe(1);
@@ -180,12 +215,21 @@ test("the scenario editor reproduces the published result, and runs edits of the
   expect(await workbench.locator("img").count()).toBe(0);
 });
 
+test("the edit that the page suggests fixes its scenario", async () => {
+  const { openEditor, write, run } = getLab(await open("en"));
+  await openEditor();
+  const scenario = readSource("correction/in-two.json");
+  await write("in-two.json", scenario.replace("amend_in_two", "amend_in_one"));
+  await run("Every property holds.");
+});
+
 // `demo.test.ts` checks the same features in the admission demo.
 if (includesNightly) {
   test("the scenario editor underlines errors in handlers and scenarios, and shows types", async () => {
     const page = await open("en");
-    const { workbench, editor, openEditor, press, write } = getLab(page);
+    const { workbench, editor, openEditor, choose, press, write } = getLab(page);
     await openEditor();
+    await choose("lost-update");
     await workbench.getByText("No problems.").waitFor();
     await write("account.bosatsu", accountSource.replace("seen.sub(amount)", "seen.sub(amuont)"));
     await workbench.locator(".flaws button", { hasText: "amuont" }).waitFor();
@@ -284,36 +328,35 @@ test("the keyboard reaches every control of the interleavings demo in document o
   await tab.first().press("ArrowRight");
   expect(await tab.nth(1).evaluate((element) => element === document.activeElement)).toBe(true);
   expect(await workbench.locator(".cm-content").getAttribute("aria-label")).toBe(
-    "account.properties.bosatsu",
+    "correction.properties.bosatsu",
   );
   // Space works like Enter, and the buttons do not step past either end.
   const { status } = getStepControls(page.locator("figure.schedule").first());
   const first = page.locator("figure.schedule").first();
   await first.getByRole("button", { name: "Previous" }).press("Enter");
-  expect(await status.textContent()).toContain("Step 0 of 4");
+  expect(await status.textContent()).toContain("Step 0 of 2");
   await first.getByRole("button", { name: "Next" }).press("Space");
-  expect(await status.textContent()).toContain("Step 1 of 4");
+  expect(await status.textContent()).toContain("Step 1 of 2");
 
-  const overtaking = "#schedule-interleaving-overtaking";
-  await page.evaluate((hash) => location.assign(hash), `${overtaking}:4`);
-  const { currentRow } = getStepControls(page.locator(overtaking));
-  await expect.poll(() => currentRow.getAttribute("data-step")).toBe("4");
-  const within = [overtaking, "interleave-here", "schedule-in-tab"];
+  const schedule = "#schedule-interleaving-correction-in-two";
+  await page.evaluate((hash) => location.assign(hash), `${schedule}:2`);
+  const { currentRow } = getStepControls(page.locator(schedule));
+  await expect.poll(() => currentRow.getAttribute("data-step")).toBe("2");
+  const within = [schedule, "interleave-here", "schedule-in-tab"];
   expect(await listViolationsInBothSchemes(page, { within })).toEqual([]);
 });
 
-/** The number of schedules on the page in which no two transactions overlap. */
-const singleConnectionScheduleCount = 5;
+test("a schedule with overlapping transactions says why it cannot run in the browser", async () => {
+  const page = await open("en", { path: getRunPath("outbox-by-id"), fixture: unrenderedSite });
+  expect(await page.locator("schedule-in-tab").count()).toBe(0);
+  expect(
+    await page.getByText("needs two connections, and PGlite has only one").textContent(),
+  ).toContain("at step 2, “second” begins while the transaction of “first” is still open");
+});
 
 test("a schedule runs on PostgreSQL in the browser, and is shown beside the model's and the server's results", async () => {
   const page = await openAllFolds(await open("en", { fixture: unrenderedSite }));
   const databaseRequests = recordRequests(page, /\/database\//);
-  expect(await page.locator("schedule-in-tab").count()).toBe(singleConnectionScheduleCount);
-  const notice = page.getByText("needs two connections, and PGlite has only one");
-  expect(await notice.count()).toBe(3);
-  expect(await notice.first().textContent()).toContain(
-    "at step 2, “second” begins while the transaction of “first” is still open",
-  );
   const runSchedule = async (run: string) => {
     const figure = page.locator(`#schedule-interleaving-${run}`);
     await getStepControls(figure).slider.press("ArrowRight");
@@ -341,12 +384,11 @@ test("a schedule runs on PostgreSQL in the browser, and is shown beside the mode
   expect(databaseRequests).toHaveLength(3);
   expect(twoTransactions.statusText).toContain(`after all ${twoTransactions.steps} steps`);
   expect(twoTransactions.cells).toEqual(twoTransactions.cells.map(() => "matches the model"));
+  await page.goto(unrenderedSite.url(`en/${getRunPath("correction-in-one")}/`));
+  await openAllFolds(page);
   const oneTransaction = await runSchedule("correction-in-one");
   expect(oneTransaction.statusText).toContain(`after 2 of ${oneTransaction.steps} steps`);
   expect(oneTransaction.cells).toEqual(["–", "matches the model", "matches the model"]);
-  if (includesNightly) await runSchedule("check-then-act");
-  // All schedules share one database.
-  expect(databaseRequests).toHaveLength(3);
 });
 
 test("SQL statements that differ from the model are detected in the browser", async () => {

@@ -54,7 +54,7 @@ const [forUpdateResult] = readLevels("last-ticket-for-update");
 
 describe("the last-ticket race widget", () => {
   test("can be played by keyboard alone, and the pressed button keeps the focus", async () => {
-    const page = await open("en/");
+    const page = await open("en/demos/races/");
     const { race, button, status, boxes } = getRaceWidget(page, "last-ticket");
     await button("go 0").focus();
     await page.keyboard.press("Enter");
@@ -96,7 +96,7 @@ describe("the last-ticket race widget", () => {
   });
 
   test("shows the run's count of failing interleavings at each isolation level", async () => {
-    const page = await open("en/");
+    const page = await open("en/demos/races/");
     const { race, button, status } = getRaceWidget(page, "last-ticket");
     const summary = race.locator("[data-part=fact]");
     expect(await summary.textContent()).toContain(
@@ -117,7 +117,7 @@ describe("the last-ticket race widget", () => {
   });
 
   test("with `for update`, blocks the second buyer, who then sees no stock, and never sells twice", async () => {
-    const page = await open("en/");
+    const page = await open("en/demos/races/");
     const { race, button, status, boxes } = getRaceWidget(page, "last-ticket");
     await race.getByLabel("for update").press("Space");
     await expect
@@ -130,6 +130,7 @@ describe("the last-ticket race widget", () => {
     await button("link").press("Enter");
     await expect.poll(() => page.url()).toContain("run=race/last-ticket-for-update&");
     const stepCount = await boxes.count();
+    // The home page once had this race, so it forwards the link.
     const restoredPage = await open(`ja/${new URL(page.url()).hash}`);
     const restoredWidget = getRaceWidget(restoredPage, "last-ticket");
     await expect.poll(() => restoredWidget.boxes.count()).toBe(stepCount);
@@ -139,7 +140,9 @@ describe("the last-ticket race widget", () => {
   test.each(["ja", ...nightly("en")])(
     "fits on a phone's screen together with its result summary, in %s",
     async (language) => {
-      const page = await open(`${language}/#puzzle`, { viewport: { width: 390, height: 844 } });
+      const page = await open(`${language}/demos/races/#race-last-ticket`, {
+        viewport: { width: 390, height: 844 },
+      });
       const { race, button, status } = getRaceWidget(page, "last-ticket");
       const sql = button("go 1").locator("code");
       const parts = [race.locator("legend"), race.locator("[data-part=fact]"), sql, status];
@@ -154,7 +157,7 @@ describe("the last-ticket race widget", () => {
     const page = await createSharedTab(renderedSite)();
     const code = recordRequests(page, /\/play-race\./);
     const resultRequests = recordRequests(page, /\/race\.json$/);
-    await page.goto(site.url("en/"), { waitUntil: "networkidle" });
+    await page.goto(site.url("en/demos/races/"), { waitUntil: "networkidle" });
     expect([...code, ...resultRequests]).toEqual([]);
     const { race, button } = getRaceWidget(page, "last-ticket");
     await button("go 0").hover();
@@ -164,7 +167,7 @@ describe("the last-ticket race widget", () => {
   });
 
   test("shows an error when the results cannot be fetched, and retries on the next press", async () => {
-    const page = await open("ja/");
+    const page = await open("ja/demos/races/");
     const { button, status, boxes } = getRaceWidget(page, "last-ticket");
     await page.route("**/race.json", (route) => route.abort());
     await button("go 0").press("Enter");
@@ -176,7 +179,7 @@ describe("the last-ticket race widget", () => {
 
   test("plays an interleaving step by step, or all at once with reduced motion", async () => {
     const recordPlayback = async (reducedMotion: "reduce" | "no-preference") => {
-      const page = await open("en/", { reducedMotion });
+      const page = await open("en/demos/races/", { reducedMotion });
       const { race, button, boxes } = getRaceWidget(page, "last-ticket");
       // Load the results first, so that only the playback is observed.
       await button("go 0").press("Enter");
@@ -277,7 +280,7 @@ test("a race with many interleavings has a slider that works by keyboard", async
 });
 
 test("a cell of the anomaly table opens that anomaly at that isolation level", async () => {
-  const page = await open("en/demos/anomalies/");
+  const page = await open("en/demos/races/");
   const cells = page.locator(".race-table td a");
   expect(await cells.count()).toBe(33);
   const cell = page.locator('.race-table a[data-race="race/g2"][data-level="1"]');
@@ -287,31 +290,31 @@ test("a cell of the anomaly table opens that anomaly at that isolation level", a
   const cellText = (await cell.textContent()) ?? "";
   expect(await race.locator("[data-part=fact]").textContent()).toContain(cellText.split(" of ")[0]);
   expect(await race.evaluate((element) => element.getBoundingClientRect().top)).toBeLessThan(900);
-  expect(await page.locator("race-here:visible").count()).toBe(1);
+  expect(await page.locator(".race-case race-here:visible").count()).toBe(1);
 });
 
 test.for(["#otv-observed-transaction-vanishes", "#r1:run=race/otv&level=serializable&turns=0"])(
-  "the link %s shows only that anomaly, and says that no interleaving fails",
+  "the link %s to the former anomalies page shows only that anomaly, and says that no interleaving fails",
   async (fragment) => {
     const page = await open(`en/demos/anomalies/${fragment}`);
-    const visibleRace = page.locator("race-here:visible");
+    const visibleRace = page.locator(".race-case race-here:visible");
     await expect.poll(() => visibleRace.getAttribute("data-run")).toBe("race/otv");
     expect(await visibleRace.locator("[data-part=ways] p").textContent()).toContain("None fails.");
   },
 );
 
 test("without JavaScript, the simplest failing interleaving is shown complete and the widget is hidden", async () => {
-  const page = await open("en/", { javaScriptEnabled: false });
-  const staticView = page.locator(".race .read");
+  const page = await open("en/demos/races/", { javaScriptEnabled: false });
+  const staticView = page.locator("#race-last-ticket .read");
   expect(await staticView.locator(".says").textContent()).toBe(
     "Sold twice. PostgreSQL reported no error.",
   );
   expect(await staticView.locator(".too-late").isVisible()).toBe(true);
   expect(await staticView.locator(".way.bad").count()).toBe(Number(readCommittedResult.broken));
-  expect(await page.locator("race-here").isVisible()).toBe(false);
+  expect(await page.locator("race-here").first().isVisible()).toBe(false);
 });
 
-// `pages.test.ts` runs axe on the race of the home page, and `race-report.test.ts` on its player.
+// `race-report.test.ts` runs axe on the player.
 if (includesNightly) {
   test("a played race has no axe violations in either colour scheme", async () => {
     const page = await open("en/demos/races/#race-transfer");

@@ -38,7 +38,7 @@ const englishCases: readonly SearchCase[] = [
   ["kuwaiti dinar", `${ledgerPost}#amounts-are-integers-of-minor-units`],
   // These words occur only in a former heading of that section.
   ["letting go", `${ledgerPost}#a-write-off-is-not-a-payment`],
-  ["lost update", "demos/anomalies/", "demos/interleavings/"],
+  ["lost update", "demos/races/"],
   ["changelog", "docs/changelog/"],
   ["wattermark", watermarkPost],
   ["why the watermark", watermarkPost],

@@ -41,26 +41,31 @@ describe.each(["en", "ja"] as const)(
   (language) => {
     const getPageHtml = (path: string) => readSiteFile(`${language}/${path}/index.html`).toString();
     const html = getPageHtml("bench").split('id="hard-use"')[1] ?? "";
-    const rows = [...html.matchAll(/<th scope="row">(.*?)<\/th>(.*?)<\/tr>/g)].map(
-      ([, name = "", cells = ""]) => ({
-        name,
-        counts: [...cells.matchAll(/<td[^>]*>([^<]*)<\/td>/g)].map(([, count]) => count),
-      }),
-    );
 
-    test("has a row of counts for each fuzz subject, fault and mutation target", () => {
-      const counts = [
-        ...fuzz.readers.map(({ taken, refused }) => [taken, refused, 0]),
-        ...faults.faults.map(({ groups, events, struck, lost, doubled, verify, rebuild }) => [
-          ...[groups, events, struck],
-          ...[lost, doubled, verify, rebuild],
-        ]),
-        ...mutation.map(({ kernel: target, ...numbers }) => Object.values(numbers)),
-      ];
-      expect(rows.map((row) => row.counts)).toEqual(
-        counts.map((row) => row.map(formatMeasurement)),
-      );
-    });
+    const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
+    const totals = {
+      fuzz: [
+        fuzz.readers.length,
+        sum(fuzz.readers.map(({ taken, refused }) => taken + refused)),
+        0,
+      ],
+      faults: [
+        sum(faults.faults.map(({ groups }) => groups)),
+        sum(faults.faults.map(({ struck }) => struck)),
+        0,
+      ],
+      mutation: [sum(mutation.map((row) => row.survived)), sum(mutation.map((row) => row.faults))],
+    };
+
+    test.each(["fuzz", "faults", "mutation"] as const)(
+      "has one line with the totals of %s, and a link to the counts",
+      (kind) => {
+        const [, line = ""] = new RegExp(`<li id="${kind}">(.*?)</li>`, "s").exec(html) ?? [];
+        const numbers = line.replaceAll(/<[^>]*>/g, "").match(/\d+(?:,\d{3})*/g) ?? [];
+        expect(numbers.toSorted()).toEqual(totals[kind].map(formatMeasurement).toSorted());
+        expect(line).toContain(`hard-use/${kind}.json"`);
+      },
+    );
 
     test("names the mutation targets that have changed since their measurement, and those without one", () => {
       const inputs = decodeMutationInputs(readFileSync("scripts/mutation/inputs.json", "utf8"));
@@ -80,13 +85,6 @@ describe.each(["en", "ja"] as const)(
         if (targets[kind].length > 0) expect(html).toContain(note);
         else expect(html).not.toContain(note.slice(0, -1));
       }
-    });
-
-    test("gives each row a unique, translated name", () => {
-      const englishNames = [...subjects.map(({ name }) => name), ...Object.keys(FAULTS)];
-      for (const { name } of language === "ja" ? rows : [])
-        expect(englishNames).not.toContain(name);
-      expect(new Set(rows.map(({ name }) => name)).size).toBe(rows.length);
     });
   },
 );

@@ -5,6 +5,7 @@
 export const movedPages: ReadonlyMap<string, string> = new Map([
   ["hard-use", "bench#hard-use"],
   ["notes/how-the-ledger-works", "docs/evenly/how-it-works"],
+  ["demos/anomalies", "demos/races#anomalies"],
   ["demos/break-it", "notes/how-admission-decides#negative-tests"],
   ["docs/admit/batches", "docs/admit/tables"],
   ["docs/admit/commands", "docs/admit/tables"],
@@ -37,3 +38,6 @@ export const movedPages: ReadonlyMap<string, string> = new Map([
   ["docs/receipts/sandbox", "docs/receipts/limitations#sandbox"],
   ["docs/receipts/tracked-outputs", "docs/receipts/markdown#outputs-in-your-project"],
 ]);
+
+/** The moved pages whose anchors and share links all work on the new page. Their redirects keep the fragment. */
+export const mergedPages: ReadonlySet<string> = new Set(["demos/anomalies", "hard-use"]);

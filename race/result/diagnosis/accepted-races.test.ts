@@ -14,7 +14,7 @@ const readRepositoryFile = (path: string) =>
 const loadRace = (run: string) =>
   decodeResult(readRepositoryFile(`accepted/race/${run}/race.json`));
 
-/** The textbook name of each case on the anomalies page, if it is one that a diagnosis can have. */
+/** The textbook name of each case in the anomaly table, if it is one that a diagnosis can have. */
 const pageAnomalies: Readonly<Record<string, Anomaly | undefined>> = {
   g0: undefined,
   g1a: undefined,
@@ -53,8 +53,8 @@ function diagnoseAll(race: RaceResult) {
   );
 }
 
-test("the table of expected names covers every case on the anomalies page", () => {
-  const page = readRepositoryFile("content/notes/en/anomalies.mdx");
+test("the table of expected names covers every case in the anomaly table", () => {
+  const page = readRepositoryFile("content/notes/en/races.mdx");
   const runs = [...page.matchAll(/<RaceCase run="race\/([^"]+)"/g)].map(([, run]) => run);
   expect(runs).toEqual(Object.keys(pageAnomalies));
 });

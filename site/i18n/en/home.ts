@@ -14,10 +14,11 @@ const messages = {
     "Articles and demos on batch admission, append-only ledgers and race conditions. Results are rerun at deploy or labelled as recorded, and you can audit them.",
   headline: "An engineering blog that reruns its results at deploy",
   lede: "The results in these articles and demos come from programs, and `deploy-manifest.json` records how. If a result changes, the build fails. Timings are recorded instead. Anyone can audit what was published.",
-  // The page inserts a number between these parts.
+  // The page inserts the number of transfers, then the number of admitted ones, between these parts.
   example: [
-    "For example, the first article below says that ",
-    " of its transfers are safe in any order. Click that number to see the program’s output, or open its receipt for the command and its inputs.",
+    "For example, ",
+    " bank transfers arrive at once, and a program finds ",
+    " of them that can run in any order without overdrawing an account. Click a number to see the program’s output, or open the receipt below for its command and inputs.",
   ],
   features: {
     admission: {
@@ -35,10 +36,6 @@ const messages = {
         "A balance is only the sum of an append-only history, so it can be discarded and rebuilt. The history is what needs protection, and you can try to forge it.",
     },
   },
-  puzzleTitle: "Puzzle: two people buy the last ticket",
-  puzzle:
-    "Ana and Ben each read the stock and then buy. You choose whose SQL statement runs next, and each choice adds a step to the diagram. One complete order of their steps is an interleaving.",
-  moreRaces: "More races, including one that no isolation level prevents",
   programsTitle: "The programs",
   programsIntro: "These programs produce and check the site’s results. Each also works alone.",
   install: "How to install them",
@@ -54,6 +51,12 @@ const messages = {
   demosTitle: "Try it in your browser",
   demos: [
     {
+      path: "audit",
+      title: "Audit this site",
+      description:
+        "Your browser downloads every file, reruns the programs and compares the output.",
+    },
+    {
       path: "demos/admission",
       title: "Admit a batch",
       description: "Edit the transfers, the rules or the handlers, and see which transfers wait.",
@@ -65,9 +68,15 @@ const messages = {
         "PostgreSQL runs in this tab. Rewrite history as the owner, and see what the verifier finds.",
     },
     {
-      path: "demos/anomalies",
-      title: "Compare isolation levels",
-      description: "See which anomalies each of PostgreSQL’s isolation levels allows.",
+      path: "blog/why-the-watermark",
+      title: "Lose an outbox event",
+      description: "See how a relay skips an event, and why the usual fix is not enough.",
+    },
+    {
+      path: "demos/races",
+      title: "Sell the last ticket twice",
+      description:
+        "Choose whose SQL statement runs next, and see which races each isolation level allows.",
     },
     {
       path: "demos/interleavings",
@@ -75,32 +84,7 @@ const messages = {
       description:
         "A model checker explores every interleaving and shows the shortest one that fails.",
     },
-    {
-      path: "blog/why-the-watermark",
-      title: "Lose an outbox event",
-      description: "See how a relay skips an event, and why the usual fix is not enough.",
-    },
-    {
-      path: "audit",
-      title: "Audit this site",
-      description:
-        "Your browser downloads every file, reruns the programs and compares the output.",
-    },
   ] as readonly LinkCard[],
-  allRuns: "List all runs",
-  allReproduced:
-    "Except for the recorded ones, each run started in an empty directory with only its declared inputs, and reproduced the accepted output byte for byte. Any difference would have failed the build.",
-  someNotRun:
-    "Some runs were not executed for this build, so their pages show the accepted results. No executed run differs from its accepted result.",
-  someNotReproduced:
-    "Some runs did not reproduce the accepted result. The audit page has the details.",
-  auditLink: "All runs, with digests",
-  verifyTitle: "How to verify a number",
-  verify: [
-    "Click it. A number with a dotted underline shows the program output that it came from.",
-    "Rerun it. Every result comes with its command, and many also run in your browser.",
-    "Compare it. All inputs and outputs are published, and one checksum list covers them.",
-  ],
 };
 
 export type HomeMessages = typeof messages;

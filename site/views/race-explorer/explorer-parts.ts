@@ -113,8 +113,8 @@ function findStepToHighlight(
 }
 
 function getStepKind({ statement: { text } }: CompletedStep): string {
-  if (/^commit/i.test(text)) return "writes";
-  return /^insert into delivered/i.test(text) ? "ends" : "plain";
+  if (/^commit/i.test(text)) return "ends";
+  return /^(?:insert|update|delete)/i.test(text) ? "writes" : "plain";
 }
 
 function describeStep(labels: ExplorerLabels, step: CompletedStep, separator: string): string {
