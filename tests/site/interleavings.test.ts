@@ -126,12 +126,12 @@ test("a link to a step of a moved schedule opens that step and highlights the ha
   const figure = page.locator("#schedule-interleaving-lost-update");
   const { status, currentRow } = getStepControls(figure);
   await expect.poll(() => status.textContent()).toContain("violates “no withdrawal is lost”");
-  const line = Number(await page.locator(".receipts-numbers > .now").textContent());
+  const line = Number(await page.locator(".line.now > .number").textContent());
   expect(accountSource.split("\n")[line - 1]).toContain("def withdraw(");
   await figure.getByText("Previous").press("Enter");
   expect(await currentRow.getAttribute("data-step")).toBe("3");
   expect(await status.textContent()).toContain("writes balance = 80");
-  expect(await page.locator(".receipts-numbers > .now").count()).toBe(1);
+  expect(await page.locator(".line.now").count()).toBe(1);
 });
 
 const readSource = (path: string): string =>

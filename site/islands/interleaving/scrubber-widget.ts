@@ -78,7 +78,7 @@ function markStep(figure: HTMLElement, step: number): void {
     if (row.dataset["step"] === String(step)) row.setAttribute("aria-current", "step");
     else row.removeAttribute("aria-current");
   }
-  for (const line of document.querySelectorAll(".receipts-numbers > .now"))
+  for (const line of document.querySelectorAll(".receipts-numbers > .now, .line.now"))
     line.classList.remove("now");
   const link = figure.querySelector<HTMLElement>(`tr[data-step="${step}"] [data-line]`);
   const line = link?.dataset["line"];
