@@ -13,7 +13,7 @@ import { formatVariableWarnings } from "../privacy/secret-values.ts";
 import { manifestPath, root } from "../project.ts";
 import { formatCacheWarnings } from "../runs/inputs/committed-caches.ts";
 import type { Proposal } from "./propose-run.ts";
-import { formatWorkflowWarnings } from "./workflow-virtualenvs.ts";
+import { formatWorkflowWarnings } from "./workflow-warnings.ts";
 
 const shownNamesMax = 20;
 

@@ -91,3 +91,11 @@ test.for([
   await runReceipts(root, ["init", "--site"]);
   expect(await add("two")).not.toContain("not create");
 });
+
+test("add warns about an input that git ignores only once the project has the workflows", async () => {
+  newProject({ "a.md": "", "staff.csv": "1\n", ".gitignore": "staff.csv\n" });
+  const warning = "git ignores staff.csv, so a deploy cannot";
+  expect(await addOutput("one", "wc -l staff.csv")).not.toContain(warning);
+  await runReceipts(root, ["init", "--site"]);
+  expect(await addOutput("two", "wc -l staff.csv")).toContain(warning);
+});

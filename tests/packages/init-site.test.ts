@@ -141,6 +141,22 @@ test.for(["md", "mdx"])(
   },
 );
 
+test.for([
+  ["date: 2026-01-01\nDraft: true", ["odd.md"], /Unrecognized key.*Draft/],
+  ["date: 03/12/2026", ["odd.md"], /YYYY-MM-DD/],
+  ["date: 2026-01-01", ["odd.md", "odd.mdx"], /odd\.mdx? have one address/],
+] as const)("the front matter %j in %j fails the build", async ([fields, names, message]) => {
+  for (const name of names) writePost(name, fields, "A post.");
+  await expect(runScript(starter, "npm run build")).rejects.toThrow(message);
+});
+
+test("a build skips files that start with an underscore, and a draft's missing picture", async () => {
+  writePost("_notes.md", "date: 2026-01-01", "Notes.");
+  for (const name of ["one.md", "two.mdx"])
+    writePost(name, 'date: "2026-01-01"\ndraft: true', "![To do](./missing.png)");
+  expect(await runScript(starter, "npm run build > /dev/null; ls dist/posts")).not.toMatch(/notes/);
+});
+
 test("the starter's development server shows a draft", async () => {
   const url = await startPreview("npm run dev");
   expect(await (await fetch(`${url}posts/next-post/`)).text()).toContain("Your next post");
@@ -151,9 +167,7 @@ test.for([
   ['<Table run="primes/count" columns={["a", "b"]} />', "Table"],
   ['`<Figure />`\n\n```mdx\n<Table run="a" />\n```\n\n<figure id="a">A</figure>', undefined],
 ] as const)("a .md post with %j fails the build for the component %s", async ([body, name]) => {
-  const file = path.join(starter, "src/posts/plain.md");
-  writeFileSync(file, `---\ntitle: Plain\ndate: 2026-01-01\n---\n\n${body}\n`);
-  onTestFinished(() => rmSync(file));
+  writePost("plain.md", "date: 2026-01-01", body);
   const build = runScript(starter, "npm run build");
   if (name === undefined) await build;
   else await expect(build).rejects.toThrow(new RegExp(`<${name}> .* to src/posts/plain\\.mdx`));
@@ -229,6 +243,13 @@ test("another generator's site in a subdirectory deploys, and its workflows fail
   for (const file of ["receipts-pages.yml", "receipts-check.yml"])
     await expect(runWorkflow(existing, file, host)).rejects.toThrow(/7552.*9999/s);
 });
+
+/** Adds a post to the starter until the test ends. */
+function writePost(name: string, fields: string, body: string): void {
+  const file = path.join(starter, "src/posts", name);
+  writeFileSync(file, `---\ntitle: A post\n${fields}\n---\n\n${body}\n`);
+  onTestFinished(() => rmSync(file));
+}
 
 /** Starts the preview server, and returns its URL. It takes another port if the usual one is in use. */
 function startPreview(command: string): Promise<string> {
