@@ -29,6 +29,8 @@ const posts = defineCollection({
     /** The reading order among articles of the same date. */
     order: z.int().min(1).default(1),
     figures,
+    /** Whether the table of contents precedes the text. If not, the text can place it with `<Contents>`. */
+    contents: z.boolean().default(true),
     /** The names in the byline. If omitted, the byline credits the team. */
     authors: z.array(z.string().min(1)).min(1).optional(),
   }),

@@ -2,9 +2,10 @@ import { Chart, Figure, Picture, Table } from "@receipts/astro/components";
 import Attempt from "./attempt.astro";
 import BalanceTable from "./balance-table.astro";
 import Command from "./command.astro";
+import Contents from "./contents.astro";
 import Correction from "./correction.astro";
 import EscrowBands from "./escrow-bands.astro";
-import EscrowStep from "./escrow-step.astro";
+import EscrowFigure from "./escrow-figure.astro";
 import Excerpt from "./excerpt.astro";
 import Fold from "./fold.astro";
 import Forgeries from "./forgeries.astro";
@@ -47,9 +48,10 @@ export const mdxComponents = {
   BalanceTable,
   Chart,
   Command,
+  Contents,
   Correction,
   EscrowBands,
-  EscrowStep,
+  EscrowFigure,
   Excerpt,
   Figure,
   Fold,

@@ -49,6 +49,18 @@ test.for(["en", "ja"] as const)(
   },
 );
 
+test.for([
+  [
+    "t4",
+    "t4 would put A below its floor (non-negative) by 10 if it ran after t1 and t2; at most 70 would fit.",
+  ],
+  ["t6", "t6 would put D over its cap (credit-cap) by 5 if it ran after t1; at most 20 would fit."],
+])("the summary of the deferral of %s names the side of its bound", ([id, expected]) => {
+  const operation = accepted[0]?.operations.find((it) => it.id === id);
+  if (operation?.verdict !== "deferred") throw new Error(`the sample does not defer ${id}`);
+  expect(toPlainText(admissionMessages.en.summarizeDeferral(operation, undefined))).toBe(expected);
+});
+
 test("emphasise marks every occurrence of each given substring, and ignores empty or absent substrings", () => {
   expect(emphasise("b of a and b", ["a", "b", "", "c"])).toEqual([
     { strong: "b" },

@@ -20,6 +20,7 @@ defineWidget("no-lock", (host) => {
     accounts: JSON.parse(host.dataset["accounts"] ?? "[]"),
     transfers,
     forced: undefined,
+    onlyAccount: host.dataset["onlyAccount"],
   };
   host.addEventListener("input", ({ target }) => {
     if (!(target instanceof HTMLInputElement)) return;

@@ -11,10 +11,10 @@ import {
 import { renderRichText } from "./rich-text.ts";
 import { columnHead, scrollable, table } from "./table.ts";
 
-type DecidedBatch = Pick<Admission, "operations" | "replay">;
+type DecidedBatch = Pick<Admission, "operations" | "replay" | "scale">;
 type Row = ReturnType<typeof buildOperationTable>["rows"][number];
 
-/** Renders the operations in arrival order. Below each operation that was not admitted, a row gives the reasons. */
+/** Renders the operations in arrival order. Below each operation that was not admitted, a row gives the reason. */
 export function renderVerdictTable(
   admission: DecidedBatch,
   messages: AdmissionMessages,
@@ -30,7 +30,10 @@ export function renderVerdictTable(
     const values = cells.map((cell, index) =>
       element("td", { class: columns[index]?.numeric === true && "number" }, cell),
     );
-    const reasons = messages.explainVerdict(operation, admission);
+    const reasons =
+      operation.verdict === "deferred"
+        ? [messages.summarizeDeferral(operation, admission.scale)]
+        : messages.explainVerdict(operation, admission);
     return [
       element(
         "tr",

@@ -50,7 +50,7 @@ test("a rebuild differs from the site only in the records of a build, and the au
 
 const findFile = (pattern: string) => globSync(pattern, { cwd: dist }).sort()[0] ?? pattern;
 const forgeries: readonly Forgery[] = [
-  ["word", "en/blog/admission-without-locks/index.html", /Five of these/g, "Eight of these"],
+  ["word", "en/blog/admission-without-locks/index.html", /does not fit/g, "fits as well"],
   ["number", "en/bench/index.html", />(?=[\d.]+\xc3\x97 faster)/, ">9"],
   ["script", findFile("_astro/*.js"), /$/, ";document.title='8 of 8'"],
   ["picture", findFile("**/cards/**/*.png"), "IDAT", "IDAX"],

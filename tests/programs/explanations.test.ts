@@ -11,7 +11,7 @@ import { reasonNames } from "../../site/i18n/ja/admission-explanations.ts";
 import { toJapaneseName } from "../../site/i18n/ja/model-names.ts";
 import type { RichText } from "../../site/i18n/rich-text.ts";
 import { renderHtml } from "../../site/markup/html.ts";
-import { renderIndependenceHints, renderVerdictTable } from "../../site/views/verdict-table.ts";
+import { renderVerdictTable } from "../../site/views/verdict-table.ts";
 import { admit } from "../../solver/admission/admit.ts";
 import {
   generateCaseBatch,
@@ -120,16 +120,39 @@ test.each(explanations)(
         .explainVerdict(operation, admission)
         .map(() => (operation.verdict === "inconclusive" ? `${operation.reason}. ` : "")),
     );
-    expect(renderParagraphs(admission)).toEqual(
+    const explained = [
+      ...admission.operations.flatMap((operation) => en.explainVerdict(operation, admission)),
+      ...en.independence(admission),
+    ];
+    expect(explained.map((text) => toPlainText([text]))).toEqual(
       lines.map((line, index) => (prefixes[index] ?? "") + line),
     );
   },
 );
 
-/** Renders the explanation paragraphs of the page from the result file. */
-function renderParagraphs(admission: Admission): readonly string[] {
-  const table = renderVerdictTable(admission, en, () => undefined);
-  const html = renderHtml([table, renderIndependenceHints(admission, en)]);
+test.each(explanations)(
+  "$name: in both languages, the verdict table explains each deferral in one sentence, with its invariants and shortfalls",
+  ({ admission }) => {
+    const { operations, replay } = withUniqueNumbers(admission);
+    for (const operation of operations.filter((it) => it.verdict === "deferred")) {
+      for (const messages of [en, ja]) {
+        const table = renderVerdictTable({ operations: [operation], replay }, messages, String);
+        const [sentence = "", ...others] = listParagraphs(renderHtml(table));
+        expect(others).toEqual([]);
+        expect(sentence.match(/\. |\.$|。/g)).toHaveLength(1);
+        const facts = operation.why.flatMap((reason) =>
+          "bound" in reason
+            ? [messages.translateName(reason.bound), reason.shortfall, ...(reason.heldBy.ids ?? [])]
+            : [messages.translateName(reason.property), ...reason.with],
+        );
+        for (const fact of facts) expect(sentence).toContain(fact);
+        expect(sentence).toContain(operation.admittedIff?.amountAtMost ?? "");
+      }
+    }
+  },
+);
+
+function listParagraphs(html: string): readonly string[] {
   return Array.from(html.matchAll(/<p>(.*?)<\/p>/gs), ([, inner = ""]) =>
     inner
       .replaceAll(/<[^>]+>/g, "")

@@ -487,9 +487,9 @@ describe("a share link of the admission demo", () => {
     );
   });
 
-  test("from the article's opening figure decides the amounts that the reader set there", async () => {
+  test("from the article's figure of the whole batch decides the amounts that the reader set there", async () => {
     await page.goto(site.url("en/blog/admission-without-locks/"));
-    const caption = page.locator("figure:has(no-lock) figcaption > span:visible");
+    const caption = page.locator("figure.wide:has(no-lock) figcaption > span:visible");
     expect(await caption.textContent()).not.toContain("You changed");
     await page.locator('no-lock input[data-id="t4"]').fill("70");
     expect(await caption.textContent()).toContain("You changed an amount");

@@ -48,11 +48,13 @@ test("the audit reports each changed source and transcript of an article", async
   expect(problems.filter(({ sentence }) => sentence.includes("line 1 of"))).toHaveLength(count);
 });
 
-test.each(pages)("every amount in the tables and escrow charts of %s has a mark", (page) => {
-  // A table's footer has totals that the page computes.
+const pagesWithAmounts = [...pages, "en/blog/admission-without-locks/index.html"];
+
+test.each(pagesWithAmounts)("every amount in the tables and charts of %s has a mark", (page) => {
+  // A table's footer has totals that the page computes, and a line chart's data has one mark for the whole table.
   const html = readSiteFile(page)
     .toString()
-    .replaceAll(/<tfoot.*?<\/tfoot>/gs, "");
+    .replaceAll(/<tfoot.*?<\/tfoot>|<figure class="receipts-chart.*?<\/figure>/gs, "");
   const amounts =
     html.match(
       /<(?:td|dd|b|s|tspan|text class="(?:value|end)")(?: [^>]*)?>[-+\u2212]?\d[\d,.]* ?</g,

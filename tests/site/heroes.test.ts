@@ -33,11 +33,6 @@ async function open(
  */
 const heroes = [
   ["blog/why-the-watermark/", "orders-here input[type=range]", ".lede"],
-  ...nightly<readonly [string, string, string]>([
-    "blog/admission-without-locks/",
-    "no-lock input",
-    "no-lock .says",
-  ]),
   ["demos/admission/", ".workbench [name=hotShare]", ".workbench .counts"],
   ["audit/", "forge-file textarea", ".lede"],
 ] as const;
@@ -193,10 +188,48 @@ describe("the widget that demonstrates ledger tampering", () => {
   });
 });
 
-test("in the admission hero, a deferred transfer can be forced and its amount changed by keyboard", async () => {
+test.each(["ja", "en"])(
+  "the admission article shows the problem on a phone's first screen, and two withdrawals on the second, in %s",
+  async (language) => {
+    const viewport = { width: 390, height: 844 };
+    const page = await open(`${language}/blog/admission-without-locks/`, { viewport });
+    const getBottom = (selector: string) =>
+      page
+        .locator(selector)
+        .first()
+        .evaluate((it) => it.getBoundingClientRect().bottom);
+    expect(await getBottom(".hot-account")).toBeLessThanOrEqual(viewport.height);
+    expect(await getBottom("no-lock")).toBeLessThanOrEqual(2 * viewport.height);
+    const sizes = await page.locator("no-lock").evaluateAll((figures) =>
+      figures.map((figure) => ({
+        accounts: figure.querySelectorAll(".only-narrow .name").length,
+        transfers: figure.querySelectorAll("input").length,
+      })),
+    );
+    expect(sizes).toEqual([
+      { accounts: 1, transfers: 2 },
+      { accounts: 1, transfers: 3 },
+      { accounts: 4, transfers: 8 },
+    ]);
+    expect(await page.locator(".contents").count()).toBe(1);
+  },
+);
+
+test("in the admission article, each figure of one account decides its own amounts", async () => {
   const page = await open("en/blog/admission-without-locks/");
-  const status = page.locator("no-lock [data-part=says]");
-  expect(await status.textContent()).toContain("5 of 8 need no lock.");
+  const [two, three] = [page.locator("no-lock").nth(0), page.locator("no-lock").nth(1)];
+  await two.locator('[data-id="w1"]').press("End");
+  expect(await two.locator(".says").textContent()).toContain("A could fall 20 below zero");
+  expect(await two.locator(".name:visible").allTextContents()).toEqual(["A"]);
+  expect(await three.locator(".says").textContent()).toContain("A could fall 10 below zero");
+  await three.locator('[data-id="w3"]').fill("70");
+  expect(await three.locator(".says").textContent()).toContain("All 3 can commit together.");
+});
+
+test("in the admission article, a deferred transfer can be forced and its amount changed by keyboard", async () => {
+  const page = await open("en/blog/admission-without-locks/");
+  const status = page.locator(".wide > no-lock [data-part=says]");
+  expect(await status.textContent()).toContain("5 of 8 can commit together.");
   const force = page.locator('no-lock [data-force="t4"]');
   await force.press("Enter");
   await expect.poll(() => status.textContent()).toMatch(/^A is at −\d+\./);
@@ -204,7 +237,7 @@ test("in the admission hero, a deferred transfer can be forced and its amount ch
   const amount = page.locator('no-lock input[data-id="t4"]');
   await amount.press("ArrowLeft");
   await amount.press("ArrowLeft");
-  await expect.poll(() => status.textContent()).toContain("6 of 8 need no lock.");
+  await expect.poll(() => status.textContent()).toContain("6 of 8 can commit together.");
 });
 
 /** Former section anchors, which other sites may link to. */
@@ -252,6 +285,9 @@ const formerAnchors = {
     "ここでは示せないこと",
   ],
   "en/blog/admission-without-locks/": [
+    "hot-accounts-with-and-without-a-fixed-schema",
+    "a-lock-makes-every-transfer-wait-in-case-the-money-runs-out",
+    "safety-in-every-order-costs-some-transfers",
     "waiting-in-case",
     "the-worst-that-can-happen",
     "a-refusal-is-an-answer-too",
@@ -261,6 +297,9 @@ const formerAnchors = {
     "what-it-costs",
   ],
   "ja/blog/admission-without-locks/": [
+    "ホット口座の問題と固定スキーマによる解決",
+    "ロックは残高が足りない場合に備えて全員を待たせます",
+    "どの順序でも安全にすると実行できる件数が減ります",
     "念のために待つ",
     "起こりうる最悪",
     "断ることも答えのうち",

@@ -1,12 +1,12 @@
 import type { AstroComponentFactory } from "astro/runtime/server/index.js";
 import RebuildPicture from "../rebuild-picture.astro";
-import LockFreeAdmission from "./lock-free.astro";
+import HotAccount from "./hot-account.astro";
 import RelayInterleavings from "./relay-interleavings.astro";
 import Workbench from "./workbench.astro";
 
 /** The figure between a page's introduction and its text, by page path. */
 export const heroByPath: Readonly<Record<string, AstroComponentFactory | undefined>> = {
-  "blog/admission-without-locks": LockFreeAdmission,
+  "blog/admission-without-locks": HotAccount,
   "demos/admission": Workbench,
   "blog/the-append-only-ledger": RebuildPicture,
   "blog/why-the-watermark": RelayInterleavings,

@@ -1,8 +1,15 @@
-import type { Admission, AdmissionOperation } from "@receipts/formats/solver/admission.ts";
+import type {
+  Admission,
+  AdmissionOperation,
+  BoundWhyTrace,
+  PropertyWhyTrace,
+} from "@receipts/formats/solver/admission.ts";
 import {
   explainOperation,
   explainOrderDependence,
+  formatRangeLimits,
   formatReplay,
+  formatUnits,
 } from "@receipts/formats/solver/admission-messages.ts";
 import { emphasise, type RichText, strong } from "../rich-text.ts";
 
@@ -31,6 +38,37 @@ export function explainVerdict(
   }
 }
 
+/** Explains a deferral in one sentence: the invariants at risk, the operations in the way, and the amounts that fit. */
+export function summarizeDeferral(
+  { id, why, admittedIff }: Extract<AdmissionOperation, { readonly verdict: "deferred" }>,
+  scale: Admission["scale"],
+): RichText {
+  const clauses = why.flatMap((trace, index) => [
+    index === 0 ? " " : ", and ",
+    ...("bound" in trace ? summarizeBound(trace, scale) : summarizeProperty(trace)),
+  ]);
+  const limits = (admittedIff && formatRangeLimits(admittedIff, scale)) ?? [];
+  return [id, ...clauses, limits.length === 0 ? "." : `; ${formatList(limits)} would fit.`];
+}
+
+function summarizeBound(
+  { bound, key, shortfall, heldBy }: BoundWhyTrace,
+  scale: Admission["scale"],
+): RichText {
+  const side = heldBy.side === "debits" ? "below its floor" : "over its cap";
+  const holders = heldBy.ids === undefined ? `${heldBy.upTo} others` : formatList(heldBy.ids);
+  return [
+    `would put ${key} ${side} (`,
+    strong(bound),
+    `) by ${formatUnits(shortfall, scale)}${heldBy.upTo === 0 ? "" : ` if it ran after ${holders}`}`,
+  ];
+}
+
+function summarizeProperty({ property, with: others }: PropertyWhyTrace): RichText {
+  const context = others.length === 0 ? "on its own" : `in every order with ${formatList(others)}`;
+  return ["violates ", strong(property), ` ${context}`];
+}
+
 /**
  * Describes the result of replaying the admitted operations through the real handlers, using the same message as the
  * CLI.
@@ -44,4 +82,10 @@ export function describeReplay(replay: Admission["replay"]): RichText {
 /** Returns one sentence for each key whose outcome depends on the order of the operations in the batch. */
 export function describeIndependence({ keys }: Pick<Admission, "keys">): readonly RichText[] {
   return explainOrderDependence({ keys }).map((message) => [message]);
+}
+
+/** Joins names as in "t1, t2 and t3". */
+export function formatList(names: readonly string[]): string {
+  if (names.length < 2) return names.join("");
+  return `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
 }

@@ -2,7 +2,13 @@ import type { Admission, AdmissionOperation } from "@receipts/formats/solver/adm
 import { withoutRepeatedRange } from "@receipts/formats/solver/repeated-range.ts";
 import { importTranslations } from "../catalogues.ts";
 import { withFallback } from "../fallback.ts";
-import { describeIndependence, describeReplay, explainVerdict } from "./admission-explanations.ts";
+import {
+  describeIndependence,
+  describeReplay,
+  explainVerdict,
+  formatList,
+  summarizeDeferral,
+} from "./admission-explanations.ts";
 import { messages as chartMessages } from "./escrow-chart.ts";
 
 const messages = {
@@ -18,9 +24,10 @@ const messages = {
   operation: "Operation",
   verdict: "Verdict",
   fields: { source: "from", target: "to", amount: "amount", input: "input" },
-  formatList: (ids: readonly string[]) => joinList(ids, ", ", " and "),
+  formatList,
   explainVerdict: (operation: AdmissionOperation, admission: Pick<Admission, "replay">) =>
     explainVerdict(withoutRepeatedRange(operation), admission),
+  summarizeDeferral,
   independence: describeIndependence,
   replay: describeReplay,
   bands: {
@@ -63,10 +70,5 @@ const messages = {
 };
 
 export type AdmissionMessages = typeof messages;
-
-function joinList(ids: readonly string[], separator: string, lastSeparator: string): string {
-  if (ids.length < 2) return ids.join("");
-  return `${ids.slice(0, -1).join(separator)}${lastSeparator}${ids.at(-1)}`;
-}
 
 export const admissionMessages = withFallback(messages, importTranslations("admission"));

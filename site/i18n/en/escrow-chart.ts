@@ -8,9 +8,9 @@ export const messages = {
   floor: (limit: string) => `floor ${limit}`,
   cap: (limit: string) => `cap ${limit}`,
   // The labels of a deferred operation that would fall below the lower bound (`short`) or exceed the upper bound
-  // (`over`). The solver's messages say "short" for both, because the operation is short of headroom.
+  // (`over`).
   short: (id: string, shortfall: string) => `${id}: ${shortfall} short`,
-  over: (id: string, shortfall: string) => `${id}: ${shortfall} short`,
+  over: (id: string, shortfall: string) => `${id}: ${shortfall} over`,
   more: (count: number) => `and ${count} more deferred`,
   debits: (items: readonly string[]) => `debits: ${items.join(", ")}`,
   credits: (items: readonly string[]) => `credits: ${items.join(", ")}`,

@@ -2,16 +2,18 @@ import { importTranslations } from "../catalogues.ts";
 import { withFallback } from "../fallback.ts";
 
 const messages = {
-  table: "Eight transfers between four accounts",
-  transfer: "transfer",
-  amount: "amount",
+  table: "Transfers, with their amounts and verdicts",
+  withdrawal: "takes",
   amountLabel: (id: string) => `Amount of ${id}`,
   anyOrder: "any order",
   force: "force it",
   forceLabel: (id: string) => `${id}: force it`,
   undo: "undo",
-  summary: (admitted: number, all: number) =>
-    admitted === all ? `All ${all} need no lock.` : `${admitted} of ${all} need no lock.`,
+  summary: (admitted: number, all: number) => {
+    if (admitted === 1) return `Only 1 of ${all} fits.`;
+    if (admitted < all) return `${admitted} of ${all} can commit together.`;
+    return `${all === 2 ? "Both" : `All ${all}`} can commit together.`;
+  },
   // Explains a deferral because a balance could become negative.
   low: (id: string, account: string, shortfall: number, maxAmount: number) =>
     `${id} is deferred: ${account} could fall ${shortfall} below zero. ${maxAmount > 0 ? `Up to ${maxAmount} would fit.` : ""}`,
@@ -20,12 +22,11 @@ const messages = {
     `${id} is deferred: ${account} could exceed its cap by ${shortfall}. ${maxAmount > 0 ? `Up to ${maxAmount} would fit.` : ""}`,
   violation: (order: string, account: string, balance: string): readonly [string, string] => [
     `${account} is at ${balance}.`,
-    `It happens in this order: ${order}. This transfer does need a lock.`,
+    `It happens in this order: ${order}.`,
   ],
   provenance: "The solver computed these verdicts when this site was built.",
   edited: "You changed an amount, so a simplified copy of the solver’s rule decides in this page.",
   openInWorkbench: "Run the real solver on these amounts",
-  run: "View the run",
 };
 
 export type LockFreeMessages = typeof messages;

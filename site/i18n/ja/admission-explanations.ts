@@ -1,6 +1,7 @@
 import type {
   Admission,
   AdmissionOperation,
+  AdmittedIff,
   BoundWhyTrace,
   PropertyWhyTrace,
 } from "@receipts/formats/solver/admission.ts";
@@ -8,6 +9,7 @@ import {
   describeEffects,
   findOrderDependences,
   formatRangeLimits,
+  formatUnits,
 } from "@receipts/formats/solver/admission-messages.ts";
 import { type RichText, strong } from "../rich-text.ts";
 import { toJapaneseName } from "./model-names.ts";
@@ -46,6 +48,48 @@ export function explainVerdict(operation: AdmissionOperation): readonly RichText
         ],
       ];
   }
+}
+
+/** Explains a deferral in one sentence: the invariants at risk, the operations in the way, and the amounts that fit. */
+export function summarizeDeferral(
+  { id, why, admittedIff }: Extract<AdmissionOperation, { readonly verdict: "deferred" }>,
+  scale: Admission["scale"],
+): RichText {
+  const clauses = why.flatMap((trace, index) => [
+    index === 0 ? "は、" : "うえ、",
+    ...("bound" in trace ? summarizeBound(trace, scale) : summarizeProperty(trace)),
+  ]);
+  const limits = admittedIff === undefined ? [] : listRangeLimits(admittedIff, scale);
+  const ending = limits.length === 0 ? "" : `が、${limits.join("")}なら受理できます`;
+  return [id, ...clauses, `ため見送ります${ending}。`];
+}
+
+function summarizeBound(
+  { bound, key, shortfall, heldBy }: BoundWhyTrace,
+  scale: Admission["scale"],
+): RichText {
+  const [limit, verb] = heldBy.side === "debits" ? ["下限", "下回る"] : ["上限", "超える"];
+  const holders = heldBy.ids === undefined ? `ほかの${heldBy.upTo}件` : joinIds(heldBy.ids);
+  return [
+    `${heldBy.upTo === 0 ? "" : `${holders}の後では`}${key}が${limit}（`,
+    strong(toJapaneseName(bound)),
+    `）を${formatUnits(shortfall, scale)}${verb}`,
+  ];
+}
+
+function summarizeProperty({ property, with: others }: PropertyWhyTrace): RichText {
+  const context = others.length === 0 ? "単独で" : `${joinIds(others)}と合わせるとどの順序でも`;
+  return [context, strong(toJapaneseName(property)), "に違反する"];
+}
+
+/** Returns the limits of a range of amounts, or nothing if no positive amount is within it. */
+function listRangeLimits(range: AdmittedIff, scale: Admission["scale"]): readonly string[] {
+  if (formatRangeLimits(range) === undefined) return [];
+  const { amountAtLeast: least, amountAtMost: most } = range;
+  return [
+    ...(least === null || BigInt(least) <= 0n ? [] : [`${formatUnits(least, scale)}以上`]),
+    ...(most === null ? [] : [`${formatUnits(most, scale)}以下`]),
+  ];
 }
 
 function explainBound(trace: BoundWhyTrace): readonly RichText[] {

@@ -1,6 +1,11 @@
 import { withoutRepeatedRange } from "@receipts/formats/solver/repeated-range.ts";
 import type { AdmissionMessages } from "../en/admission.ts";
-import { describeIndependence, describeReplay, explainVerdict } from "./admission-explanations.ts";
+import {
+  describeIndependence,
+  describeReplay,
+  explainVerdict,
+  summarizeDeferral,
+} from "./admission-explanations.ts";
 import { messages as chartMessages } from "./escrow-chart.ts";
 import { toJapaneseName } from "./model-names.ts";
 
@@ -13,6 +18,7 @@ export const messages: AdmissionMessages = {
   fields: { source: "出金元", target: "入金先", amount: "金額", input: "入力" },
   formatList: (ids) => ids.join("、"),
   explainVerdict: (operation) => explainVerdict(withoutRepeatedRange(operation)),
+  summarizeDeferral,
   independence: describeIndependence,
   replay: describeReplay,
   bands: {

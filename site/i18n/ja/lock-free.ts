@@ -1,26 +1,26 @@
 import type { LockFreeMessages } from "../en/lock-free.ts";
 
 export const messages: LockFreeMessages = {
-  table: "4つの口座の間の8件の振替",
-  transfer: "振替",
-  amount: "金額",
+  table: "振替の金額と判定",
+  withdrawal: "出金",
   amountLabel: (id) => `${id}の金額`,
   anyOrder: "任意の順序",
   force: "強制実行",
   forceLabel: (id) => `${id}：強制実行`,
   undo: "取り消す",
   summary: (fit, all) =>
-    fit === all ? `${all}件ともロックは不要です。` : `${all}件のうち${fit}件はロックが不要です。`,
+    fit === all
+      ? `${all}件ともまとめてコミットできます。`
+      : `${all}件のうち${fit}件を${fit === 1 ? "" : "まとめて"}コミットできます。`,
   low: (id, account, shortfall, maxAmount) =>
     `${id}は見送ります。${account}の残高が${shortfall}不足する可能性があります。${maxAmount > 0 ? `${maxAmount}までなら実行できます。` : ""}`,
   high: (id, account, shortfall, maxAmount) =>
     `${id}は見送ります。${account}の残高が上限を${shortfall}超える可能性があります。${maxAmount > 0 ? `${maxAmount}までなら実行できます。` : ""}`,
   violation: (order, account, balance) => [
     `${account}の残高が${balance}になりました。`,
-    `${order}の順に実行した場合です。ロックは、この順序を防ぐためにあります。`,
+    `${order}の順に実行した場合です。`,
   ],
   provenance: "サイトのビルド時に、ソルバーが同じ判定をしました。",
   edited: "金額を変更したため、ソルバーの規則を簡略化したコードが、このページ内で判定しています。",
   openInWorkbench: "この金額を実際のソルバーで判定する",
-  run: "実行記録",
 };

@@ -12,7 +12,7 @@ import {
   noteY,
 } from "../../charts/escrow-bands.ts";
 import type { EscrowChartMessages } from "../../i18n/en/escrow-chart.ts";
-import { element, type Markup } from "../../markup/markup.ts";
+import { element, type Markup, withSources } from "../../markup/markup.ts";
 import {
   bandCenterY,
   describeBands,
@@ -29,6 +29,8 @@ type DecidedBatch = {
   readonly decisions: readonly TransferDecision[];
   /** The id of the deferred transfer that the reader has forced into the batch, if any. */
   readonly forced: string | undefined;
+  /** The only account to draw. By default, the chart has all of them. */
+  readonly onlyAccount: string | undefined;
 };
 
 /** The scale covers at least these balances, so that it rarely changes while the reader drags an amount. */
@@ -45,7 +47,8 @@ export function renderDecisionChart(batch: DecidedBatch, messages: EscrowChartMe
 }
 
 function renderChart(batch: DecidedBatch, frame: BandFrame, messages: EscrowChartMessages): Markup {
-  const { accounts, decisions, forced } = batch;
+  const { decisions, forced, onlyAccount } = batch;
+  const accounts = batch.accounts.filter(({ name }) => name === (onlyAccount ?? name));
   const keys = accounts.map((account) => toBandKey(account, decisions));
   const deferrals = accounts.flatMap((account) => listDeferrals(account, decisions));
   const labelEnds = deferrals
@@ -56,13 +59,15 @@ function renderChart(batch: DecidedBatch, frame: BandFrame, messages: EscrowChar
     const candidates = deferrals.filter(({ trace }) => trace.key === row.key.key);
     const forcedDeferral = candidates.find(({ id }) => id === forced);
     const deferral = forcedDeferral ?? candidates[0];
-    return element(
+    const band = element(
       "g",
       { transform: `translate(0 ${index * fixedRowHeight})` },
       renderBand(row, layout, { frame, messages }),
       deferral && renderDeferral(deferral, layout, messages),
       forcedDeferral && renderViolation(forcedDeferral, layout),
     );
+    const position = batch.accounts.findIndex(({ name }) => name === row.key.key);
+    return withSources(band, `/keys/${position}`);
   });
   return element(
     "svg",

@@ -69,6 +69,32 @@ test("a deferred transfer violates its account's limit when run in the order tha
   }
 });
 
+test("the chart labels a deferral as short of a floor, or over a cap", () => {
+  const chart = renderEscrowChart({ language: "en", accounts, transfers, forced: undefined });
+  expect(renderHtml(chart)).toMatch(/t4: 10 short.*t6: 5 over/);
+});
+
+test("as the article says, t6 fits in arrival order only if t5 runs, and t6 and t7 fit in the next batch", () => {
+  const runSerially = (batch: readonly Transfer[]) => {
+    let current = accounts;
+    return batch.filter((transfer) => {
+      if (decideTransfers(current, [transfer])[0]?.violation !== undefined) return false;
+      const deltas = { [transfer.from]: -transfer.amount, [transfer.to]: transfer.amount };
+      current = current.map((it) => ({ ...it, initial: it.initial + (deltas[it.name] ?? 0) }));
+      return true;
+    });
+  };
+  const listIds = (batch: readonly Transfer[]) => batch.map(({ id }) => id);
+  expect(runSerially(transfers)).toHaveLength(admission.price?.arrivalSerial ?? 0);
+  expect(listIds(runSerially(transfers))).toContain("t6");
+  expect(listIds(runSerially(transfers.filter(({ id }) => id !== "t5")))).not.toContain("t6");
+  const keys = admission.keys.map((key) => ({ ...key, initial: key.final }));
+  const operations = admission.operations.filter(({ verdict }) => verdict === "deferred");
+  const next = extractBatch({ keys, operations });
+  const decisions = decideTransfers(next.accounts, next.transfers);
+  expect(listIds(decisions.filter(({ violation }) => !violation))).toEqual(["t6", "t7"]);
+});
+
 describe.each(languages)("the lock-free admission figure in %s", (language) => {
   test("shows the number of admitted transfers, and a failure once a deferred transfer is forced", () => {
     const batch = { language, accounts, transfers, forced: undefined };

@@ -1,7 +1,7 @@
 import type { Language } from "@receipts/formats/site/languages.ts";
 import { escrowChartMessages } from "../../i18n/en/escrow-chart.ts";
-import { lockFreeMessages } from "../../i18n/en/lock-free.ts";
-import { createVerdictBadge, element, type Markup } from "../../markup/markup.ts";
+import { type LockFreeMessages, lockFreeMessages } from "../../i18n/en/lock-free.ts";
+import { createVerdictBadge, element, type Markup, withSources } from "../../markup/markup.ts";
 import {
   decideTransfers,
   type EscrowAccount,
@@ -21,6 +21,8 @@ export type EscrowFigureState = {
   readonly transfers: readonly Transfer[];
   /** The id of the deferred transfer that the reader has forced into the batch, if any. */
   readonly forced: string | undefined;
+  /** The only account to draw. By default, the chart has all of them. */
+  readonly onlyAccount?: string | undefined;
 };
 
 /** Renders the "any order" badge for an admitted transfer, or a button that forces a deferred transfer into the batch. */
@@ -44,9 +46,12 @@ export function renderTransferVerdict(figureState: EscrowFigureState, id: string
 
 /** Renders the escrow chart of the transfers. If one is forced in, a cross marks the balance that violates a bound. */
 export function renderEscrowChart(figureState: EscrowFigureState): Markup {
-  const { language, accounts, transfers, forced } = figureState;
+  const { language, accounts, transfers, forced, onlyAccount } = figureState;
   const decisions = decideTransfers(accounts, transfers);
-  return renderDecisionChart({ accounts, decisions, forced }, escrowChartMessages[language]);
+  return renderDecisionChart(
+    { accounts, decisions, forced, onlyAccount },
+    escrowChartMessages[language],
+  );
 }
 
 /**
@@ -74,7 +79,7 @@ function getForcedOrder(
 }
 
 /**
- * Renders how many transfers need no lock and why the first deferred transfer was deferred. If a transfer has been
+ * Renders how many transfers can commit together and why the first deferred transfer was deferred. If a transfer has been
  * forced in, renders the order that violates its limit instead.
  */
 export function renderEscrowStatus(figureState: EscrowFigureState): Markup {
@@ -92,18 +97,23 @@ export function renderEscrowStatus(figureState: EscrowFigureState): Markup {
     return [element("strong", { class: "mark bad" }, headline), " ", explanation];
   }
   const admitted = decisions.filter(({ violation }) => violation === undefined).length;
-  const deferredTransfer = decisions.find(({ violation }) => violation !== undefined);
-  const violation = deferredTransfer?.violation;
+  const summary = messages.summary(admitted, decisions.length);
   return [
-    element("strong", { class: "mark good" }, messages.summary(admitted, decisions.length)),
+    withSources(element("strong", { class: "mark good" }, summary), "/price/admitted"),
     " ",
-    deferredTransfer === undefined || violation === undefined
-      ? undefined
-      : messages[violation.side](
-          deferredTransfer.id,
-          violation.account,
-          violation.overshoot,
-          deferredTransfer.amount - violation.overshoot,
-        ),
+    renderFirstDeferral(decisions, messages),
   ];
+}
+
+function renderFirstDeferral(
+  decisions: readonly TransferDecision[],
+  messages: LockFreeMessages,
+): Markup {
+  const index = decisions.findIndex(({ violation }) => violation !== undefined);
+  const transfer = decisions[index];
+  if (transfer?.violation === undefined) return undefined;
+  const { side, account, overshoot } = transfer.violation;
+  const text = messages[side](transfer.id, account, overshoot, transfer.amount - overshoot);
+  const trace = `/operations/${index}/why/0`;
+  return withSources(element("span", {}, text), `${trace}/shortfall`, `${trace}/headroom`);
 }
