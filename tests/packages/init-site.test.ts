@@ -166,7 +166,7 @@ test.for([
   ['There are <Figure run="primes/count" at="/total" /> primes.', "Figure"],
   ['<Table run="primes/count" columns={["a", "b"]} />', "Table"],
   ['`<Figure />`\n\n```mdx\n<Table run="a" />\n```\n\n<figure id="a">A</figure>', undefined],
-] as const)("a .md post with %j fails the build for the component %s", async ([body, name]) => {
+] as const)("the component that the build refuses in a .md post with %j is %s", async ([body, name]) => {
   writePost("plain.md", "date: 2026-01-01", body);
   const build = runScript(starter, "npm run build");
   if (name === undefined) await build;

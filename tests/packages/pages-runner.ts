@@ -40,11 +40,11 @@ export async function runScript(
   variables: Values = {},
 ): Promise<string> {
   const env = { ...userEnvironment, ...variables };
-  const { stdout } = await promisify(execFile)("bash", ["-ec", script], { cwd, env }).catch(
-    (error) => {
-      throw new Error(`${error.message}${error.stdout}`);
-    },
-  );
+  // If its standard input is a socket, as here, bash reads ~/.bashrc, which may reorder PATH.
+  const args = ["--norc", "-ec", script];
+  const { stdout } = await promisify(execFile)("bash", args, { cwd, env }).catch((error) => {
+    throw new Error(`${error.message}${error.stdout}`);
+  });
   return stdout;
 }
 
