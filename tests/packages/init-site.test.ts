@@ -166,12 +166,15 @@ test.for([
   ['There are <Figure run="primes/count" at="/total" /> primes.', "Figure"],
   ['<Table run="primes/count" columns={["a", "b"]} />', "Table"],
   ['`<Figure />`\n\n```mdx\n<Table run="a" />\n```\n\n<figure id="a">A</figure>', undefined],
-] as const)("the component that the build refuses in a .md post with %j is %s", async ([body, name]) => {
-  writePost("plain.md", "date: 2026-01-01", body);
-  const build = runScript(starter, "npm run build");
-  if (name === undefined) await build;
-  else await expect(build).rejects.toThrow(new RegExp(`<${name}> .* to src/posts/plain\\.mdx`));
-});
+] as const)(
+  "the component that the build refuses in a .md post with %j is %s",
+  async ([body, name]) => {
+    writePost("plain.md", "date: 2026-01-01", body);
+    const build = runScript(starter, "npm run build");
+    if (name === undefined) await build;
+    else await expect(build).rejects.toThrow(new RegExp(`<${name}> .* to src/posts/plain\\.mdx`));
+  },
+);
 
 test("the deployed starter equals a rebuild elsewhere, which exposes forgeries with matching digests", async () => {
   const host = await startHost();
