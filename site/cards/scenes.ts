@@ -4,6 +4,7 @@ import type { Admission } from "@receipts/formats/solver/admission.ts";
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { walkInterleaving } from "@receipts/formats/solver/race-graph.ts";
 import { cardMessages } from "../i18n/en/cards.ts";
+import { findForgedBillIndex } from "../views/forged-bill.ts";
 import { listCompletedInterleavings } from "../views/race-explorer/completed-interleavings.ts";
 import { formatThousands } from "../views/yen.ts";
 
@@ -172,11 +173,11 @@ function renderText(label: string, { x, y, size, fill, anchor = "start" }: TextP
   return `<text x="${x}" y="${y}" font-size="${size}" fill="${fill}" text-anchor="${anchor}">${label}</text>`;
 }
 
-/** Formats the share of the demo member Asha in the only bill of a ledger snapshot. */
+/** Formats the share of the demo member Asha in the forged bill of a ledger snapshot. */
 function formatShare({ groups }: LedgerSnapshot): string {
   const [group] = groups;
   const asha = group?.members.find(({ name }) => name === "Asha")?.member;
-  const share = group?.journals[0]?.postings.find(
+  const share = group?.journals[findForgedBillIndex(group)]?.postings.find(
     ({ member, kind }) => member === asha && kind === "EXPENSE_SHARE",
   );
   if (share === undefined) throw new Error("a book without Asha's share");

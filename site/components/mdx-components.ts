@@ -1,4 +1,5 @@
 import { Chart, Figure, Picture, Table } from "@receipts/astro/components";
+import Amount from "./amount.astro";
 import Attempt from "./attempt.astro";
 import BalanceTable from "./balance-table.astro";
 import Command from "./command.astro";
@@ -44,6 +45,7 @@ import WriteRounds from "./write-rounds.astro";
  * the component fails the build and reports its line in the MDX file.
  */
 export const mdxComponents = {
+  Amount,
   Attempt,
   BalanceTable,
   Chart,

@@ -1,4 +1,5 @@
 import type { Attributes } from "../markup/markup.ts";
+import { findForgedBillIndex } from "../views/forged-bill.ts";
 import { getMemberName } from "../views/ledger-text.ts";
 import { formatSignedYen } from "../views/yen.ts";
 import { failBuild } from "./fail-build.ts";
@@ -55,17 +56,21 @@ export function loadForgeries(): readonly Forgery[] {
   });
 }
 
-/** Returns the lines of the only bill in a run's ledger snapshot. */
+/** Returns the lines of the forged bill in a run's ledger snapshot. */
 export function loadBill(id: string): readonly BillLine[] {
   const group = findGroup(loadSnapshot(id), undefined);
+  const journalIndex = findForgedBillIndex(group);
   const { postings } =
-    group.journals[0] ?? failBuild(undefined, `the book of "${id}" has no journal`);
+    group.journals[journalIndex] ?? failBuild(undefined, `the book of "${id}" has no bill in yen`);
   const { getMark } = createNumberMarker(id, "evenly.book");
   return postings.map(({ member, kind, minor }, index) => ({
     member: getMemberName(group, member),
     isPaid: kind === "EXPENSE_PAID",
     minor,
-    mark: getMark(formatSignedYen(minor), `/groups/0/journals/0/postings/${index}/minor`),
+    mark: getMark(
+      formatSignedYen(minor),
+      `/groups/0/journals/${journalIndex}/postings/${index}/minor`,
+    ),
   }));
 }
 

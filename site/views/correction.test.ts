@@ -5,7 +5,7 @@ import { formatSignedYen, formatThousands } from "./yen.ts";
 
 test("the correction widget splits every price on its slider the same way as the ledger", () => {
   const names = ["asha", "jonas", "mika"];
-  const bill = { members: ["mika", ...names], keys: [], enteredPrice: "54000" };
+  const bill = { members: ["mika", ...names], enteredPrice: "48000" };
   for (let price = priceRange.min; price <= priceRange.max; price += priceRange.step) {
     const parts = splitAmount(BigInt(price), { mode: "equal", among: names }, "ryokan");
     if (!parts.ok) throw new Error("a price that cannot be shared");

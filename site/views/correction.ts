@@ -11,6 +11,10 @@ export type CorrectedBill = {
   readonly keys: readonly string[];
   /** The price that was first entered, in yen. */
   readonly enteredPrice: string;
+  /** The reader's balance in yen just before the correction. It includes the original journal. */
+  readonly balance: string;
+  /** The JSON pointers to the three journals in the ledger's snapshot. */
+  readonly sources: readonly string[];
 };
 
 /** The slider's range. Every price on it divides evenly among three members, so nothing is rounded. */
@@ -18,7 +22,7 @@ export const priceRange = { min: 30_000, max: 90_000, step: 3000 };
 
 /** Returns the posted amounts of a bill's three journals: the original entry, its reversal and the corrected entry. */
 export function computeCorrectionJournals(
-  { members, enteredPrice }: CorrectedBill,
+  { members, enteredPrice }: Pick<CorrectedBill, "members" | "enteredPrice">,
   correctPrice: bigint,
 ): readonly (readonly bigint[])[] {
   const computeAmounts = (price: bigint) =>
@@ -35,20 +39,21 @@ export function renderCorrection(
   const messages = forgeryMessages[language];
   const journals = computeCorrectionJournals(bill, correctPrice);
   const [payer = "", ...sharers] = bill.members;
-  const readerShares = journals.map(([, share = 0n]) => share);
+  // The balance already includes the original journal, so the first column does not change it.
+  const changes = journals.map(([, share = 0n], index) => (index === 0 ? 0n : share));
   return renderJournalPicture({
     label: messages.correction.label,
     postingNames: [messages.paid(payer), ...sharers.map(messages.share)],
     journals: journals.map((amounts, index) => ({
       title: messages.correction.journals[index] ?? "",
       code: bill.keys[index] ?? "",
-      source: `/groups/0/journals/${index}`,
+      source: bill.sources[index] ?? "",
       postings: amounts.map((amount) => ({ amount })),
     })),
     totals: [
       {
         name: messages.balance(sharers[0] ?? ""),
-        values: accumulate(0n, readerShares),
+        values: accumulate(BigInt(bill.balance), changes),
         extent: BigInt(-priceRange.max / sharers.length),
       },
     ],

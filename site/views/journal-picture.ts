@@ -98,7 +98,9 @@ function renderStep({ values, extent }: RunningTotal, journalIndex: number): Mar
     renderLevel(before, 0, stepPosition),
     renderLevel(after, stepPosition, 100),
     renderLine("level", [stepPosition, stepPosition], [getY(before), getY(after)]),
-    journalIndex === 0 && before !== 0n ? renderLabel(before, "0", "start") : undefined,
+    journalIndex === 0 && before !== 0n && before !== after
+      ? renderLabel(before, "0", "start")
+      : undefined,
     renderLabel(after, "94%", "end"),
   );
 }

@@ -69,8 +69,8 @@ const mistakes = [
   ],
   [
     "a rejected step that does not exist",
-    '<Attempt run="ledger/refusals" titled="A taxi">x</Attempt>',
-    '0 refused steps of "ledger/refusals" begin with "A taxi", not one',
+    '<Attempt run="ledger/refusals" titled="The ryokan">x</Attempt>',
+    '0 refused steps of "ledger/refusals" begin with "The ryokan", not one',
   ],
   [
     "an excerpt that matches no line",

@@ -104,24 +104,38 @@ describe("the relay interleavings widget", () => {
   });
 });
 
-test.each(["ja", "en"])(
-  "the ledger article opens with postings that sum to the stored and the rebuilt balances, in %s",
-  async (language) => {
-    const viewport = { width: 390, height: 844 };
-    const page = await open(`${language}/blog/the-append-only-ledger/`, { viewport });
-    const picture = page.locator(".lede + .rebuild-picture");
-    const readAmounts = async (selector: string) =>
-      (await picture.locator(selector).allTextContents()).map((text) =>
-        Number(text.replace("−", "-").replaceAll(",", "")),
-      );
-    for (const column of [2, 3, 4]) {
-      const postings = await readAmounts(`.postings td:nth-child(${column}) span`);
-      const sum = postings.reduce((total, amount) => total + amount);
-      expect(await readAmounts(`.projection td:nth-child(${column}) b`)).toEqual([sum, sum]);
-    }
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-  },
-);
+describe("the ledger article's opening figure", () => {
+  const stored = ["−15,867", "−13,867", "+29,734"];
+
+  test.each(["ja", "en"])(
+    "deletes and rebuilds the balances by keyboard on a phone's first screen, in %s",
+    async (language) => {
+      const viewport = { width: 390, height: 844 };
+      const page = await open(`${language}/blog/the-append-only-ledger/`, { viewport });
+      const balances = page.locator("rebuild-balances dd");
+      const status = page.locator("rebuild-balances [role=status]");
+      expect(await balances.allTextContents()).toEqual(stored);
+      expect((await status.boundingBox())?.y).toBeLessThan(viewport.height - 44);
+      await page.locator("rebuild-balances [name=delete]").press("Enter");
+      expect((await balances.allTextContents()).join()).not.toMatch(/\d/);
+      await page.locator("rebuild-balances [name=rebuild]").press("Enter");
+      expect(await balances.allTextContents()).toEqual(stored);
+      expect(await status.textContent()).toContain("−16,000 + 1,200 − 1,067 = −15,867");
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+    },
+  );
+
+  test("computes a rebuilt balance from the postings", async () => {
+    const page = await open("en/blog/the-append-only-ledger/");
+    await page
+      .locator('rebuild-balances [data-minor="48000"]')
+      .evaluate((cell) => cell.setAttribute("data-minor", "48001"));
+    await page.locator("rebuild-balances [name=rebuild]").click();
+    expect(await page.locator("rebuild-balances dd").allTextContents()).toEqual(
+      stored.with(2, "+29,735"),
+    );
+  });
+});
 
 test("the ledger article's findings show no raw UUID and no problem code", async () => {
   const page = await open("en/blog/the-append-only-ledger/");
@@ -170,7 +184,7 @@ describe("the widget that demonstrates ledger tampering", () => {
       Number(await page.locator("correct-bill rect").last().getAttribute("height"));
     const heightBefore = await getLastHeight();
     await price.press("ArrowRight");
-    await expect.poll(() => balances.allTextContents()).toEqual(["−18,000", "0", "−17,000"]);
+    await expect.poll(() => balances.allTextContents()).toEqual(["−15,867", "+133", "−18,867"]);
     expect(await getLastHeight()).toBeGreaterThan(heightBefore);
   });
 
@@ -179,11 +193,18 @@ describe("the widget that demonstrates ledger tampering", () => {
     expect(await page.locator("forgery-steps samp:visible").count()).toBe(5);
     expect(await page.locator("forgery-steps button:visible").count()).toBe(0);
     const readVisible = (selector: string) => page.locator(`${selector}:visible`).allTextContents();
-    // The balance through a correction, the balance through a payment and a write-off, and the total repaid.
+    // Asha's balance continues from the opening figure through a correction, and then through a payment and a
+    // write-off. The last two amounts are the total repaid.
+    expect((await readVisible("rebuild-balances dd"))[0]).toBe("−15,867");
     expect((await readVisible(".journal-picture text")).join(" ")).toBe(
-      "−18,000 0 −16,000 −17,867 −867 0 +17,000 +17,000",
+      "−15,867 +133 −17,867 −17,867 −867 0 +17,000 +17,000",
     );
-    expect(await readVisible(".orders .mark")).toEqual(["An event is lost.", "Correct."]);
+    expect(await readVisible(".orders .mark")).toEqual(["Correct."]);
+    // The evidence for the three layers, the idempotency keys and parking.
+    expect(await readVisible(".attempt .mark")).toEqual([
+      ...["rejected", "rejected at COMMIT", "rejected", "rejected", "rejected"],
+      ...["done", "done", "waiting", "parked"],
+    ]);
     expect(await readVisible(".verification .has-reason")).toHaveLength(5);
   });
 });
@@ -268,6 +289,9 @@ const formerAnchors = {
     "breaking-it",
     "throwing-the-balances-away",
     "rebuilding-the-projection",
+    "idempotency-keys-are-derived-not-generated",
+    "the-outbox-is-read-below-a-watermark",
+    "events-that-cannot-be-applied-are-parked",
     "nobody-writes-the-balance",
     "three-guards-keep-the-sum-at-zero",
     "the-lock-comes-before-the-id",
@@ -282,6 +306,10 @@ const formerAnchors = {
     "まずロックほかはそのあと",
     "壊してみる",
     "残高を捨てる",
+    "残高を削除して再構築します",
+    "冪等キーはイベントから導出します",
+    "アウトボックスはウォーターマークより下だけを読みます",
+    "適用できないイベントは退避させます",
     "ここでは示せないこと",
   ],
   "en/blog/admission-without-locks/": [

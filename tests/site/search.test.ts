@@ -34,7 +34,7 @@ const englishCases: readonly SearchCase[] = [
   ["advisory lock", ledgerPost],
   ["need no lock", admissionPost],
   ["soundness rules", "notes/how-admission-decides/#soundness-rules"],
-  ["deferred constraint trigger", `${ledgerPost}#three-layers-enforce-the-zero-sum`],
+  ["deferred constraint trigger", `${ledgerPost}#try-to-forge-the-history`],
   ["kuwaiti dinar", `${ledgerPost}#amounts-are-integers-of-minor-units`],
   // These words occur only in a former heading of that section.
   ["letting go", `${ledgerPost}#a-write-off-is-not-a-payment`],
@@ -58,17 +58,17 @@ const japaneseCases: readonly SearchCase[] = [
   ["チェックサム", "audit/", "docs/receipts/audit/"],
   ["円", ledgerPost],
   ["モデルのずれ", "notes/how-admission-decides/", "docs/glossary/"],
-  ["勧告的ロック", ledgerPost],
+  ["勧告的ロック", "docs/admit/rules/", ledgerPost],
   ["検算", `${admissionPost}#独立したチェッカーが結果を検証します`],
-  ["残高を捨てる", `${ledgerPost}#残高を削除して再構築します`],
+  ["残高を捨てる", `${ledgerPost}#残高は複式簿記の明細の投影です`],
   [
     "端数",
     `${ledgerPost}#金額は最小通貨単位の整数です`,
     "docs/evenly/everyday-use/#グループと支出",
   ],
-  ["遅延制約トリガー", `${ledgerPost}#合計がゼロであることを3か所で検査します`],
-  ["べきとう", `${ledgerPost}#冪等キーはイベントから導出します`],
-  ["飛ばされる出来事", watermarkPost, "docs/evenly/library/"],
+  ["遅延制約トリガー", `${ledgerPost}#履歴を改ざんしてみます`],
+  ["べきとう", `${ledgerPost}#どのイベントも台帳に1回だけ反映します`],
+  ["飛ばされる出来事", watermarkPost, ledgerPost, "docs/evenly/library/"],
 ];
 
 describe.each([

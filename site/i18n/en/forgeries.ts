@@ -48,7 +48,7 @@ export type ForgeryMessages = {
 };
 
 const messages: ForgeryMessages = {
-  bill: "Ryokan, two nights and dinner, in yen",
+  bill: "Ryokan, two nights, in yen",
   paid: (name) => `${name} paid`,
   yourShare: "your share",
   share: (name) => `${name}’s share`,
@@ -58,11 +58,17 @@ const messages: ForgeryMessages = {
   bypassed: "Bypassed.",
   stopped: "This one stops you.",
   safeguards: [
-    ["Privileges", "the application can only read and append"],
-    ["Trigger", "rejects updates, even from the owner"],
-    ["Double-entry", "every journal must sum to zero"],
-    ["Hash chain", "each journal’s digest covers the previous one"],
-    ["External anchor", "Mika keeps the latest digest out of your reach"],
+    [
+      "Privileges",
+      "the application’s database role can read and append postings, and nothing else",
+    ],
+    ["Trigger", "the database rejects every change to a posting, even from the tables’ owner"],
+    ["Double-entry", "the verifier checks that each journal’s postings still sum to zero"],
+    [
+      "Hash chain",
+      "each journal stores a digest, a fingerprint of its postings and of the journal before it",
+    ],
+    ["External anchor", "Mika keeps a copy of the latest digest, outside the database"],
   ],
   colon: ": ",
   startOver: "Start over",
@@ -85,7 +91,7 @@ const messages: ForgeryMessages = {
     },
     {
       next: "Recompute the hash chain",
-      message: "The sums are right now, but the digest still covers the old amounts.",
+      message: "The sums are right now, but the stored digest still describes the old amounts.",
     },
     {
       next: "Settle up with Mika",
@@ -93,7 +99,7 @@ const messages: ForgeryMessages = {
       message: "Nothing in this database shows that you were here.",
     },
     {
-      next: "Correct the expense properly ↓",
+      next: "See how to change a bill honestly ↓",
       verdict: { mark: "good", text: "Caught." },
       message:
         "One digest on Mika’s phone was enough. Keep yours where the database owner can’t reach it.",
@@ -109,7 +115,7 @@ const messages: ForgeryMessages = {
     label: "The journals of a corrected expense, in yen",
     journals: ["Original", "Reversal", "New version"],
     caption:
-      "The edit appends the two blue journals in one transaction. The original never changes.",
+      "The correction appends the two blue journals, and the original never changes. Asha’s balance starts where the opening figure left it.",
   },
   writeOff: {
     label: "A payment and a write-off, in yen",

@@ -97,9 +97,6 @@ const messages = {
   rebuildPicture: {
     label: "The members’ balances in yen, before and after a rebuild",
     yen: "Balances in yen",
-    postings: "History, in yen",
-    reversal: (title: string) => `${title} (reversed)`,
-    balances: "Balances: the sum of each column",
     stored: "As stored",
     deleted: "Every row deleted",
     rebuilt: "Rebuilt from history",

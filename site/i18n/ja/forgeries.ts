@@ -1,7 +1,7 @@
 import type { ForgeryMessages } from "../en/forgeries.ts";
 
 export const messages: ForgeryMessages = {
-  bill: "旅館2泊と夕食（円）",
+  bill: "旅館2泊（円）",
   paid: (name) => `${name}の支払い`,
   yourShare: "あなたの負担",
   share: (name) => `${name}の負担`,
@@ -11,11 +11,11 @@ export const messages: ForgeryMessages = {
   bypassed: "突破しました。",
   stopped: "ここで止められます。",
   safeguards: [
-    ["アプリケーションの権限", "読み取りと追記だけ"],
-    ["トリガー", "所有者の更新も拒否する"],
-    ["複式簿記", "どの仕訳も合計は0"],
-    ["ハッシュチェーン", "仕訳を直前の仕訳とつなぐ"],
-    ["外部のアンカー", "Mikaが最後のダイジェストを別の場所に保管"],
+    ["権限", "アプリケーションのロールにできるのは、明細の読み取りと追記だけです"],
+    ["トリガー", "テーブルの所有者による明細の変更も、データベースが拒否します"],
+    ["複式簿記", "各仕訳の明細の合計がゼロのままかを、検証で確かめます"],
+    ["ハッシュチェーン", "各仕訳は、明細と直前の仕訳から計算した指紋（ダイジェスト）を持ちます"],
+    ["外部のアンカー", "Mikaが、最新のダイジェストをデータベースの外に控えています"],
   ],
   colon: "：",
   startOver: "最初から",
@@ -46,7 +46,7 @@ export const messages: ForgeryMessages = {
       message: "改ざんの跡は、データベースのどこにもありません。",
     },
     {
-      next: "正しい方法で訂正する ↓",
+      next: "正しい訂正の方法を見る ↓",
       verdict: { mark: "good", text: "見つかりました。" },
       message:
         "Mikaの手元のダイジェスト1つで十分でした。所有者の手が届かない場所に保管してください。",
@@ -60,7 +60,8 @@ export const messages: ForgeryMessages = {
     yen: (amount) => `${amount}円`,
     label: "訂正した支出の仕訳（円）",
     journals: ["元の仕訳", "逆仕訳", "新しい仕訳"],
-    caption: "訂正は、青い2つの仕訳を1つのトランザクションで追記します。元の仕訳は変わりません。",
+    caption:
+      "訂正は青い2つの仕訳を追記し、元の仕訳は変えません。Ashaの残高は、冒頭の図の続きです。",
   },
   writeOff: {
     label: "支払いと帳消し（円）",

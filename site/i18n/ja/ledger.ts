@@ -90,9 +90,6 @@ export const messages: LedgerMessages = {
   rebuildPicture: {
     label: "再構築の前後の、メンバーの残高（円）",
     yen: "残高（円）",
-    postings: "履歴（円）",
-    reversal: (title) => `${title}（取り消し）`,
-    balances: "残高：各列の合計",
     stored: "保存された値",
     deleted: "すべての行を削除",
     rebuilt: "履歴から再構築",

@@ -6,8 +6,6 @@ const japanese: ReadonlyMap<string, string> = new Map([
   ["Rail passes, booked from Pune", "鉄道パス（プネーで予約）"],
   ["Ryokan, two nights", "旅館2泊"],
   ["Ryokan, two nights and dinner", "旅館2泊と夕食"],
-  ["Taxi to the airport", "空港までのタクシー"],
-  ["Tea at the gate", "搭乗口でのお茶"],
   ["Travel insurance", "旅行保険"],
   ["Umbrella", "傘"],
 ]);

@@ -1,5 +1,6 @@
 -- The owner can disable a trigger, and enable it again afterwards.
 alter table postings disable trigger postings_append_only;
-update postings set amount_minor = -1800
-where member_id = '01a0beb0-01e8-763c-82c8-6ed8d643e7a5' and posting_kind = 'EXPENSE_SHARE';
+update postings set amount_minor = -1600
+where member_id = '01a0beb0-01e8-763c-82c8-6ed8d643e7a5' and posting_kind = 'EXPENSE_SHARE'
+  and journal_id = (select journal_id from journals where sequence = 3);
 alter table postings enable always trigger postings_append_only;
