@@ -1,0 +1,12 @@
+import { expect, test } from "vitest";
+import { abbreviateCommand } from "./abbreviate-command.ts";
+
+test.for([
+  ["yichus admit . --result a.json", "yichus admit"],
+  ["make", "make"],
+  ["env A=1 B=2 node bench.ts --rounds 3", "node bench.ts"],
+  ["env -u A node bench.ts", "env -u"],
+  ["env A=1", "env A=1"],
+] as const)("the command %s is abbreviated to %s", ([command, expected]) => {
+  expect(abbreviateCommand(command.split(" "))).toBe(expected);
+});
