@@ -14,7 +14,7 @@ const messages = {
   lede: "The speed of each program compared with an alternative, including where it loses.",
   recorded: "recorded",
   recordedNote:
-    "These results were measured at an earlier commit. No deploy reruns them, so they are our word.",
+    "These results were measured at an earlier commit. No deploy reruns them, so you have only our word for them.",
   notAudited:
     "These results were measured before the site was built. Timings are not reproducible, so the audit does not cover them.",
   auditLink: "See what the audit covers",

@@ -7,7 +7,7 @@ const messages = {
     description: "Each transfer waits until all the earlier ones have committed.",
   },
   batch: {
-    title: "One lock per batch",
+    title: "One lock and one commit per batch",
     description: "All the transfers commit at the same time.",
   },
   waits: "waits",

@@ -16,15 +16,15 @@ const messages = {
   },
   // Explains a deferral because a balance could become negative.
   low: (id: string, account: string, shortfall: number, maxAmount: number) =>
-    `${id} is deferred: ${account} could fall ${shortfall} below zero. ${maxAmount > 0 ? `Up to ${maxAmount} would fit.` : ""}`,
+    `${id} is deferred: account ${account} could fall ${shortfall} below zero. ${maxAmount > 0 ? `Up to ${maxAmount} would fit.` : ""}`,
   // Explains a deferral because a balance could exceed its cap.
   high: (id: string, account: string, shortfall: number, maxAmount: number) =>
-    `${id} is deferred: ${account} could exceed its cap by ${shortfall}. ${maxAmount > 0 ? `Up to ${maxAmount} would fit.` : ""}`,
+    `${id} is deferred: account ${account} could exceed its cap by ${shortfall}. ${maxAmount > 0 ? `Up to ${maxAmount} would fit.` : ""}`,
   violation: (order: string, account: string, balance: string): readonly [string, string] => [
     `${account} is at ${balance}.`,
     `It happens in this order: ${order}.`,
   ],
-  provenance: "The solver computed these verdicts when this site was built.",
+  provenance: "This example was also run when the site was built:",
   edited: "You changed an amount, so a simplified copy of the solver’s rule decides in this page.",
   openInWorkbench: "Run the real solver on these amounts",
 };

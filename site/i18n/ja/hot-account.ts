@@ -6,7 +6,7 @@ export const messages: HotAccountMessages = {
     description: "どの振替も、先の振替がすべてコミットするまで待ちます。",
   },
   batch: {
-    title: "バッチごとにロックする場合",
+    title: "バッチごとに1回ロックし、1回コミットする場合",
     description: "すべての振替が同時にコミットします。",
   },
   waits: "待機",

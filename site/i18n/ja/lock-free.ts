@@ -20,7 +20,7 @@ export const messages: LockFreeMessages = {
     `${account}の残高が${balance}になりました。`,
     `${order}の順に実行した場合です。`,
   ],
-  provenance: "サイトのビルド時に、ソルバーが同じ判定をしました。",
+  provenance: "この例は、サイトのビルド時にも実行しました。",
   edited: "金額を変更したため、ソルバーの規則を簡略化したコードが、このページ内で判定しています。",
   openInWorkbench: "この金額を実際のソルバーで判定する",
 };
