@@ -18,7 +18,7 @@ import { findRetainedAssets } from "./retained-assets.ts";
 const closedGaps: readonly Gap[] = ["origin", "pages not held"];
 
 const unfindable =
-  "Whether the server has other files. The audit requested the files of the rebuild, those that the site's own lists name, and the URLs in the HTML attributes of the rebuilt pages. It reads no directory listing, and does not follow references in styles, scripts or SVG files to files that the rebuild lacks. To find every extra file, audit a directory.";
+  "Whether the server has other files. The audit requested the files of the rebuild, those that the site's own lists name, and the URLs in the rebuilt pages, stylesheets and SVG files. It reads no directory listing, and does not follow references in scripts to files that the rebuild lacks. To find every extra file, audit a directory.";
 
 /** Further changed files are named without their differing text, which takes a second download. */
 const describedFilesMax = 50;
