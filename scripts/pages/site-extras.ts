@@ -6,7 +6,7 @@ import type { ProjectFiles } from "receipts/publish/index.ts";
 import { inRoot } from "../common/paths.ts";
 
 /** The versions in the download URLs of earlier releases. Those URLs serve the current packages. */
-const formerVersions = ["0.1.0", "0.4.0", "0.5.0", "0.6.0"];
+const formerVersions = ["0.1.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"];
 
 /**
  * Returns the files that this site publishes in addition to its run results: the JSON Schemas, the downloads, and
