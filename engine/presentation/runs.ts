@@ -33,6 +33,11 @@ export function createRunsReader(read: ReadText): () => readonly PublishedRun[] 
   };
 }
 
+/** Returns whether this build executed a run. If not, its pages show the accepted result and must not claim that it ran. */
+export function wasExecuted({ run, verdict }: Pick<PublishedRun, "run" | "verdict">): boolean {
+  return verdict !== "unavailable" && !run.recorded;
+}
+
 /** Returns the run with this id. Fails the build if the manifest has no such run. */
 export function findRunOrFail(
   runs: readonly PublishedRun[],

@@ -1,6 +1,7 @@
 import { root } from "astro:config/server";
 import { fileURLToPath } from "node:url";
 import { createProjectReader } from "receipts/presentation/project-reader.ts";
+import { wasExecuted } from "receipts/presentation/runs.ts";
 
 export const project = createProjectReader({ root: fileURLToPath(root), artifacts: "artifacts" });
 
@@ -13,5 +14,5 @@ export const {
 
 /** Returns whether all of these runs were executed for this build. If not, a page must not claim that they ran. */
 export function wereExecuted(...ids: readonly string[]): boolean {
-  return ids.every((id) => getRun(id).verdict !== "unavailable" && !getRun(id).run.recorded);
+  return ids.every((id) => wasExecuted(getRun(id)));
 }
