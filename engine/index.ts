@@ -12,6 +12,7 @@ import { publishSite } from "./publish/publish-site.ts";
 import type { Published } from "./publish/published.ts";
 import { toRerunResult } from "./publish/to-rerun-result.ts";
 import { ResultMismatchError } from "./result-mismatch.ts";
+import { toRerunFinding } from "./runs/comparison/finding.ts";
 import { loadProjectProvider } from "./runs/programs/provider.ts";
 import {
   annotateUnavailable,
@@ -89,7 +90,11 @@ export async function refresh(options: {
   for (const line of formatOutputWarnings({ ...rerun, comparisons })) log(line);
   for (const line of formatUncommittedOutputNotes(comparisons, rerun.after.runs)) log(line);
   const runs = comparisons.map(({ run, findings: _, ...outcome }) => ({ id: run.id, ...outcome }));
-  const judged = comparisons.map(({ run, ...outcome }) => ({ row: run, ...outcome }));
+  const judged = comparisons.map(({ run, findings, ...outcome }) => ({
+    row: run,
+    ...outcome,
+    findings: findings.map(toRerunFinding),
+  }));
   return { ...rerun, runs, judged };
 }
 

@@ -3,9 +3,9 @@ import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printLine } from "@receipts/command-line/terminal.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { isPackageFileName } from "@receipts/formats/engine/package-files.ts";
-import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { manifestPath } from "../project.ts";
 import { isUnaccepted } from "../runs/comparison/compare.ts";
+import type { Finding } from "../runs/comparison/finding.ts";
 import { hasAssumedInputs } from "../runs/inputs/assumed-inputs.ts";
 import { createRunGraph } from "../runs/inputs/run-graph.ts";
 import { type ManifestFile, saveManifest } from "../runs/manifest/manifest-file.ts";
@@ -191,12 +191,12 @@ function confirmChanges(entry: Run, pipeline: Pipeline): Conversion {
   return { run: withSeal(run, run.recorded ?? {}), notes: formatDeclaration(entry, changes) };
 }
 
-function findPackageEdits(run: Run, { graph }: Pipeline): readonly RerunFinding[] {
+function findPackageEdits(run: Run, { graph }: Pipeline): readonly Finding[] {
   const { changes } = checkInputs(run, graph);
   return changes.filter(({ name }) => isConfirmable(run, name) && !isUpgrade(run, name));
 }
 
-function formatDeclaration({ id }: Run, changes: readonly RerunFinding[]): readonly string[] {
+function formatDeclaration({ id }: Run, changes: readonly Finding[]): readonly string[] {
   if (changes.length === 0) return [];
   return [
     `You declare that the result of ${id} does not depend on these changes:`,

@@ -1,11 +1,11 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { findJsonDifferences } from "@receipts/formats/json/json-difference.ts";
 import { sha256, tryParseJson } from "../bytes.ts";
 import { listPublicOutputs } from "../paths/outputs.ts";
 import { isSecret } from "../privacy/credentials.ts";
 import { findChangedOutputs, findFailures } from "../runs/comparison/compare.ts";
 import { withAcceptedIfClose } from "../runs/comparison/compare-run.ts";
+import type { Finding } from "../runs/comparison/finding.ts";
 import { execute } from "../runs/execution/execute.ts";
 import { type Execution, withDigests } from "../runs/execution/execution.ts";
 import { withRequirements } from "../runs/execution/executor.ts";
@@ -117,7 +117,7 @@ async function compareWithPublished(
 
 function describeFailure(
   run: Run,
-  { part, name, message }: RerunFinding,
+  { part, name, message }: Finding,
   execution: Execution,
 ): Problem {
   const createRunProblem = (text: string) =>

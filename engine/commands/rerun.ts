@@ -46,6 +46,14 @@ type RerunFlags = {
 
 /** Executes a project's changed runs, or all of them, prints the verdicts, and returns the exit code. */
 export async function rerunProject(only: string | undefined, flags: RerunFlags): Promise<number> {
+  return (await rerunAndReport(only, flags)).status;
+}
+
+/** Does the work of `rerunProject`, and also returns the comparisons. */
+export async function rerunAndReport(
+  only: string | undefined,
+  flags: RerunFlags,
+): Promise<Pick<RerunResult, "comparisons"> & { readonly status: number }> {
   const { all, repeat = false, twice, json, save, builder } = flags;
   const shard = parseShardFlag(flags.shard);
   const { text, manifest } = await readProjectManifest();
@@ -56,7 +64,7 @@ export async function rerunProject(only: string | undefined, flags: RerunFlags):
   }
   if (selectRuns(ids, { only, shard: undefined }).length === 0) {
     printError(`No run matches "${only ?? ""}". See ${manifestPath} for the run IDs.`);
-    return 2;
+    return { status: 2, comparisons: [] };
   }
   const selected = selectRuns(ids, { only, shard });
   const log = json ? printError : printLine;
@@ -88,7 +96,7 @@ export async function rerunProject(only: string | undefined, flags: RerunFlags):
   ];
   for (const line of [...notes, ...formatOutputWarnings(rerun), ...problems]) log(line);
   if (json) process.stdout.write(escapeWorkflowCommands(encodeRerunReport(report)));
-  return canPublish(comparisons) && problems.length === 0 ? 0 : 1;
+  return { status: canPublish(comparisons) && problems.length === 0 ? 0 : 1, comparisons };
 }
 
 /** Returns what fails a rerun apart from the verdicts: the manifest's form and the figures in Markdown, then any repairs. */

@@ -3,7 +3,7 @@ import os from "node:os";
 import { type BuildersReport, decodeBuilders } from "@receipts/formats/engine/builders.ts";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { sha256 } from "../bytes.ts";
-import type { RerunResult } from "../runs/report/rerun-result.ts";
+import type { ReportedRerun } from "../runs/report/rerun-result.ts";
 import { UnusableFileError } from "../unusable-file.ts";
 import { getWorkflowLogUrl } from "./execution-report.ts";
 
@@ -11,7 +11,7 @@ import { getWorkflowLogUrl } from "./execution-report.ts";
 export function describeThisBuilder({
   before,
   comparisons,
-}: Pick<RerunResult, "before" | "comparisons">): BuildersReport {
+}: Pick<ReportedRerun, "before" | "comparisons">): BuildersReport {
   return {
     schema: "receipts.builders/1",
     volatile: true,

@@ -9,7 +9,7 @@ import { listReplacedFiles } from "../ownership/publish-target.ts";
 import { isWithin } from "../paths/globs.ts";
 import { inRoot, root } from "../project.ts";
 import { ResultMismatchError } from "../result-mismatch.ts";
-import type { RerunResult } from "../runs/report/rerun-result.ts";
+import type { ReportedRerun } from "../runs/report/rerun-result.ts";
 import { findOldResults, findWrongArchivedFigures } from "./old-results.ts";
 import { type BuildInfo, publish } from "./publish.ts";
 import type { Published } from "./published.ts";
@@ -23,7 +23,7 @@ const dotfile = /(?:^|\/)\.[^/]*/;
  */
 export async function publishSite(
   directory: string,
-  rerun: RerunResult,
+  rerun: ReportedRerun,
   build: BuildInfo,
   warn: (line: string) => void,
 ): Promise<Published> {
@@ -86,7 +86,7 @@ function listUncoveredPaths(top: string, copyPath: string): readonly (readonly [
 function checkBuiltAfterRefresh(
   top: string,
   built: readonly SiteFile[],
-  { comparisons }: RerunResult,
+  { comparisons }: ReportedRerun,
 ): void {
   const refreshed = comparisons.flatMap((comparison) => comparison.refreshed ?? []);
   const others = built.filter(({ file }) => !refreshed.some((name) => inRoot(name) === file));

@@ -1,8 +1,8 @@
 import type { Rerun } from "../public-rerun.ts";
-import type { RerunResult } from "../runs/report/rerun-result.ts";
+import type { ReportedRerun, RerunResult } from "../runs/report/rerun-result.ts";
 
 /** Restores the internal result from the one that `refresh` returned. */
-export function toRerunResult(rerun: Rerun): RerunResult {
+export function toRerunResult(rerun: Rerun): ReportedRerun {
   // The cast is safe: `refresh` copied the internal fields from a `RerunResult`.
   const internal = rerun as Rerun & Omit<RerunResult, "comparisons">;
   // A caller that predates `runs` may pass on only the fields that it knows.
@@ -16,7 +16,7 @@ export function toRerunResult(rerun: Rerun): RerunResult {
         `receipts publishInto: "${id}" is not a run of this result. Pass the result of refresh unchanged.`,
       );
     }
-    return { ...outcome, run, findings: report.findings };
+    return { ...outcome, run };
   });
   return { ...internal, comparisons };
 }

@@ -161,7 +161,9 @@ function describeChangedInputs({ entry, run }: ResolvedRun, graph: RunGraph): re
 function describeOtherChanges({ entry, run }: ResolvedRun): readonly string[] {
   const changes = findEntryChanges(withAssumedInputs(entry, run), run).map(formatFinding);
   for (const file of readAcceptedFiles(entry).wrong) {
-    changes.push(`${getAcceptedPath(entry, file)} ${describeAcceptedMismatch(entry, file)}`);
+    changes.push(
+      `${getAcceptedPath(entry, file)} ${describeAcceptedMismatch(entry, file).message}`,
+    );
   }
   return changes;
 }

@@ -3,11 +3,12 @@ import os from "node:os";
 import path from "node:path";
 import * as core from "@actions/core";
 import { CannotRunError } from "@receipts/command-line/context.ts";
-import { rerunProject } from "../commands/rerun.ts";
+import { rerunAndReport } from "../commands/rerun.ts";
 import { getProjectPathInRepository } from "../git/git.ts";
+import type { RunComparison } from "../runs/comparison/compare.ts";
 import { readProjectManifest } from "../runs/manifest/manifest-file.ts";
-import { readLastReport } from "../runs/report/artifacts.ts";
 import { withoutErrorOutput } from "../runs/report/error-output.ts";
+import { toRunReport } from "../runs/report/rerun-result.ts";
 import { formatSandboxLines, readSandboxes } from "../runs/report/sandbox-report.ts";
 import { printLine } from "../terminal.ts";
 import { collectAcceptedChanges } from "./accepted-changes.ts";
@@ -41,7 +42,7 @@ export async function pullRequest(options: {
     );
   }
   const event = readPullRequestEvent(environment);
-  const status = await rerunProject(undefined, {
+  const { status, comparisons } = await rerunAndReport(undefined, {
     all: true,
     repeat: true,
     twice: options.twice,
@@ -50,16 +51,19 @@ export async function pullRequest(options: {
   });
   if (event === undefined)
     printLine("This event is not a pull request, so there is no base commit to compare with.");
-  else await reportResults(await collectResults(event), event, environment);
+  else await reportResults(await collectResults(event, comparisons), event, environment);
   return status;
 }
 
-async function collectResults(event: PullRequest): Promise<PullRequestResults> {
+async function collectResults(
+  event: PullRequest,
+  comparisons: readonly RunComparison[],
+): Promise<PullRequestResults> {
   const { manifest } = await readProjectManifest();
   const known = {
     commit: event.headCommit,
     projectPath: getProjectPathInRepository(),
-    runs: withoutErrorOutput(readLastReport(), manifest),
+    runs: withoutErrorOutput(comparisons, manifest).map(toRunReport),
     sandbox: formatSandboxLines(readSandboxes()),
   };
   try {

@@ -14,6 +14,7 @@ import {
   isPassing,
   type RunComparison,
 } from "./compare.ts";
+import { toRerunFinding } from "./finding.ts";
 
 const checkout = root;
 let project: string;
@@ -75,7 +76,7 @@ function storeAccepted(text: string | undefined): void {
 }
 
 const listMessages = ({ findings }: RunComparison) =>
-  findings.map(({ part, name, message }) => `${part} ${name} ${message}`);
+  findings.map(toRerunFinding).map(({ part, name, message }) => `${part} ${name} ${message}`);
 
 test.for<readonly [Verdict, boolean]>([
   ["good", true],
@@ -132,6 +133,19 @@ test.for<readonly [string, Partial<Execution>, readonly RegExp[]]>([
   expect(listMessages(compareExecution(run, { ...execution, ...changed }, ""))).toEqual(
     expected.map((pattern) => expect.stringMatching(pattern)),
   );
+});
+
+test.for([
+  ["changed-input", reading("1\n"), output],
+  ["converted-line-endings", reading("1\r\n2\r\n"), output],
+  ["converted-line-endings", {}, "total\r\n3\r\n"],
+  ["wrong-accepted-file", {}, "total\n4\n"],
+  ["changed-output", writing("total\r\n3\r\n"), output],
+  ["changed-lines", writing("total\n4\n"), output],
+] as const)("a comparison gives its finding the code %s (case %#)", ([code, changed, stored]) => {
+  storeAccepted(stored);
+  const comparison = checkAcceptedFiles(compareExecution(run, { ...execution, ...changed }, ""));
+  expect(comparison.findings).toMatchObject([{ code }]);
 });
 
 test("a changed input has both digests", () => {

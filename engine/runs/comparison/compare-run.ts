@@ -1,6 +1,5 @@
 import { existsSync } from "node:fs";
 import { isInexact, type Run, type Verdict } from "@receipts/formats/engine/manifest.ts";
-import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { manifestPath } from "../../project.ts";
 import type { ExecutedRun, UnexecutedRun } from "../execution/execute-run.ts";
@@ -22,13 +21,13 @@ import {
   compareExecution,
   compareSecondExecution,
   compareUnavailable,
-  createFinding,
   findChangedInputs,
   isUnaccepted,
   type RunComparison,
   type UnavailableRun,
 } from "./compare.ts";
 import { findEntryChanges } from "./entry-changes.ts";
+import { createErrorFinding, createFinding, type Finding, quoteLines } from "./finding.ts";
 import { findPointerInputs, lfsPointerProblem } from "./lfs-pointers.ts";
 
 /** The result of the comparison stage. */
@@ -47,7 +46,7 @@ export function compareRun(
 ): RunResult {
   const { entry } = resolved;
   const fail = (reason: string): RunResult => {
-    const findings = [createFinding("process", entry.id, reason)];
+    const findings = [createErrorFinding("execution-error", "process", entry.id, reason)];
     return { comparison: { run: entry, verdict: "fail", findings } };
   };
   try {
@@ -67,7 +66,9 @@ function checkPointers(entry: Run, result: RunResult): RunResult {
   if (comparison.verdict === "good" && hasAssumedInputs(entry)) return result;
   const names = findPointerInputs(entry, (execution ?? accepted)?.materials ?? new Map());
   if (names.length === 0) return result;
-  const findings = names.map((name) => createFinding("material", name, lfsPointerProblem));
+  const findings = names.map((name) =>
+    createFinding("lfs-pointer", "material", name, lfsPointerProblem),
+  );
   return { comparison: { run: entry, verdict: "fail", findings } };
 }
 
@@ -77,9 +78,9 @@ function compareExecuted(entry: Run, executed: ExecutedRun, manifestText: string
   let comparison = compareWithEntry(entry, run, execution, manifestText);
   if (differences.length > 0) {
     const advice = ['If it needs a further file, add that to "materials".', variationAdvice];
-    const problem = "gives another result with only its inputs than in the whole project:";
-    const message = [problem, ...differences, ...advice].join("\n    ");
-    const findings = [createFinding("process", run.id, message)];
+    const message = "gives another result with only its inputs than in the whole project";
+    const finding = createFinding("differs-in-isolation", "process", run.id, message);
+    const findings = [{ ...finding, quotation: quoteLines([...differences, ...advice]) }];
     comparison = { ...comparison, verdict: "fail", findings };
   }
   if (second)
@@ -101,7 +102,10 @@ function compareSkipped(
   const { entry, run } = resolved;
   const changes = findEntryChanges(entry, run);
   if (changes.length > 0) {
-    const findings = [createFinding("requires", run.requires.join(", "), reason), ...changes];
+    const findings = [
+      createErrorFinding("missing-requirement", "requires", run.requires.join(", "), reason),
+      ...changes,
+    ];
     return { comparison: { run: entry, verdict: "bad", findings } };
   }
   const lacking = mayLackWithheld ? resolved.listMissingWithheld() : [];
@@ -184,15 +188,20 @@ export function withAcceptedIfClose(
 }
 
 /** Names changed tool versions for a run that differs or failed, and missing libraries for one that failed. */
-function listPossibleCauses({ run, verdict }: RunComparison): readonly RerunFinding[] {
+function listPossibleCauses({ run, verdict }: RunComparison): readonly Finding[] {
   if (verdict !== "bad" && verdict !== "fail") return [];
   const tools = findToolChanges(run).map((each) =>
-    createFinding("process", run.id, `used ${each}`),
+    createFinding("changed-tool", "process", run.id, `used ${each}`),
   );
   const missing = (verdict === "fail" ? (run.dependencies ?? []) : [])
     .filter((name) => !isInHome(name) && !existsSync(getDependencyPath(name)))
     .map((name) =>
-      createFinding("requires", name, "is missing. Install the project's dependencies"),
+      createFinding(
+        "missing-requirement",
+        "requires",
+        name,
+        "is missing. Install the project's dependencies",
+      ),
     );
   return [...tools, ...missing];
 }

@@ -1,5 +1,4 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { beforeAll, describe, expect, test } from "vitest";
 import { root } from "../../project.ts";
 import { type Execution, withDigests } from "../execution/execution.ts";
@@ -13,6 +12,7 @@ import {
   compareUnavailable,
 } from "./compare.ts";
 import { findDifferences } from "./differences.ts";
+import { createFinding, type Finding } from "./finding.ts";
 
 // The tests compare altered executions with a run of the real manifest and its accepted files.
 
@@ -46,7 +46,7 @@ function otherProduct(): ReadonlyMap<string, Buffer> {
   return new Map([[product, Buffer.from(text.replace('"sum": "500"', '"sum": "501"'))]]);
 }
 
-const about = ({ part, name }: RerunFinding): string => `${part} ${name}`;
+const about = ({ part, name }: Finding): string => `${part} ${name}`;
 
 describe("an execution that matches the accepted result", () => {
   test("is good, and its measured run equals the manifest entry", async () => {
@@ -106,7 +106,11 @@ describe("an execution that did not finish as declared fails", () => {
     expect([silent.exitCode, silent.run.exitCode]).toEqual([2, 1]);
     const message = { ...execution, exitCode: 2, stderr: Buffer.from("evenly: no such file\n") };
     const { findings } = compareExecution(run, message, manifestText);
-    expect(findings[0]?.message).toMatch(/2, expected 1:\nevenly: no such file$/);
+    expect(findings[0]).toMatchObject({
+      code: "wrong-exit-code",
+      message: "exited with code 2, expected 1",
+      quotation: "evenly: no such file",
+    });
   });
 });
 
@@ -290,8 +294,8 @@ describe("a second execution with varied settings", () => {
     expect(compareSecondExecution(once, both, both)).toBe(once);
   });
 
-  function getFinding(part: RerunFinding["part"], name: string): RerunFinding {
-    return { part, name, message: "changed", differences: [], differing: 0 };
+  function getFinding(part: Finding["part"], name: string): Finding {
+    return createFinding("changed-input", part, name, "changed");
   }
 });
 

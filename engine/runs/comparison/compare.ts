@@ -1,6 +1,5 @@
 import path from "node:path";
 import type { Run, Verdict } from "@receipts/formats/engine/manifest.ts";
-import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { sha256 } from "../../bytes.ts";
 import { listRunOutputs, listWithheldNames } from "../../paths/outputs.ts";
 import { artifactsDirectory, manifestPath } from "../../project.ts";
@@ -20,6 +19,13 @@ import { formatDifferingLines, isEquivalent, variationAdvice } from "../variatio
 import { getAcceptedPath, readAccepted, readAcceptedFiles } from "./accepted-files.ts";
 import { describeChangedLines } from "./diff-message.ts";
 import { findDifferences } from "./differences.ts";
+import {
+  createErrorFinding,
+  createFinding,
+  type Diagnosis,
+  type Finding,
+  quoteLines,
+} from "./finding.ts";
 import { lfsPointerProblem, readLfsPointer } from "./lfs-pointers.ts";
 import { describeLineEndingChange, lineEndingFix } from "./line-endings.ts";
 
@@ -35,7 +41,7 @@ export type RunComparison = {
   /** The ignored files that were brought up to date with the accepted result. */
   readonly refreshed?: readonly string[];
   readonly verdict: Verdict;
-  readonly findings: readonly RerunFinding[];
+  readonly findings: readonly Finding[];
 };
 
 /** Compares one execution with the manifest's digests. */
@@ -51,13 +57,17 @@ export function compareExecution(
   const failures = findFailures(run, execution);
   if (failures.length > 0) {
     // A script often fails because git converted its line endings.
-    const converted = findChangedInputs(run, execution.materials).filter(isAboutLineEndings);
+    const converted = findConvertedInputs(run, execution.materials);
     const findings = [...failures, ...converted, ...findInactiveVirtualenvs(run)];
     return { ...ran, verdict: "fail", findings };
   }
   if (isUnaccepted(run)) {
     const message = `has no accepted result yet. Review ${path.posix.join(artifactsDirectory, run.id)}/, then run \`npx --no -- receipts accept ${run.id}\``;
-    return { ...ran, verdict: "unknown", findings: [createFinding("process", run.id, message)] };
+    return {
+      ...ran,
+      verdict: "unknown",
+      findings: [createFinding("unaccepted", "process", run.id, message)],
+    };
   }
   const inputs = findChangedInputs(run, execution.materials);
   const outputs = findChangedOutputs(run, execution).map(({ finding, file, bytes }) => ({
@@ -68,8 +78,10 @@ export function compareExecution(
   return { ...ran, verdict: findings.length === 0 ? "good" : "bad", findings };
 }
 
-function findInactiveVirtualenvs(run: Run): readonly RerunFinding[] {
-  return describeInactiveVirtualenvs(run).map((text) => createFinding("process", run.id, text));
+function findInactiveVirtualenvs(run: Run): readonly Finding[] {
+  return describeInactiveVirtualenvs(run).map((text) =>
+    createFinding("inactive-virtualenv", "process", run.id, text),
+  );
 }
 
 /** Returns whether a verdict lets the accepted result be published. Only `good` means that it was reproduced. */
@@ -89,38 +101,44 @@ export function checkAcceptedFiles(comparison: RunComparison): RunComparison {
   if (wrong.length === 0) return comparison;
   const findings = wrong.map((file) => {
     const path = getAcceptedPath(comparison.run, file);
-    const message = `matches ${manifestPath}, but ${path} does not: that file ${describeAcceptedMismatch(comparison.run, file)}`;
-    return { ...createFinding("product", file, message), source: { path, line: 1 } };
+    const { code, message: problem } = describeAcceptedMismatch(comparison.run, file);
+    const message = `matches ${manifestPath}, but ${path} does not: that file ${problem}`;
+    return { ...createFinding(code, "product", file, message), source: { path, line: 1 } };
   });
   return { ...comparison, verdict: "bad", findings };
 }
 
 /** Describes why a run's file in `accepted/` does not match its digest, such as `is missing`. */
-export function describeAcceptedMismatch(run: Run, file: string): string {
+export function describeAcceptedMismatch(run: Run, file: string): Diagnosis {
   const output = listRunOutputs(run).find((each) => each.file === file);
   const bytes = readAccepted(run, file);
-  if (bytes === undefined) return "is missing";
-  if (readLfsPointer(bytes) !== undefined) return lfsPointerProblem;
+  if (bytes === undefined) return { code: "wrong-accepted-file", message: "is missing" };
+  if (readLfsPointer(bytes) !== undefined)
+    return { code: "lfs-pointer", message: lfsPointerProblem };
   const change = describeLineEndingChange(bytes, output?.digest?.sha256);
-  if (change !== undefined) return `${change}. ${lineEndingFix}`;
-  return "was edited. If a formatter rewrote it, add the line `accepted/` to its ignore file, such as .prettierignore";
+  if (change !== undefined)
+    return { code: "converted-line-endings", message: `${change}. ${lineEndingFix}` };
+  const message =
+    "was edited. If a formatter rewrote it, add the line `accepted/` to its ignore file, such as .prettierignore";
+  return { code: "wrong-accepted-file", message };
 }
 
 /** Returns a finding for each input that differs from its accepted version. */
-export function findChangedInputs(run: Run, materials: Execution["materials"]): RerunFinding[] {
+export function findChangedInputs(run: Run, materials: Execution["materials"]): Finding[] {
   return run.materials.flatMap((input) => {
     const [content, accepted] = [materials.get(input.name), input.digest?.sha256];
     const actual = content && getContentDigest(content);
     if (actual === accepted) return [];
     const change = describeLineEndingChange(getComparableBytes(content), accepted);
+    const code = change ? "converted-line-endings" : "changed-input";
     const message = change ? `${change}. ${lineEndingFix}` : "differs from the accepted version";
     const digests = { ...(accepted && { accepted }), ...(actual && { actual }) };
-    return { ...createFinding("material", input.name, message), ...digests };
+    return { ...createFinding(code, "material", input.name, message), ...digests };
   });
 }
 
-export function isAboutLineEndings({ message }: RerunFinding): boolean {
-  return message.endsWith(lineEndingFix);
+function findConvertedInputs(run: Run, materials: Execution["materials"]): readonly Finding[] {
+  return findChangedInputs(run, materials).filter(({ code }) => code === "converted-line-endings");
 }
 
 /** Returns `unavailable` if the accepted result can be shown, `bad` if an input changed, `unknown` if there is none. */
@@ -130,13 +148,17 @@ export function compareUnavailable(
   manifestText: string,
 ): RunComparison {
   const missing = [
-    createFinding("requires", run.requires.join(", "), reason),
+    createErrorFinding("missing-requirement", "requires", run.requires.join(", "), reason),
     ...findInactiveVirtualenvs(run),
   ];
   if (accepted === undefined) {
     const message = "has no accepted result to show instead";
-    const converted = findChangedInputs(run, materials).filter(isAboutLineEndings);
-    const findings = [...missing, createFinding("process", run.id, message), ...converted];
+    const converted = findConvertedInputs(run, materials);
+    const findings = [
+      ...missing,
+      createFinding("unaccepted", "process", run.id, message),
+      ...converted,
+    ];
     return { run, verdict: "unknown", findings };
   }
   const findings = locate(findChangedInputs(run, materials), run, manifestText);
@@ -160,7 +182,7 @@ export function compareSecondExecution(
 ): RunComparison {
   const varied = isLocaleVaried ? "directory, time zone, locale" : "directory";
   const others = getOutputFiles(second);
-  const findings: RerunFinding[] = [...getOutputFiles(first)].flatMap(([file, bytes]) => {
+  const findings: Finding[] = [...getOutputFiles(first)].flatMap(([file, bytes]) => {
     const other = others.get(file) ?? Buffer.of();
     if (isEquivalent(comparison.run, bytes, other)) return [];
     if (getRunOptions(comparison.run).isTraced)
@@ -168,14 +190,18 @@ export function compareSecondExecution(
     const { line, ...differences } = findDifferences(bytes, other);
     const message = `differs at line ${line} in a second execution with a different ${varied} and listing order`;
     const digests = { accepted: sha256(bytes), actual: sha256(other) };
-    return [{ ...createFinding("process", file, message), ...differences, ...digests }];
+    return [
+      { ...createFinding("unrepeatable", "process", file, message), ...differences, ...digests },
+    ];
   });
   if (first.exitCode !== second.exitCode) {
     const message = `exited with code ${first.exitCode}, but with ${second.exitCode} in the second execution`;
-    findings.push(createFinding("exit", comparison.run.command[0], message));
+    findings.push(createFinding("unrepeatable", "exit", comparison.run.command[0], message));
   }
   for (const name of second.undeclared.filter((each) => !first.undeclared.includes(each))) {
-    findings.push(createFinding("product", name, "is undeclared (second execution only)"));
+    findings.push(
+      createFinding("unrepeatable", "product", name, "is undeclared (second execution only)"),
+    );
   }
   if (findings.length === 0) return comparison;
   return { ...comparison, verdict: "fail", findings: [...comparison.findings, ...findings] };
@@ -186,51 +212,43 @@ function createVariationFinding(
   file: string,
   [first, second]: readonly [Buffer, Buffer],
   isLocaleVaried: boolean,
-): RerunFinding {
-  const lines = [
-    `differs in a second execution${isLocaleVaried ? " with a different time zone and locale" : ""}:`,
-    ...formatDifferingLines(first, second, run),
-    variationAdvice,
-  ];
-  return createFinding("product", file, lines.join("\n    "));
-}
-
-export function createFinding(
-  part: RerunFinding["part"],
-  name: string,
-  message: string,
-): RerunFinding {
-  return { part, name, message, differences: [], differing: 0 };
+): Finding {
+  const message = `differs in a second execution${isLocaleVaried ? " with a different time zone and locale" : ""}`;
+  const quotation = quoteLines([...formatDifferingLines(first, second, run), variationAdvice]);
+  return { ...createFinding("unrepeatable", "product", file, message), quotation };
 }
 
 /** Returns a finding for each way in which a command did not finish as declared. */
-export function findFailures(run: Run, execution: Execution): readonly RerunFinding[] {
-  const failures: RerunFinding[] = [];
+export function findFailures(run: Run, execution: Execution): readonly Finding[] {
+  const failures: Finding[] = [];
   const { exitCode } = execution;
   if (exitCode !== run.exitCode) {
-    const last = execution.stderr.toString("utf8").trim();
-    const message = `exited with code ${exitCode}, expected ${run.exitCode}${last === "" ? "" : `:\n${last}`}`;
-    failures.push(createFinding("exit", run.command[0], message));
+    const quotation = execution.stderr.toString("utf8").trim();
+    const message = `exited with code ${exitCode}, expected ${run.exitCode}`;
+    const finding = createFinding("wrong-exit-code", "exit", run.command[0], message);
+    failures.push({ ...finding, ...(quotation && { quotation }) });
   }
   for (const { name } of run.products) {
     if (!execution.products.has(name)) {
-      failures.push(createFinding("product", name, "is declared, but was not written"));
+      failures.push(
+        createFinding("missing-output", "product", name, "is declared, but was not written"),
+      );
     }
   }
   for (const name of execution.undeclared) {
-    failures.push(createFinding("product", name, "was written, but is not declared"));
+    failures.push(createFinding("new-output", "product", name, "was written, but is not declared"));
   }
   if (!getRunOptions(run).isTraced && execution.stderr.includes("ERR_ACCESS_DENIED")) {
     const message =
       describeDeniedFeature(execution.stderr.toString()) ?? "accessed an undeclared input";
-    failures.push(createFinding("process", run.command[0], message));
+    failures.push(createFinding("denied-access", "process", run.command[0], message));
   }
   return failures;
 }
 
 /** An output that differs from its digest. `file` is the name under which it is stored. */
 type ChangedOutput = {
-  readonly finding: RerunFinding;
+  readonly finding: Finding;
   readonly file: string;
   readonly bytes: Buffer;
 };
@@ -244,6 +262,7 @@ export function findChangedOutputs(run: Run, outputs: RunOutputs): readonly Chan
     const [accepted, actual] = [digest?.sha256, sha256(bytes)];
     if (actual === accepted) return [];
     const finding = createFinding(
+      "changed-output",
       part,
       name,
       describeLineEndingChange(bytes, accepted) ?? "changed",
@@ -253,7 +272,7 @@ export function findChangedOutputs(run: Run, outputs: RunOutputs): readonly Chan
 }
 
 /** Points each finding without a source at the manifest line that names its file. */
-export function locate(findings: readonly RerunFinding[], run: Run, text: string): RerunFinding[] {
+export function locate(findings: readonly Finding[], run: Run, text: string): Finding[] {
   return findings.map((each) => {
     const source = each.source ?? {
       path: manifestPath,
@@ -264,7 +283,7 @@ export function locate(findings: readonly RerunFinding[], run: Run, text: string
 }
 
 /** Locates the differences between an output and its accepted file. */
-function locateDifferences(run: Run, file: string, bytes: Buffer): Partial<RerunFinding> {
+function locateDifferences(run: Run, file: string, bytes: Buffer): Partial<Finding> {
   if (listWithheldNames(run).includes(file)) return {};
   const path = getAcceptedPath(run, file);
   const accepted = readAccepted(run, file);
@@ -273,8 +292,9 @@ function locateDifferences(run: Run, file: string, bytes: Buffer): Partial<Rerun
   }
   if (readLfsPointer(accepted)) return { message: `changed, and ${path} ${lfsPointerProblem}` };
   const { line, ...differences } = findDifferences(accepted, bytes);
+  const located = { source: { path, line }, ...differences };
   const software = describeSoftwareChange(accepted, bytes);
-  const lines = differences.differing === 0 ? describeChangedLines(accepted, bytes) : undefined;
-  const message = software ? `changed:\n    ${software}` : lines;
-  return { source: { path, line }, ...differences, ...(message && { message }) };
+  if (software) return { ...located, message: "changed", quotation: quoteLines([software]) };
+  const quotation = differences.differing === 0 ? describeChangedLines(accepted, bytes) : undefined;
+  return quotation ? { ...located, code: "changed-lines", message: "changed", quotation } : located;
 }

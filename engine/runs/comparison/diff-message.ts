@@ -1,4 +1,5 @@
 import { decodeText } from "@receipts/formats/tables/decode-text.ts";
+import { quoteLines } from "./finding.ts";
 import { diffLines } from "./line-changes.ts";
 
 /** Further removed or added lines are only counted. */
@@ -7,10 +8,7 @@ const linesPerSideMax = 10;
 /** A longer changed line is shown from shortly before its first difference, and cut with an ellipsis. */
 const lineLengthMax = 160;
 
-/** The start of a message that quotes changed lines. */
-export const changedLinesHeading = "changed:\n    lines (- accepted, + now)";
-
-/** Returns a message with the changed lines of two texts. Returns undefined for binary data, or if no line differs. */
+/** Returns a quotation of the changed lines of two texts. Returns undefined for binary data, or if no line differs. */
 export function describeChangedLines(before: Buffer, after: Buffer): string | undefined {
   const [left, right] = [before, after].map(readText);
   if (left === undefined || right === undefined) return undefined;
@@ -28,7 +26,7 @@ export function describeChangedLines(before: Buffer, after: Buffer): string | un
       return `${sign} ${change.line}: ${abbreviateLine(change.text, others[own.indexOf(change)]?.text)}`;
     });
   const more = all.length > shown.size ? [`and ${all.length - shown.size} more`] : [];
-  return [changedLinesHeading, ...lines, ...more].join("\n    ");
+  return quoteLines(["lines (- accepted, + now)", ...lines, ...more]);
 }
 
 function readText(bytes: Buffer): string | undefined {

@@ -1,6 +1,5 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
-import { createFinding } from "./compare.ts";
+import { createFinding, type Finding } from "./finding.ts";
 
 const lists = [
   ["globs", "glob"],
@@ -13,17 +12,22 @@ const lists = [
 const isNewMessage = "is new: the run does not declare it yet";
 
 /** Returns a finding for each input, output or variable of an observed run that its manifest entry gets wrong. */
-export function findEntryChanges(entry: Run, current: Run): readonly RerunFinding[] {
+export function findEntryChanges(entry: Run, current: Run): readonly Finding[] {
   const [before, after] = [listNames(entry.products), listNames(current.products)];
   return [
     ...findInputChanges(entry, current),
     ...findLinkChanges(entry, current),
     ...findVariableChanges(entry, current),
-    ...without(after, before).map((name) => createFinding("product", name, isNewMessage)),
-    ...without(before, after).map((name) => createFinding("product", name, "is no longer written")),
+    ...without(after, before).map((name) =>
+      createFinding("new-output", "product", name, isNewMessage),
+    ),
+    ...without(before, after).map((name) =>
+      createFinding("missing-output", "product", name, "is no longer written"),
+    ),
     ...lists.flatMap(([key, noun]) =>
       without(current[key] ?? [], entry[key] ?? []).map((name) =>
         createFinding(
+          "new-input",
           "process",
           entry.id,
           `needs the ${noun} ${name}, which it does not declare yet`,
@@ -33,41 +37,48 @@ export function findEntryChanges(entry: Run, current: Run): readonly RerunFindin
   ];
 }
 
-function findInputChanges(entry: Run, current: Run): readonly RerunFinding[] {
+function findInputChanges(entry: Run, current: Run): readonly Finding[] {
   const inputs = new Map(entry.materials.map((input) => [input.name, input]));
   const changed = current.materials.flatMap(({ name, from }) => {
-    if (!inputs.has(name)) return [createFinding("material", name, isNewMessage)];
+    if (!inputs.has(name)) return [createFinding("new-input", "material", name, isNewMessage)];
     const source = from ?? "the project, since no run writes it";
     return inputs.get(name)?.from === from
       ? []
-      : [createFinding("material", name, `now comes from ${source}`)];
+      : [createFinding("changed-input", "material", name, `now comes from ${source}`)];
   });
   const missing = without([...inputs.keys()], listNames(current.materials));
-  return [...changed, ...missing.map((name) => createFinding("material", name, "is missing"))];
+  return [
+    ...changed,
+    ...missing.map((name) => createFinding("missing-input", "material", name, "is missing")),
+  ];
 }
 
-function findLinkChanges(
-  { links: before = [] }: Run,
-  { links = [] }: Run,
-): readonly RerunFinding[] {
+function findLinkChanges({ links: before = [] }: Run, { links = [] }: Run): readonly Finding[] {
   const changed = links.filter(
     ({ name, target }) => !before.some((link) => link.name === name && link.target === target),
   );
   return [
     ...changed.map(({ name, target }) =>
-      createFinding("material", name, `is now a link to ${target}`),
+      createFinding("changed-link", "material", name, `is now a link to ${target}`),
     ),
     ...without(listNames(before), listNames(links)).map((name) =>
-      createFinding("material", name, "is no longer a link into the project"),
+      createFinding("changed-link", "material", name, "is no longer a link into the project"),
     ),
   ];
 }
 
-function findVariableChanges(entry: Run, { environment = [] }: Run): readonly RerunFinding[] {
+function findVariableChanges(entry: Run, { environment = [] }: Run): readonly Finding[] {
   return environment.flatMap((variable, at) => {
     const { value, digest } = entry.environment?.[at] ?? {};
     if (value === variable.value && digest?.sha256 === variable.digest?.sha256) return [];
-    return [createFinding("material", `$${variable.name}`, "differs from the accepted value")];
+    return [
+      createFinding(
+        "changed-variable",
+        "material",
+        `$${variable.name}`,
+        "differs from the accepted value",
+      ),
+    ];
   });
 }
 

@@ -1,5 +1,4 @@
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
-import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { withoutCarriageReturns } from "../../audit/standalone/index.ts";
 import { isText } from "../../bytes.ts";
@@ -10,8 +9,9 @@ import type { Execution } from "../execution/execution.ts";
 import { getKindOnDisk } from "../inputs/project-view.ts";
 import { isSamePicture } from "../png.ts";
 import { isEquivalent, normalizeOutput } from "../variation.ts";
-import { createFinding, isPassing, type RunComparison } from "./compare.ts";
+import { isPassing, type RunComparison } from "./compare.ts";
 import { findDifferences } from "./differences.ts";
+import { createFinding } from "./finding.ts";
 import { findWriteBan, isShared, type Place, type Places } from "./output-places.ts";
 
 // Compares each output with its copy: the file in its place, such as a plot that a page shows.
@@ -25,8 +25,6 @@ export type DifferingCopy = Place & {
   /** Why receipts does not write it. */
   readonly ban: string | undefined;
 };
-
-const banPrefix = "receipts does not write it, because";
 
 type Outputs = Pick<Execution, "products" | "rawProducts">;
 
@@ -96,8 +94,12 @@ export function checkCopies(
       const line = copy.bytes
         ? findDifferences(normalizeOutput(run, copy.bytes), copy.output).line
         : 1;
+      const code = copy.ban ? "unwritable-copy" : "stale-copy";
       const message = `is unchanged, but ${describeStaleCopy(copy)}`;
-      return { ...createFinding("product", copy.name, message), source: { path: copy.file, line } };
+      return {
+        ...createFinding(code, "product", copy.name, message),
+        source: { path: copy.file, line },
+      };
     });
   const result = { ...comparison, ...(refreshed.length > 0 && { refreshed }) };
   if (findings.length === 0) return result;
@@ -106,13 +108,10 @@ export function checkCopies(
 
 export function describeStaleCopy({ file, bytes, state, ban }: DifferingCopy): string {
   const copy = state === "tracked" ? "the copy that git tracks" : "the copy in its place";
-  const advice = ban ? `. ${banPrefix} ${ban}. Delete it, or run the command yourself` : "";
+  const advice = ban
+    ? `. receipts does not write it, because ${ban}. Delete it, or run the command yourself`
+    : "";
   return `${copy}, ${file}, ${bytes === undefined ? "is missing" : "differs from it"}${advice}`;
-}
-
-/** Returns whether a finding is about a stale copy that `accept` would leave as it is. */
-export function isAboutUnwritableCopy({ message }: RerunFinding): boolean {
-  return message.includes(banPrefix);
 }
 
 /** Reads the file in an output's place. Reading a named pipe there would never end. */

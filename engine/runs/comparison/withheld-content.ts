@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import {
   findWithheldFiles,
   findWithheldSource,
@@ -9,12 +8,9 @@ import {
 import { artifactsDirectory, root } from "../../project.ts";
 import type { RunGraph } from "../inputs/run-graph.ts";
 import type { RunComparison } from "./compare.ts";
-import { changedLinesHeading } from "./diff-message.ts";
+import { type Finding, withoutQuotation } from "./finding.ts";
 
-/** A message quotes content only after its first line. */
-const quotation = /:?\n[\s\S]*/;
-
-const omission = " (content omitted: an output is withheld)";
+const omission = "content omitted: an output is withheld";
 
 /** Removes the digests and content of withheld files from findings, which reach logs, annotations and pull requests. */
 export type Redactor = (comparison: RunComparison) => RunComparison;
@@ -43,29 +39,24 @@ export function withoutWithheldContent(
   const { run, findings } = comparison;
   const own = outputs.get(run.id);
   const source = findWithheldSource(run, inputs);
-  const redact = (finding: RerunFinding): RerunFinding => {
+  const redact = (finding: Finding): Finding => {
     const { accepted: _accepted, actual: _actual, ...rest } = finding;
-    const { part, name, message } = finding;
+    const { part, name } = finding;
     if (part === "material") return inputs.get(name)?.part === "name" ? rest : finding;
     if (part === "exit" && own?.has("stderr.txt")) {
-      const place = ` (standard error is withheld: see ${artifactsDirectory}/${run.id}/stderr.txt)`;
-      return { ...rest, message: message.replace(quotation, place) };
+      const place = `${artifactsDirectory}/${run.id}/stderr.txt`;
+      return withoutQuotation(rest, `standard error is withheld: see ${place}`);
     }
     const file = part === "byproduct" ? `${name}.txt` : name;
     // A finding about the whole run can quote any of its outputs.
     if (!own?.has(file) && !(own && part === "process" && name === run.id)) return finding;
-    return {
-      ...rest,
-      message: message.replace(quotation, omission),
-      differences: [],
-      differing: 0,
-    };
+    return { ...withoutQuotation(rest, omission), differences: [], differing: 0 };
   };
   // Nobody has reviewed the new lines of a public output yet, and they may quote the withheld input.
-  const omitLines = (finding: RerunFinding): RerunFinding => {
-    if (source === undefined || !finding.message.startsWith(changedLinesHeading)) return finding;
+  const omitLines = (finding: Finding): Finding => {
+    if (source === undefined || finding.code !== "changed-lines") return finding;
     const place = `${artifactsDirectory}/${run.id}/`;
-    return { ...finding, message: `changed (the run reads the withheld ${source}: see ${place})` };
+    return withoutQuotation(finding, `the run reads the withheld ${source}: see ${place}`);
   };
   return {
     ...comparison,

@@ -6,6 +6,7 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { inRoot } from "../../project.ts";
 import { compareExecution, compareSecondExecution } from "../comparison/compare.ts";
+import { formatFullMessage } from "../comparison/finding.ts";
 import type { Program } from "../programs/program.ts";
 import { execute } from "./execute.ts";
 import { withDigests } from "./execution.ts";
@@ -73,7 +74,7 @@ describe("a run is one process that can read only its inputs", () => {
   ] as const)("a run that %s fails", async ([, body, message]) => {
     const { verdict, findings } = await getVerdict(body);
     expect(verdict).toBe("fail");
-    expect(findings.map((finding) => finding.message).join("\n")).toContain(message);
+    expect(findings.map(formatFullMessage).join("\n")).toContain(message);
   });
 
   test("a run that finishes is unknown until its outputs are accepted, and then good", async () => {

@@ -1,11 +1,11 @@
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
-import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { isWithin } from "../../paths/globs.ts";
 import { getOutputPath } from "../../paths/outputs.ts";
 import { isSecret } from "../../privacy/credentials.ts";
 import { inRoot } from "../../project.ts";
-import { createFinding, findChangedInputs } from "../comparison/compare.ts";
+import { findChangedInputs } from "../comparison/compare.ts";
 import { findEntryChanges } from "../comparison/entry-changes.ts";
+import { createFinding, type Diagnosis, type Finding } from "../comparison/finding.ts";
 import { getContentDigest, type InputContent, readContent } from "../inputs/content.ts";
 import { withCurrentInputs } from "../inputs/current-inputs.ts";
 import { getKindOnDisk } from "../inputs/project-view.ts";
@@ -19,16 +19,12 @@ type CheckedInputs = {
   /** The inputs that still have their digests. No other version may be published for the run. */
   readonly materials: ReadonlyMap<string, InputContent>;
   /** One finding for each input or variable that has changed, appeared or disappeared. */
-  readonly changes: readonly RerunFinding[];
+  readonly changes: readonly Finding[];
   /** The other entries that have appeared in a listed directory, or disappeared from it. */
   readonly listed: readonly ListingChange[];
 };
 
-const deletedProblem = "is missing, although the withheld";
-
-export function isAboutDeletedInput({ message }: RerunFinding): boolean {
-  return message.startsWith(deletedProblem);
-}
+const missingInput: Diagnosis = { code: "missing-input", message: "is missing" };
 
 /** Compares the inputs of a run with its digests. Withheld inputs and secrets may be absent. */
 export function checkInputs(entry: Run, graph: RunGraph): CheckedInputs {
@@ -36,14 +32,14 @@ export function checkInputs(entry: Run, graph: RunGraph): CheckedInputs {
   const current = withCurrentInputs(run, graph.getView(run), graph.runs);
   const contents = new Map<string, InputContent>();
   const absent = new Set<string>();
-  const missing: RerunFinding[] = [];
+  const missing: Finding[] = [];
   for (const input of run.materials) {
     const content = readInput(input, graph);
     if (content !== undefined) contents.set(input.name, content);
     else {
       const problem = describeAbsence(input, run, graph);
       if (problem === undefined) absent.add(input.name);
-      else missing.push(createFinding("material", input.name, problem));
+      else missing.push(createFinding(problem.code, "material", input.name, problem.message));
     }
   }
   const present = run.materials.filter(({ name }) => contents.has(name));
@@ -91,19 +87,21 @@ export function findWithholdingRecording({ name, from }: Input, { runs }: RunGra
 }
 
 /** Returns the problem with an input that this machine does not have, or undefined if a deploy may lack it. */
-function describeAbsence(input: Input, run: Run, { runs }: RunGraph): string | undefined {
+function describeAbsence(input: Input, run: Run, { runs }: RunGraph): Diagnosis | undefined {
   const { name, from, digest } = input;
   if (from === undefined) {
-    if (!isWithheld(input) || getKindOnDisk(name) !== undefined) return "is missing";
+    if (!isWithheld(input) || getKindOnDisk(name) !== undefined) return missingInput;
     const other = findPresentCompanion(name, run);
     if (other === undefined) return undefined;
-    return `${deletedProblem} ${other} is present. If a deploy builds ${other}, build it into a directory of its own that git ignores`;
+    const message = `is missing, although the withheld ${other} is present. If a deploy builds ${other}, build it into a directory of its own that git ignores`;
+    return { code: "deleted-withheld-input", message };
   }
   const producer = runs.find(({ id }) => id === from);
   const output = producer?.products.find((it) => getOutputPath(producer, it) === name);
-  if (output === undefined || !isWithheld(output)) return "is missing";
+  if (output === undefined || !isWithheld(output)) return missingInput;
   const isSame = digest !== undefined && digest.sha256 === output.digest?.sha256;
-  return isSame ? undefined : `differs from the accepted output of ${from}`;
+  if (isSame) return undefined;
+  return { code: "changed-input", message: `differs from the accepted output of ${from}` };
 }
 
 /** A machine has all of a group of private files or none, so an absent file beside a present one was deleted. */

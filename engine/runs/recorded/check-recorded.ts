@@ -1,17 +1,12 @@
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
-import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { sha256 } from "../../bytes.ts";
 import { getOutputPath, listRunOutputs } from "../../paths/outputs.ts";
 import { artifactsDirectory, manifestPath } from "../../project.ts";
 import { getAcceptedPath, readAcceptedFiles } from "../comparison/accepted-files.ts";
-import {
-  createFinding,
-  describeAcceptedMismatch,
-  isUnaccepted,
-  locate,
-} from "../comparison/compare.ts";
+import { describeAcceptedMismatch, isUnaccepted, locate } from "../comparison/compare.ts";
 import type { RunResult } from "../comparison/compare-run.ts";
+import { createFinding, type Finding } from "../comparison/finding.ts";
 import { readCopy } from "../comparison/output-copies.ts";
 import type { Execution, RunOutputs } from "../execution/execution.ts";
 import type { RunGraph } from "../inputs/run-graph.ts";
@@ -42,10 +37,11 @@ export function checkRecordedRun(entry: Run, context: RecordedContext): RunResul
     context.named?.includes(entry.id) || !isAccepted ? findPendingRun(entry) : undefined;
   if (pending !== undefined) return checkPending(entry, pending, context);
   if (isAccepted) return checkAccepted(entry, context);
+  const code = entry.recorded?.seal ? "broken-seal" : "unaccepted";
   const message = entry.recorded?.seal
     ? `was edited or merged in ${manifestPath}, so its result may be that of another command or other inputs`
     : "has no accepted result, and no recording on this machine";
-  const findings = [createFinding("process", entry.id, message)];
+  const findings = [createFinding(code, "process", entry.id, message)];
   return { comparison: { run: entry, verdict: "fail", findings } };
 }
 
@@ -64,7 +60,7 @@ function checkAccepted(run: Run, context: RecordedContext): RunResult {
   // These findings are published, so they name a directory and not its entries.
   const directories = new Set(listed.map(({ directory }) => `${directory}/`));
   const aged = [...changes.map(({ name }) => name), ...directories].map((name) =>
-    createFinding("material", name, "has changed since the recording"),
+    createFinding("changed-input", "material", name, "has changed since the recording"),
   );
   const comparison = { run, verdict: "recorded", findings: aged } as const;
   return context.isAccepting && isComplete
@@ -82,7 +78,7 @@ function checkPending(entry: Run, run: Run, { graph }: RecordedContext): RunResu
   const changes = all.filter(({ name }) => !isUpgrade(run, name));
   if (changes.length + listed.length > 0 && !run.recorded?.historical) {
     const findings = changes.map(({ part, name }) =>
-      createFinding(part, name, "has changed since the recording"),
+      createFinding("changed-input", part, name, "has changed since the recording"),
     );
     findings.push(...listed.map(({ finding }) => finding));
     return { comparison: { run: entry, verdict: "fail", findings } };
@@ -95,7 +91,7 @@ function checkPending(entry: Run, run: Run, { graph }: RecordedContext): RunResu
     comparison: {
       run,
       verdict: isSealed(entry) ? "bad" : "unknown",
-      findings: [createFinding("process", run.id, message)],
+      findings: [createFinding("unaccepted", "process", run.id, message)],
     },
     execution: toExecution(run, toOutputs(run, new Map(files)), materials),
   };
@@ -104,10 +100,11 @@ function checkPending(entry: Run, run: Run, { graph }: RecordedContext): RunResu
 /** Reads the accepted outputs, and the withheld ones that this machine has. */
 function readOutputs(run: Run, { isAccepting }: RecordedContext) {
   const { outputs, wrong } = readAcceptedFiles(run);
-  const problems: RerunFinding[] = wrong.map((file) => {
+  const problems: Finding[] = wrong.map((file) => {
     const path = getAcceptedPath(run, file);
-    const message = `does not match ${manifestPath}: ${path} ${describeAcceptedMismatch(run, file)}`;
-    return { ...createFinding("product", file, message), source: { path, line: 1 } };
+    const { code, message: problem } = describeAcceptedMismatch(run, file);
+    const message = `does not match ${manifestPath}: ${path} ${problem}`;
+    return { ...createFinding(code, "product", file, message), source: { path, line: 1 } };
   });
   const files = new Map<string, Buffer | undefined>(outputs.products);
   files.set("stdout.txt", outputs.stdout).set("stderr.txt", outputs.stderr);
@@ -120,7 +117,9 @@ function readOutputs(run: Run, { isAccepting }: RecordedContext) {
       raw && [raw, normalizeOutput(run, raw)].find((it) => sha256(it) === digest?.sha256);
     // `accept` restores the copy from the recording.
     if (raw && !copy && !(isAccepting && kept))
-      problems.push(createFinding("product", name, "differs from the accepted version"));
+      problems.push(
+        createFinding("stale-copy", "product", name, "differs from the accepted version"),
+      );
     files.set(file, kept ?? copy);
   }
   const isComplete = withheld.every(({ file }) => files.get(file) !== undefined);

@@ -1,20 +1,19 @@
 import path from "node:path";
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
-import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { sha256 } from "../../bytes.ts";
 import { listResolvedPaths } from "../../git/repositories.ts";
 import { findIgnoreRules } from "../../git/rules.ts";
 import { isGlob, isWithin, listParents } from "../../paths/globs.ts";
 import { resolveRealPath } from "../../paths/real-path.ts";
 import { inRoot, root } from "../../project.ts";
-import { createFinding } from "../comparison/compare.ts";
+import { createFinding, type Finding } from "../comparison/finding.ts";
 import { isSearchable, type ProjectView } from "../inputs/project-view.ts";
 
 // A command that lists a directory may depend on any name in it. A listing pins the names that are not inputs.
 
 type Listing = NonNullable<NonNullable<Run["recorded"]>["listings"]>[number];
 
-export type ListingChange = { readonly directory: string; readonly finding: RerunFinding };
+export type ListingChange = { readonly directory: string; readonly finding: Finding };
 
 /** `shared` if a clone has the entry, `ignored` if it is a git-ignored one that counts. */
 type Presence = "shared" | "ignored" | undefined;
@@ -55,10 +54,10 @@ export function findListingChanges(run: Run, view: ProjectView): readonly Listin
     );
     const findings = [...findPresences(run, directory, unknown, view)]
       .filter(([, presence]) => presence !== undefined)
-      .map(([name]) => createFinding("material", name, messages.added));
+      .map(([name]) => createFinding("changed-listing", "material", name, messages.added));
     const present = new Set(view.listEntries(directory).map((name) => hashName(name, view)));
     if (entries.some((digest) => !present.has(digest)))
-      findings.push(createFinding("material", `${directory}/`, messages.gone));
+      findings.push(createFinding("changed-listing", "material", `${directory}/`, messages.gone));
     return findings.map((finding) => ({ directory, finding }));
   });
 }
@@ -71,10 +70,6 @@ export function listRequiredEntries(run: Run, view: ProjectView): readonly strin
       .listEntries(directory)
       .filter((name) => required.has(hashName(name, view)) && view.getProducers(name).length === 0);
   });
-}
-
-export function isAboutListing({ message }: RerunFinding): boolean {
-  return Object.values(messages).includes(message);
 }
 
 /** Returns the entries of a directory that neither are nor contain an input, except libraries and the files of receipts. */

@@ -1,9 +1,9 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { manifestPath } from "../../project.ts";
-import { createFinding, type RunComparison } from "../comparison/compare.ts";
+import type { RunComparison } from "../comparison/compare.ts";
+import { createFinding } from "../comparison/finding.ts";
 import { findMovedDirectory } from "../inputs/moved-directory.ts";
 import { getKindOnDisk } from "../inputs/project-view.ts";
-import { isAboutDeletedInput } from "../recorded/check-inputs.ts";
 import { formatAddAgain, formatAddCommand, withMovedSettings } from "./add-command.ts";
 
 /** Adds the repair to the findings of an unsuccessful run whose directory has moved, or whose private input is gone. */
@@ -15,7 +15,11 @@ export function withMoveAdvice(
   const { findings } = comparison;
   const advice = formatAdvice(entry, comparison, runs);
   if (advice === undefined) return comparison;
-  return { ...comparison, findings: [...findings, createFinding("process", entry.id, advice)] };
+  const code = entry.observed ? "must-add-again" : "moved-directory";
+  return {
+    ...comparison,
+    findings: [...findings, createFinding(code, "process", entry.id, advice)],
+  };
 }
 
 /** Returns the repair of each such run, for the end of a report. */
@@ -31,10 +35,6 @@ export function formatMoveRepairs(
   });
 }
 
-export function isAboutAddingAgain({ part, message }: RunComparison["findings"][number]): boolean {
-  return part === "process" && message.includes("npx --no -- receipts add ");
-}
-
 function formatAdvice(
   run: Run,
   { verdict, findings }: RunComparison,
@@ -42,7 +42,8 @@ function formatAdvice(
 ): string | undefined {
   if (verdict !== "fail" && verdict !== "bad") return undefined;
   const advice = formatMoveAdvice(run, runs);
-  if (advice !== undefined || !run.observed || !findings.some(isAboutDeletedInput)) return advice;
+  const lacksInput = findings.some(({ code }) => code === "deleted-withheld-input");
+  if (advice !== undefined || !run.observed || !lacksInput) return advice;
   return `lacks a withheld input. Restore the file. If the run no longer needs it, ${formatAddAgain(run)}`;
 }
 

@@ -33,7 +33,13 @@ function differing(id: string, places: number): RunComparison {
   if (before === undefined || after === undefined) throw new Error("two texts are compared");
   const { line, ...found } = findDifferences(before, after);
   const source = { path: "accepted/out.json", line };
-  const finding = { part: "product", name: "out.json", message: "changed", source } as const;
+  const finding = {
+    code: "changed-output",
+    part: "product",
+    name: "out.json",
+    message: "changed",
+    source,
+  } as const;
   return { run: createRun(id), verdict: "bad", findings: [{ ...finding, ...found }] };
 }
 

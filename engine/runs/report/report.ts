@@ -1,23 +1,21 @@
 import path from "node:path";
 import { isWithheld, type Verdict, verdicts } from "@receipts/formats/engine/manifest.ts";
-import type { RerunFinding, RerunReport } from "@receipts/formats/engine/rerun-report.ts";
+import type { RerunReport } from "@receipts/formats/engine/rerun-report.ts";
 import { escapeHtml } from "@receipts/formats/text/escape-html.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { getProjectPathInRepository } from "../../git/git.ts";
-import { isAboutLineEndings, isPassing, type RunComparison } from "../comparison/compare.ts";
-import { isAboutUnwritableCopy } from "../comparison/output-copies.ts";
+import { isPassing, type RunComparison } from "../comparison/compare.ts";
+import { type Finding, type FindingCode, formatFullMessage } from "../comparison/finding.ts";
 import { findToolChanges } from "../programs/tools.ts";
-import { isAboutListing } from "../recorded/listings.ts";
 import { isConfirmable } from "../recorded/upgrades.ts";
 import { formatCommand } from "./format-command.ts";
-import { isAboutAddingAgain } from "./move-advice.ts";
 
 const shortDigestLength = 12;
 /** A workflow shows ten annotations per step; the last one counts the rest. */
 const annotationsMax = 9;
 
 /** The terms that messages use for the JSON values of `part`. */
-const partNames: Readonly<Record<RerunFinding["part"], string>> = {
+const partNames: Readonly<Record<Finding["part"], string>> = {
   material: "input",
   product: "output",
   byproduct: "output",
@@ -25,6 +23,13 @@ const partNames: Readonly<Record<RerunFinding["part"], string>> = {
   process: "run",
   requires: "requirement",
 };
+
+/** The findings that would remain after `accept`, so that a report does not suggest it. */
+const unfixedByAccept: ReadonlySet<FindingCode> = new Set([
+  "missing-requirement",
+  "converted-line-endings",
+  "unwritable-copy",
+]);
 
 /** Returns a line such as `5 runs, 4 good, 1 bad`. */
 export function formatTally(comparisons: readonly RunComparison[]): string {
@@ -85,9 +90,7 @@ export function formatProgressLine(
 export function formatExplanation(comparison: RunComparison): string {
   const { run, verdict, findings } = comparison;
   const lines = [formatFindings(comparison)];
-  const needsOtherFix = findings.some(
-    (each) => each.part === "requires" || isAboutLineEndings(each) || isAboutUnwritableCopy(each),
-  );
+  const needsOtherFix = findings.some(({ code }) => unfixedByAccept.has(code));
   if (run.recorded && (verdict === "bad" || verdict === "fail") && !needsOtherFix) {
     lines.push(...formatRecordingAdvice(comparison));
   } else if (verdict === "bad" && !needsOtherFix) {
@@ -97,13 +100,15 @@ export function formatExplanation(comparison: RunComparison): string {
 }
 
 function formatRecordingAdvice({ run, findings }: RunComparison): readonly string[] {
-  if (findings.some(isAboutAddingAgain)) return [];
+  if (findings.some(({ code }) => code === "must-add-again")) return [];
   const isOutdated = findings.some(({ part }) => part === "material" || part === "process");
   const upstream = run.materials.filter(
     ({ name, from }) => from && findings.some((it) => it.part === "material" && it.name === name),
   );
   const others = findings.filter(
-    (each) => !isAboutListing(each) && !(each.part === "material" && isConfirmable(run, each.name)),
+    (each) =>
+      each.code !== "changed-listing" &&
+      !(each.part === "material" && isConfirmable(run, each.name)),
   );
   const accept = `npx --no -- receipts accept ${run.id}`;
   return [
@@ -120,8 +125,8 @@ function formatRecordingAdvice({ run, findings }: RunComparison): readonly strin
 }
 
 /** Formats a finding, such as `input a.csv differs from the accepted version`. */
-export function formatFinding({ part, name, message }: RerunFinding): string {
-  return `${partNames[part]} ${name} ${message}`;
+export function formatFinding(finding: Finding): string {
+  return `${partNames[finding.part]} ${finding.name} ${formatFullMessage(finding)}`;
 }
 
 /** Returns the explanation without the advice to accept. */
@@ -133,7 +138,7 @@ export function formatFindings(
   return [...lines, ...findings.flatMap(formatFindingLines)].join("\n");
 }
 
-function formatFindingLines(finding: RerunFinding): readonly string[] {
+function formatFindingLines(finding: Finding): readonly string[] {
   const { source, differences, differing, accepted, actual } = finding;
   const location = source === undefined ? "" : `${source.path}:${source.line}: `;
   const lines = [`  ${location}${formatFinding(finding)}`];
@@ -198,7 +203,7 @@ export async function annotateUnavailable(comparisons: readonly RunComparison[])
   for (const { run, findings } of comparisons.filter(({ verdict }) => verdict === "unavailable")) {
     const advice =
       "Its accepted result was not checked. Set RECEIPTS_DEPLOY=1 to make such a run fail.";
-    const lines = [...findings.map(({ message }) => `${run.id}: ${message}`), advice];
+    const lines = [...findings.map((each) => `${run.id}: ${formatFullMessage(each)}`), advice];
     (await import("@actions/core")).warning(lines.join("\n"), { title: `${run.id} was not run` });
   }
 }

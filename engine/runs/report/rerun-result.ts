@@ -2,6 +2,7 @@ import { encodeManifest, type Manifest } from "@receipts/formats/engine/manifest
 import type { RerunReport } from "@receipts/formats/engine/rerun-report.ts";
 import type { RunComparison } from "../comparison/compare.ts";
 import type { RunResult } from "../comparison/compare-run.ts";
+import { toRerunFinding } from "../comparison/finding.ts";
 import type { Execution } from "../execution/execution.ts";
 import { withAssumedInputs } from "../inputs/assumed-inputs.ts";
 import type { ManifestFile } from "../manifest/manifest-file.ts";
@@ -19,6 +20,11 @@ export type RerunResult = {
   readonly after: Manifest;
   /** Whether the manifest file is exactly the canonical text of `after`, apart from assumed inputs. */
   readonly sameText: boolean;
+};
+
+/** A result that has its findings only in `report`, as one that has passed through the public API does. */
+export type ReportedRerun = Omit<RerunResult, "comparisons"> & {
+  readonly comparisons: readonly Omit<RunComparison, "findings">[];
 };
 
 /** Summarizes the results of runs, which are in the manifest's order. */
@@ -48,5 +54,5 @@ export function createRerunResult(results: readonly RunResult[], file: ManifestF
 }
 
 export function toRunReport({ run, verdict, findings }: RunComparison) {
-  return { id: run.id, verdict, findings: [...findings] };
+  return { id: run.id, verdict, findings: findings.map(toRerunFinding) };
 }
