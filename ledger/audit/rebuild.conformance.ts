@@ -74,6 +74,20 @@ export function rebuildConformance(ledgers: TestLedgers): void {
         expect(getNonEmptyFindings(await verifyLedger(ledger))).toEqual({});
       });
 
+      test("deletes a stray balance, and keeps that member's other currencies", async () => {
+        const ledger = await createSeededLedger(ledgers);
+        const journal = await getJournalId(ledger, V1);
+        await tamper(
+          ledger,
+          `insert into balances values ('${GROUP}', '${ANN}', 'USD', 7, '${journal}')`,
+        );
+        expect(await rebuildBalances(ledger)).toMatchObject({
+          rows: 6,
+          changed: [{ member: ANN, currency: "USD", before: 7n, after: null }],
+        });
+        expect(getNonEmptyFindings(await verifyLedger(ledger))).toEqual({});
+      });
+
       test("restores every row of a truncated balances table", async () => {
         const ledger = await createSeededLedger(ledgers);
         const readBalanceRows = () =>

@@ -5,7 +5,7 @@ import { add, addPeople, pay } from "../api/entries.ts";
 import { rebuildBalances } from "../audit/rebuild.ts";
 import { verifyLedger } from "../audit/verify.ts";
 import { applyEventsFile } from "../delivery/apply.ts";
-import { deliverEvent } from "../delivery/deliver.ts";
+import { deliverEvent, deliverInSession, lockGroups } from "../delivery/deliver.ts";
 import { recordEvent } from "../delivery/record.ts";
 import { registerDatabase } from "../operations/result.ts";
 import { eventsFile, expense, GROUP, id, testIdsAndClock } from "../testing/event-fixtures.ts";
@@ -134,6 +134,30 @@ export function concurrencyConformance(name: string, open: () => Promise<Databas
         range(clientCount).map((n) => BigInt(n + 1)),
       );
       expect(ids).toEqual([...ids].sort((a, b) => (a < b ? -1 : 1)));
+    });
+
+    test("a rebuild of all groups waits for an open append, and counts its amounts", async () => {
+      const ledger = await createLedger();
+      const first = expense({ event: id("e1"), expense: id("1"), minor: 900n });
+      const second = expense({ event: id("e2"), expense: id("2"), minor: 300n });
+      for (const event of [first, second]) await recordEvent(ledger, event);
+      await deliverEvent(ledger, first, testIdsAndClock("first"));
+      await ledger.transaction("owner", (session) =>
+        session.script("update balances set amount_minor = amount_minor + 1"),
+      );
+      const blockedSql =
+        "select from pg_locks where not granted and pg_backend_pid() = any (pg_blocking_pids(pid))";
+      const { rebuilding } = await ledger.transaction("append", async (session) => {
+        await lockGroups(session, [GROUP]);
+        const options = { getIdsAndClock: () => testIdsAndClock("second"), retryMs: 0 };
+        await deliverInSession(session, [second], options);
+        const rebuilding = rebuildBalances(ledger, undefined, { lockedGroupsMax: 0 });
+        await expect.poll(() => session.query(blockedSql)).toHaveLength(1);
+        return { rebuilding };
+      });
+      const { changed } = await rebuilding;
+      expect(changed.map(({ after }) => after)).toEqual([800n, -400n, -400n]);
+      expect(countFindings(await verifyLedger(ledger))).toBe(0);
     });
 
     test("rebuilding balances during concurrent appends causes no drift and no failed append", async () => {

@@ -72,6 +72,25 @@ test("a post shows a listing, a transcript, a table from JSON and charts without
   expect(page).not.toMatch(/<script| style=/);
 });
 
+test("each name in a chart's legend has the color of its series", () => {
+  const [, chart = ""] = read("built/index.html").split(
+    '<ul class="receipts-legend" data-type="bar">',
+  );
+  const legendAndDrawing = chart.slice(0, chart.indexOf("</svg>"));
+  const styles = fs.readFileSync("integrations/astro/styles/charts.css", "utf8");
+  const colorRules = styles.matchAll(/legend > :nth-child\((\d)\)[^}]*color: ([^;]+)/g);
+  const colors = new Map(colorRules.map(([, position, color]) => [Number(position), color]));
+  const names = [...legendAndDrawing.matchAll(/<li>(\w+)</g)].map(([, name]) => name);
+  const bars = legendAndDrawing.match(/<rect[^>]*>/g) ?? [];
+  const getTallestBar = (name: string) => {
+    const color = colors.get(names.indexOf(name) + 1);
+    const ownBars = bars.filter((bar) => bar.includes(` fill="${color}"`));
+    return Math.max(...ownBars.map((bar) => Number(/ height="([\d.]+)"/.exec(bar)?.[1])));
+  };
+  // At size 8, heap takes 26 steps and merge takes 18.
+  expect(getTallestBar("heap") / getTallestBar("merge")).toBeCloseTo(26 / 18, 1);
+});
+
 test("a run's page shows a CSV file as text if a row is longer than the header", () => {
   const page = read("built/receipts/runs/sorts/index.html");
   expect(page).toContain("heap,1,surplus");

@@ -64,6 +64,17 @@ test("bars start at zero, so their heights are proportional to the values", () =
   expect(high / low).toBeCloseTo(2, 1);
 });
 
+test("a negative bar extends below zero", () => {
+  const svg = drawChart(parse("a,100 b,-50", "bar"), { ...options, type: "bar" });
+  const readNumbers = (pattern: RegExp) =>
+    [...svg.matchAll(pattern)].map(([, text]) => Number(text));
+  const [gainTop = 0, lossTop = 0] = readNumbers(/<rect[^>]* y="([\d.]+)"/g);
+  const [gainHeight = 0, lossHeight = 0] = readNumbers(/<rect[^>]* height="([\d.]+)"/g);
+  // In SVG, y grows downward, so zero is at the bottom of the positive bar.
+  expect(lossTop).toBeCloseTo(gainTop + gainHeight, 1);
+  expect(gainHeight / lossHeight).toBeCloseTo(2, 1);
+});
+
 test.for(["bar", "line", "point"] as const)(
   "a %s chart shows markup in its data as text",
   (type) => {

@@ -1,7 +1,12 @@
 import { expect, test } from "vitest";
 import { verifyCertificate } from "../../certificate/certificate.ts";
 import { type Admission, admit, type FailureResult, type Source } from "../../index.ts";
-import { getBosatsuSources, miniLedger } from "../cases/demo.testing.ts";
+import {
+  getBosatsuSources,
+  handlersFileName,
+  miniLedger,
+  replaceInFile,
+} from "../cases/demo.testing.ts";
 
 const ledger = getBosatsuSources(miniLedger);
 
@@ -173,4 +178,19 @@ test("an unknown key is reported with similar keys, or created if the program de
   });
   expect(decisions.map(({ verdict }) => verdict)).toEqual(["deferred", "admitted"]);
   expect(nextState).toBe("key,balance\nCleo,5\nanna,195\nbert,60\n");
+});
+
+test("drift that is found only in a subset leaves the next state unchanged", async () => {
+  // The edited guard fails only when "b" alone has run, and no full order that is replayed starts with "b".
+  const guard = 'if now.permits(request).and(not(balance_of(now, "A").eq_Int(180)))';
+  const files = replaceInFile(miniLedger, handlersFileName, "if now.permits(request)", guard);
+  const state = { path: "monday.csv", text: "account,balance\nA,200\nB,60\n" };
+  const { document, nextState } = await admitAndVerify({
+    sources: getBosatsuSources(files),
+    batch: [transfer("a", "A", "B", 10), transfer("b", "A", "B", 20), transfer("c", "A", "B", 40)],
+    state,
+    nextState: "tuesday.csv",
+  });
+  expect(JSON.parse(document).replay.drift).toMatchObject({ order: "subset", after: ["b"] });
+  expect(nextState).toBe(state.text);
 });
