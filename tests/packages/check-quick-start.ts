@@ -18,6 +18,7 @@ import { addDownloadCommands } from "../../site/docs/links.ts";
 import { canSandbox } from "../support/can-sandbox.ts";
 import { type CodeBlock, parseCodeBlocks, replaceCodeBlocks } from "./code-blocks.ts";
 import { followGuide } from "./follow-guide.ts";
+import { refreshExamples } from "./refresh-examples.ts";
 
 const shouldUpdate = process.env["UPDATE_CASES"] === "1" && process.env["CI"] === undefined;
 /** The reader's Node, whose directory also has npm. The `check` workflow passes the oldest and the newest version. */
@@ -64,11 +65,10 @@ export function checkQuickStart(
       ? (executedBlocks[selectedBlocks.indexOf(block)] ?? block)
       : block,
   );
+  if (shouldUpdate) refreshExamples(pagePath, translations, blocks);
   for (const file of [pagePath, ...translations]) {
     const page = readFileSync(file, "utf8");
-    if (shouldUpdate) writeFileSync(file, replaceCodeBlocks(page, blocks));
-    else
-      expect(page, `${file} is out of date. ${refreshHint}`).toBe(replaceCodeBlocks(page, blocks));
+    expect(page, `${file} is out of date. ${refreshHint}`).toBe(replaceCodeBlocks(page, blocks));
   }
 }
 
