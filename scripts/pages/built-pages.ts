@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { getAttribute, tokenizeHtml } from "receipts/audit/standalone/html.ts";
 
 /** A page of a built site, with its ids and references. */
 export type BuiltPage = {
@@ -17,10 +18,10 @@ export function readBuiltPages(directory: string, base: string): readonly BuiltP
     .filter((name) => name.endsWith(".html"))
     .map((name) => {
       const html = readFileSync(path.join(directory, name), "utf8");
-      let attributes: readonly Attribute[] | undefined;
+      let tags: ReturnType<typeof findTags> | undefined;
       const getAttributeValues = (attributeName: string) => {
-        attributes ??= parseAttributes(html);
-        return attributes.filter(({ name }) => name === attributeName).map(({ value }) => value);
+        tags ??= findTags(html);
+        return tags.flatMap((tag) => getAttribute(tag, attributeName) ?? []);
       };
       let ids: readonly string[] | undefined;
       // Most callers inspect only a few pages, so a page is parsed on first use.
@@ -51,38 +52,13 @@ export function listBuiltFiles(directory: string): readonly string[] {
     .sort();
 }
 
-type Attribute = { readonly name: string; readonly value: string };
-
-/**
- * Returns the attributes of the tags that have an id or a reference. Ignores text and scripts that resemble
- * attributes.
- */
-function parseAttributes(html: string): readonly Attribute[] {
-  const markup = html.replaceAll(/(<script\b[^>]*>)[\s\S]*?<\/script>/gi, "$1");
-  const tags = markup.matchAll(/<[a-z][\w-]*\s((?:"[^"]*"|'[^']*'|[^'">])*)>/gi);
-  return [...tags.filter(([tag]) => /(?:id|href|src|srcset)=/i.test(tag))].flatMap(
-    ([, attributeText = ""]) =>
-      [...attributeText.matchAll(/([^\s"'=/]+)=(?:"([^"]*)"|'([^']*)'|([^\s"'>]+))/g)].map(
-        ([, name = "", doubleQuoted, singleQuoted, unquoted]) => ({
-          name: name.toLowerCase(),
-          value: decodeEntities(doubleQuoted ?? singleQuoted ?? unquoted ?? ""),
-        }),
-      ),
-  );
+/** Returns the tags that may have an id or a reference. The others would only take up memory. */
+function findTags(html: string) {
+  return tokenizeHtml(html)
+    .filter((token) => token.kind === "tag")
+    .filter(({ attributes }) => /id|href|src/i.test(attributes));
 }
 
 function parseSrcset(srcset: string): readonly string[] {
   return srcset.split(",").map((each) => each.trim().replace(/\s.*$/, ""));
-}
-
-function decodeEntities(text: string): string {
-  if (!text.includes("&")) return text;
-  return text
-    .replaceAll("&quot;", '"')
-    .replaceAll("&#34;", '"')
-    .replaceAll("&#39;", "'")
-    .replaceAll("&lt;", "<")
-    .replaceAll("&gt;", ">")
-    .replaceAll("&amp;", "&")
-    .replaceAll("&#38;", "&");
 }
