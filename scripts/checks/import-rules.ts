@@ -104,6 +104,7 @@ const phaseMessage =
 const table: readonly RuleRow[] = [
   ["lib/formats/**", [...nonLocalImports, "../../**"], "lib/formats/ imports no other part of the project and no Node module."],
   ["lib/formats/*.ts", [...nonLocalImports, parentImports], "lib/formats/ imports no other part of the project and no Node module."],
+  ["lib/grammar/**", [...nonLocalImports, parentImports], "lib/grammar/ imports no other part of the project and no Node module."],
   ["lib/disk/**", [...ourPackages, parentImports], "This library imports no other part of the project."],
   ["lib/postgres/**", ["@receipts/formats/**", "@receipts/command-line/**", ...programs, parentImports], "This library imports no other part of the project, except lib/disk/."],
   ["lib/command-line/**", [...nonLocalImports, parentImports], "lib/command-line/ imports no program, and runs in a browser."],
@@ -141,8 +142,8 @@ const table: readonly RuleRow[] = [
   ["integrations/astro/**", [...programSources, ...denyDirectories("scripts", "site")], "The integration works for any site: it imports only the engine and lib/."],
   ["integrations/vscode/**", denyDirectories("scripts", "site"), "The extension imports no script and no page."],
   ["scripts/**", [...programSources, ...denyDirectories("site")], "A script starts programs as processes and does not import them."],
-  ["site/**", [...programSources, ...denyDirectories("scripts")], "Pages read results. Only site/workers/ imports the programs."],
-  ["site/workers/**", ["yichus/**", "!yichus/command-line.ts", "!yichus/editor.ts", "evenly/**", "!evenly/command-line.ts", "!evenly/in-page.ts", "!evenly/worker.ts", "!evenly/schedules/single-connection.ts", ...raceSources, ...denyDirectories("solver", "scripts")], "A worker imports only the browser entry points of the programs, and no script."],
+  ["site/**", [...programSources, ...denyDirectories("scripts", "integrations")], "Pages read results, and use the Astro package through its exports. Only site/workers/ imports the programs."],
+  ["site/workers/**", ["yichus/**", "!yichus/command-line.ts", "!yichus/editor.ts", "evenly/**", "!evenly/command-line.ts", "!evenly/in-page.ts", "!evenly/worker.ts", "!evenly/schedules/single-connection.ts", ...raceSources, ...denyDirectories("solver", "scripts", "integrations")], "A worker imports only the browser entry points of the programs, and no script."],
 ];
 
 export const importRules: readonly ImportRule[] = table.map(([files, deny, message]) => ({

@@ -1,10 +1,10 @@
 import { readFile } from "node:fs/promises";
 import { build } from "esbuild";
 import { strToU8, zipSync } from "fflate";
-import { bosatsuTokens } from "../../integrations/vscode/grammar/bosatsu-tokens.ts";
-import { toTextMate } from "../../integrations/vscode/grammar/textmate.ts";
 import packageJson from "../../integrations/vscode/package.json" with { type: "json" };
 import { type ArchiveEntry, buildVsixEntries } from "../../integrations/vscode/vsix.ts";
+import { bosatsuTokens } from "../../lib/grammar/bosatsu-tokens.ts";
+import { toTextMate } from "../../lib/grammar/textmate.ts";
 import { inRoot } from "../../scripts/common/paths.ts";
 import { getRepositoryUrl } from "../../scripts/pack/npm-package.ts";
 import { assembleReadme } from "../../scripts/pack/readme.ts";

@@ -9,7 +9,7 @@ import {
   type TransactionSpec,
 } from "@codemirror/state";
 import { EditorView, keymap, lineNumbers } from "@codemirror/view";
-import { bosatsuTokens } from "../../integrations/vscode/grammar/bosatsu-tokens.ts";
+import { bosatsuTokens } from "../../lib/grammar/bosatsu-tokens.ts";
 import { jsonTokens } from "../highlight/json-tokens.ts";
 import { markedLine, markLine } from "./marked-line.ts";
 import { editorTheme } from "./theme.ts";

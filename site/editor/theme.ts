@@ -1,7 +1,7 @@
 import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
 import type { Extension } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
-import type { TokenClass } from "../../integrations/vscode/grammar/tokens.ts";
+import type { TokenClass } from "../../lib/grammar/tokens.ts";
 import { roleByTokenClass } from "../highlight/roles.ts";
 import { tagByTokenClass } from "./token-language.ts";
 

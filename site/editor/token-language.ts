@@ -1,6 +1,6 @@
 import { StreamLanguage } from "@codemirror/language";
 import { type Tag, tags } from "@lezer/highlight";
-import type { Grammar, TokenClass } from "../../integrations/vscode/grammar/tokens.ts";
+import type { Grammar, TokenClass } from "../../lib/grammar/tokens.ts";
 import { type HighlightToken, type OpenRules, tokenizeLine } from "../highlight/tokenize.ts";
 
 /** The editor's highlighting tag for each token class. */

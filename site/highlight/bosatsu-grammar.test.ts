@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { createShikiHighlighter } from "@astrojs/markdown-remark/shiki";
 import { describe, expect, test } from "vitest";
 import { z } from "zod";
-import { bosatsuTokens } from "../../integrations/vscode/grammar/bosatsu-tokens.ts";
+import { bosatsuTokens } from "../../lib/grammar/bosatsu-tokens.ts";
 import { contextualWords, reservedWords } from "../../solver/bosatsu/parse/keyword.ts";
 import { parse } from "../../solver/bosatsu/parse/parse.ts";
 import type { Region } from "../../solver/bosatsu/tree/source.ts";

@@ -1,5 +1,5 @@
 import { createShikiHighlighter } from "@astrojs/markdown-remark/shiki";
-import { bosatsuTokens } from "../../integrations/vscode/grammar/bosatsu-tokens.ts";
+import { bosatsuTokens } from "../../lib/grammar/bosatsu-tokens.ts";
 import { renderHtml } from "../markup/html.ts";
 import { codeTheme, codeTransformers, getCodeLanguage, lineNumbers } from "./code.ts";
 import { renderCodeMarkup } from "./code-markup.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { bosatsuTokens } from "../../integrations/vscode/grammar/bosatsu-tokens.ts";
+import { bosatsuTokens } from "../../lib/grammar/bosatsu-tokens.ts";
 import { renderHtml } from "../markup/html.ts";
 import type { Markup, MarkupElement } from "../markup/markup.ts";
 import { renderCodeMarkup } from "./code-markup.ts";

@@ -1,4 +1,4 @@
-import type { Grammar } from "../../integrations/vscode/grammar/tokens.ts";
+import type { Grammar } from "../../lib/grammar/tokens.ts";
 import { element, type Markup } from "../markup/markup.ts";
 import { type HighlightRole, roleByTokenClass } from "./roles.ts";
 import { type HighlightToken, type OpenRules, tokenizeLine } from "./tokenize.ts";

@@ -1,6 +1,6 @@
 import type { ShikiConfig } from "@astrojs/markdown-remark";
-import { bosatsuTokens } from "../../integrations/vscode/grammar/bosatsu-tokens.ts";
-import { type LanguageDefinition, toTextMate } from "../../integrations/vscode/grammar/textmate.ts";
+import { bosatsuTokens } from "../../lib/grammar/bosatsu-tokens.ts";
+import { type LanguageDefinition, toTextMate } from "../../lib/grammar/textmate.ts";
 
 type Transformer = NonNullable<ShikiConfig["transformers"]>[number];
 

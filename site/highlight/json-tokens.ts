@@ -1,4 +1,4 @@
-import { type Grammar, match } from "../../integrations/vscode/grammar/tokens.ts";
+import { type Grammar, match } from "../../lib/grammar/tokens.ts";
 
 const stringPattern = '"(?:[^"\\\\]|\\\\.)*"?';
 

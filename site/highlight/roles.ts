@@ -1,4 +1,4 @@
-import type { TokenClass } from "../../integrations/vscode/grammar/tokens.ts";
+import type { TokenClass } from "../../lib/grammar/tokens.ts";
 
 /** The roles that the style sheet has colours for, as `.c-<role>` and `--code-<role>`. */
 export type HighlightRole =

@@ -1,4 +1,4 @@
-import type { Grammar, GrammarRule, TokenClass } from "../../integrations/vscode/grammar/tokens.ts";
+import type { Grammar, GrammarRule, TokenClass } from "../../lib/grammar/tokens.ts";
 
 /**
  * A span of a line, from the end of the previous token up to the offset `end` (exclusive). A token without a class is
