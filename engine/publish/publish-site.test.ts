@@ -84,6 +84,15 @@ async function serve(overrides: Readonly<Record<string, string | number>> = {}):
   return `http://127.0.0.1:${Object(server.address()).port}/`;
 }
 
+test("refresh returns findings with only the released fields", async () => {
+  await prepare();
+  fs.rmSync(inRoot("staff.csv"));
+  const { judged } = await refresh({ allowUnavailable: true });
+  expect(judged[1]).toHaveProperty("findings", [
+    { part: "requires", name: "", message: expect.any(String), differences: [], differing: 0 },
+  ]);
+});
+
 test.for(["runs", "judged"])(
   "publishInto records the verdicts of a result that lacks `%s`",
   async (field) => {
