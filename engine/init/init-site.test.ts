@@ -39,7 +39,7 @@ test("plain init mentions --site, which then adds the starter site, and changes 
   expect(fs.existsSync(".github")).toBe(false);
   const output = await initSite();
   expect(output).toMatch(/makes the site public.*primes\/count\.mjs\n {2}primes\/sieve\.mjs/s);
-  expect(output).toMatch(/npm install \.\/receipts-[\d.]+tgz \.\/receipts-astro-[\d.]+tgz/);
+  expect(output).toMatch(/npm install \.\/receipts\.tgz \.\/receipts-astro\.tgz/);
   expect(read("package.json")).not.toContain("receipts");
   expect(JSON.parse(read("accepted/primes/count/primes.json")).total).toBe(78_498);
   expect(JSON.parse(read("accepted/primes/time/time.json")).ms).toBeGreaterThan(0);
@@ -71,7 +71,7 @@ test("the starter site keeps the user's package settings, and gets a copy of an 
     "../a.tgz": "archive",
     ".gitignore": "*.tgz\n",
   });
-  expect(await initSite()).toMatch(/git add --force receipts-[\d.]+tgz/);
+  expect(await initSite()).toMatch(/git add --force receipts\.tgz/);
   const merged = JSON.parse(read("package.json"));
   expect(merged).toMatchObject({ ...own, devDependencies: { astro: "6.0.0" } });
   expect(Object.keys(merged.dependencies)).toEqual(["@astrojs/mdx"]);

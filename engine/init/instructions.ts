@@ -1,11 +1,12 @@
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { getPackageFileName } from "@receipts/formats/site/downloads.ts";
 import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
 import { isWithin } from "../paths/globs.ts";
 import { findGitIgnored } from "../privacy/git-ignored.ts";
 import { formatFileLists } from "../privacy/notices.ts";
 import { root } from "../project.ts";
-import { findArchive, getArchiveName, getDependencies, ownPackages } from "./package-file.ts";
+import { findArchive, getDependencies, ownPackages } from "./package-file.ts";
 import { findPythonSetup } from "./python-setup.ts";
 import { endsWithAstroBuild, findAstroConfig, type SiteProject } from "./site-project.ts";
 import { renderMissingSteps } from "./workflow-text.ts";
@@ -105,7 +106,7 @@ function describeInstall(project: SiteProject): readonly string[] {
   const { directory, repository, packageFile } = project;
   const needed = findAstroConfig(project) === undefined ? ["receipts"] : ownPackages;
   const archives = needed.flatMap((name) => {
-    if (!(name in getDependencies(packageFile))) return [getArchiveName(name)];
+    if (!(name in getDependencies(packageFile))) return [getPackageFileName(name)];
     const archive = path.resolve(directory, findArchive(packageFile, name) ?? ".");
     return isWithin(archive, repository) ? [] : [path.basename(archive)];
   });

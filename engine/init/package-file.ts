@@ -2,10 +2,8 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { parsePlainJson } from "@receipts/formats/json/plain-json.ts";
 import { parseWith } from "@receipts/formats/json/schema-problems.ts";
-import { getPackageFileName } from "@receipts/formats/site/downloads.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import * as z from "zod";
-import self from "../package.json" with { type: "json" };
 import { UnusableFileError } from "../unusable-file.ts";
 
 const table = z.record(z.string(), z.unknown()).optional();
@@ -44,9 +42,4 @@ export function getDependencies({
 /** Returns the archive from which a dependency is installed, relative to package.json. */
 export function findArchive(packageFile: PackageFile, name: string): string | undefined {
   return /^file:(.+\.tgz)$/.exec(String(getDependencies(packageFile)[name]))?.[1];
-}
-
-/** Returns the name under which one of our packages is downloaded. */
-export function getArchiveName(name: string): string {
-  return getPackageFileName(name, self.version);
 }

@@ -1,16 +1,11 @@
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { decodeManifest, encodeManifest } from "@receipts/formats/engine/manifest.ts";
+import { getPackageFileName } from "@receipts/formats/site/downloads.ts";
 import { readInside } from "../ownership/files.ts";
 import { isWithin } from "../paths/globs.ts";
 import { manifestPath } from "../project.ts";
-import {
-  findArchive,
-  getArchiveName,
-  getDependencies,
-  ownPackages,
-  type PackageFile,
-} from "./package-file.ts";
+import { findArchive, getDependencies, ownPackages, type PackageFile } from "./package-file.ts";
 import type { PlannedFile } from "./planned-files.ts";
 import type { SiteProject } from "./site-project.ts";
 import { readStarterFiles } from "./starter-files.ts";
@@ -63,7 +58,7 @@ function withLocalArchives({ directory, repository, entries, packageFile: origin
   const copies: PlannedFile[] = [];
   for (const dependency of ownPackages) {
     const source = path.resolve(directory, findArchive(original, dependency) ?? ".");
-    const name = getArchiveName(dependency);
+    const name = getPackageFileName(dependency);
     if (isWithin(source, repository) || !existsSync(source) || entries.includes(name)) continue;
     copies.push({ base: directory, name, content: readFileSync(source) });
     for (const table of [packageFile.dependencies, packageFile.devDependencies]) {

@@ -12,7 +12,7 @@ import { renderThirdPartyNotice } from "../../scripts/pack/third-party.ts";
 
 type Bundle = { readonly text: string; readonly inputs: readonly string[] };
 
-export const extensionFileName = `${packageJson.name}-${packageJson.version}.vsix`;
+export const extensionFileName = `${packageJson.name}.vsix`;
 
 /** Returns the `.vsix` archive of the extension, with the language server inside. */
 export async function packExtension(): Promise<Uint8Array> {

@@ -1,11 +1,15 @@
 import { readFile } from "node:fs/promises";
 import { documentSchemas } from "@receipts/formats/documents.ts";
 import { renderJsonSchemas } from "@receipts/formats/json/published-schema.ts";
+import { addVersion } from "@receipts/formats/site/downloads.ts";
 import { movedSources } from "@receipts/formats/site/moved-sources.ts";
 import type { ProjectFiles } from "receipts/publish/index.ts";
 import { inRoot } from "../common/paths.ts";
 
-/** The versions in the download URLs of earlier releases. Those URLs serve the current packages. */
+/**
+ * The versions in the download URLs of releases up to 0.7.0. Those URLs serve the current packages. Add no version:
+ * each one is another copy of every package, which the site must publish forever.
+ */
 const formerVersions = ["0.1.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"];
 
 /**
@@ -25,7 +29,7 @@ export async function collectSiteExtras(
   );
   const packages = [...downloads].filter(([name]) => name.startsWith("programs/"));
   const formerDownloads = formerVersions.flatMap((version) =>
-    packages.map(([name, bytes]) => [name.replace(/\d+\.\d+\.\d+/, version), bytes] as const),
+    packages.map(([name, bytes]) => [addVersion(name, version), bytes] as const),
   );
   return {
     name: "Receipts",

@@ -32,7 +32,7 @@ export async function buildDownloads(
   const files = new Map<string, Buffer>();
   const builds = new Map<string, ProgramBuild>();
   for (const { name, version, bytes } of packages) {
-    files.set(getProgramPath(name, version), bytes);
+    files.set(getProgramPath(name), bytes);
     if (isDownloadable(name)) builds.set(name, await identifyBuild(version, bytes));
   }
   const { version } = readPackageJson("engine");
@@ -44,7 +44,7 @@ export async function buildDownloads(
     const result = executions.get(run.id) ?? unavailable.get(run.id);
     if (result === undefined) throw new Error(`${run.id} was not run`);
     // A run without an archive is rerun in a checkout.
-    if (listArchivePackages(run, version) === undefined) continue;
+    if (listArchivePackages(run) === undefined) continue;
     const rerun = run.observed ? observedScript : declaredScript;
     const parts = { rerun, version, program: builds.get(run.command[0]) };
     files.set(getArchivePath(run), await createRunArchive(run, result, parts));

@@ -55,7 +55,7 @@ export function createRunArchive(
       ...(program ? [["program.json", toJsonBuffer(program)] as const] : []),
       ...(run.observed ? [["deploy-manifest.json", encodeStandaloneManifest(run)] as const] : []),
       ["rerun.mjs", rerun],
-      ["README.md", Buffer.from(renderReadme(run, version, program !== undefined))],
+      ["README.md", Buffer.from(renderReadme(run, program !== undefined))],
       ...[...materials].map(
         ([name, content]) => [`inputs/${name}`, getContentBytes(content)] as const,
       ),
@@ -102,9 +102,9 @@ function encodeStandaloneManifest({ materials, environment, ...run }: Run): Buff
   return Buffer.from(encodeManifest({ schema: "receipts.manifest/3", runs: [standalone] }));
 }
 
-function renderReadme(run: Run, version: string, hasProgramDigest: boolean): string {
+function renderReadme(run: Run, hasProgramDigest: boolean): string {
   const [program] = run.command;
-  const packages = listArchivePackages(run, version) ?? [];
+  const packages = listArchivePackages(run) ?? [];
   const options = [...packages, getArchivePath(run)].map(
     (file) => `--package=./${file.split("/").at(-1)}`,
   );

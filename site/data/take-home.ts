@@ -1,7 +1,6 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import {
   downloadablePrograms,
-  findProgramVersion,
   formatInstallCommand,
   formatNpxCommand,
   formatRerunCommand,
@@ -29,12 +28,11 @@ type TakeHomeCommands = {
 export function getTakeHomeCommands(run: Run, siteUrl: string): TakeHomeCommands | undefined {
   const digests = readDigests();
   const [program] = run.command;
-  const version = findProgramVersion("receipts", Object.keys(digests));
   const digest = digests[getArchivePath(run)];
-  if (version === undefined || digest === undefined) return undefined;
-  const packages = listArchivePackages(run, version) ?? [];
+  if (digest === undefined) return undefined;
+  const packages = listArchivePackages(run) ?? [];
   return {
-    install: isDownloadable(program) ? formatInstallCommand(siteUrl, program, version) : undefined,
+    install: isDownloadable(program) ? formatInstallCommand(siteUrl, program) : undefined,
     rerun: formatRerunCommand(siteUrl, run, { packages, digest }),
   };
 }
@@ -45,9 +43,7 @@ export function getTakeHomeCommands(run: Run, siteUrl: string): TakeHomeCommands
  */
 export function getRerunAllCommand(siteUrl: string): string | undefined {
   const digests = readDigests();
-  const programs = downloadablePrograms.map((program) =>
-    getProgramPath(program, findProgramVersion(program, Object.keys(digests)) ?? ""),
-  );
+  const programs = downloadablePrograms.map(getProgramPath);
   const packages = [...programs, siteAuditFile].map((file) => ({
     file,
     digest: digests[file] ?? "",
@@ -59,9 +55,8 @@ export function getRerunAllCommand(siteUrl: string): string | undefined {
 
 /** Returns the command that starts a program without installing it, or undefined if its package has not been built. */
 export function getNpxCommand(program: string, siteUrl: string): string | undefined {
-  const digests = readDigests();
-  const file = getProgramPath(program, findProgramVersion(program, Object.keys(digests)) ?? "");
-  const digest = digests[file];
+  const file = getProgramPath(program);
+  const digest = readDigests()[file];
   return digest && `${formatNpxCommand(siteUrl, { file, digest })} ${program}`;
 }
 

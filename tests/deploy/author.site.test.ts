@@ -11,7 +11,6 @@ import { getProgramPath } from "@receipts/formats/site/downloads.ts";
 import type { Execution } from "receipts/runs/index.ts";
 import { saveShard, sha256 } from "receipts/runs/index.ts";
 import { afterAll, describe, expect, test } from "vitest";
-import project from "../../package.json" with { type: "json" };
 import { writeBundle } from "../../scripts/programs/bundle-cache.ts";
 import { findFreePort } from "../../scripts/servers/free-port.ts";
 import { loadAcceptedExecution } from "../support/accepted-execution.ts";
@@ -244,7 +243,7 @@ describe("a newly accepted demo in another checkout", () => {
     ["mean", "reproduced, not compared byte for byte"],
   ])("publishes an archive of the Python run %s, whose rerun reports: %s", ([name, lastLine]) => {
     const archive = `./archives/fruit-shelf/${name}.tgz`;
-    const packages = [archive, `./${getProgramPath("receipts", project.version)}`];
+    const packages = [archive, `./${getProgramPath("receipts")}`];
     const { status, stdout, stderr } = spawnSync(
       "npx",
       [
@@ -298,7 +297,7 @@ describe("a newly accepted demo in another checkout", () => {
       const names = lines.filter((line) => !otherLines.has(line)).map((line) => line.slice(66));
       // These bundles name their dependencies by relative path. Those paths differ in the copy, whose node_modules
       // contains only symlinks.
-      const engineBundles = /^(?:programs\/receipts-|archives\/site-audit\.tgz$)/;
+      const engineBundles = /^(?:programs\/receipts[-.]|archives\/site-audit\.tgz$)/;
       return names.filter((name) => !engineBundles.test(name));
     };
     expect(findMissing(ownLines, copyLines)).toEqual(["deploy-manifest.json"]);

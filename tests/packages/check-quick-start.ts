@@ -39,10 +39,7 @@ export function checkQuickStart(
   { variables = {}, selectBlocks = (blocks) => blocks }: QuickStartOptions = {},
 ): void {
   const readerEnvironment = createReaderEnvironment();
-  const archive = path.join(
-    readerEnvironment.home,
-    getPackageFileName(npmPackage.name, npmPackage.version),
-  );
+  const archive = path.join(readerEnvironment.home, getPackageFileName(npmPackage.name));
   writeFileSync(archive, npmPackage.bytes);
   const sourceBlocks = parseCodeBlocks(readFileSync(pagePath, "utf8"));
   // With a system Node, only root can install globally without a prefix.

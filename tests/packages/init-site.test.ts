@@ -31,7 +31,7 @@ echo node_modules > .gitignore
 echo '{"scripts": {"build": "mkdir dist && cp page.md dist/index.html && touch dist/.nojekyll"}}' > package.json
 echo 'It is <!-- receipts rides stdout.txt /0 -->?<!-- /receipts -->.' > page.md
 echo 7552 > rides.txt
-cp ../../starter/receipts-[0-9]*.tgz .
+cp ../../starter/receipts.tgz .
 npm install ./*.tgz
 npx --no -- receipts init --site
 npx --no -- receipts add rides --reads rides.txt -- cat rides.txt
@@ -46,8 +46,8 @@ mkdir .venv; touch .venv/pyvenv.cfg requirements.txt
 beforeAll(async () => {
   mkdirSync(starter);
   for (const name of ["receipts", "@receipts/astro"] as const) {
-    const { version, bytes } = await getPackage(name);
-    writeFileSync(path.join(starter, getPackageFileName(name, version)), bytes);
+    const { bytes } = await getPackage(name);
+    writeFileSync(path.join(starter, getPackageFileName(name)), bytes);
   }
   await runScript(starter, commands.slice(0, -2).join("\n"));
   await runScript(scratch, createExistingSite);

@@ -47,6 +47,15 @@ afterAll(() => {
   rmSync(directory, { recursive: true, force: true });
 });
 
+test.each([...programs, "receipts", "receipts-astro"])(
+  "npm run pack writes the same archive of %s with and without its version",
+  (name) => {
+    const { version } = readPackageJson("solver");
+    const read = (file: string) => readFileSync(path.join(packages, file));
+    expect(read(`${name}.tgz`).equals(read(`${name}-${version}.tgz`))).toBe(true);
+  },
+);
+
 /** Returns every Node executable on `PATH`. These are this repository's Node and often an older one that runs npm. */
 function findNodeExecutables(): readonly string[] {
   const pathEntries = (process.env["PATH"] ?? "").split(path.delimiter);

@@ -43,16 +43,13 @@ test("the lock file has the project's version for every workspace", () => {
   expect([...new Set([version, ...versions])]).toEqual([project.version]);
 });
 
-test("the manuals name only archives of the project's version", () => {
+test("the manuals name archives without a version", () => {
   const pages = globSync(["README.md", "docs/**/*.md", "examples/*/README.md"], { cwd: inRoot() });
   const archives = pages.flatMap((page) =>
-    [...readText(page).matchAll(/[a-z]-(\d+\.\d+\.\d+)\.(?:tgz|vsix)/g)].map(([, version]) => ({
-      page,
-      version,
-    })),
+    [...readText(page).matchAll(/[\w.-]+\.(?:tgz|vsix)/g)].map(([name]) => ({ page, name })),
   );
   expect(archives).not.toEqual([]);
-  expect(archives.filter(({ version }) => version !== project.version)).toEqual([]);
+  expect(archives.filter(({ name }) => /\d\.\d/.test(name))).toEqual([]);
 });
 
 test("the changelog starts with the project's version", () => {

@@ -6,7 +6,6 @@ import { receipts } from "../../engine/command-line.ts";
 import { evenlyInShell } from "../../ledger/shell-commands.ts";
 import type { Command } from "../../lib/command-line/command-table.ts";
 import { formatFlag } from "../../lib/command-line/usage.ts";
-import project from "../../package.json" with { type: "json" };
 import { getOriginalFile, getPagePath } from "../../site/docs/paths.ts";
 import { findOriginalDigest, isTranslationCurrent } from "../../site/docs/translation-status.ts";
 import { shellProgram } from "../../solver/shell-commands.ts";
@@ -226,7 +225,7 @@ describe.each(globSync("content/{posts,notes}/*/*.mdx", { exclude: ["**/en/*"] }
 test.each(["en", "ja"])("the install page in %s links to every package's archive", (language) => {
   const html = readBuiltText(`${language}/docs/install/index.html`);
   for (const name of ["yichus", "evenly", "receipts", "receipts-astro"])
-    expect(html).toContain(`href="${base}programs/${name}-${project.version}.tgz"`);
+    expect(html).toContain(`href="${base}programs/${name}.tgz"`);
 });
 
 describe("the documentation in a browser", () => {
@@ -240,7 +239,7 @@ describe("the documentation in a browser", () => {
     await page.getByRole("status").getByText("Copied").waitFor();
     const copied = await page.evaluate(() => navigator.clipboard.readText());
     const [, url = ""] = /^curl -fL -O (\S+) && npm install [^\n]*\.tgz$/.exec(copied) ?? [];
-    expect(url).toBe(site.url(`programs/yichus-${project.version}.tgz`));
+    expect(url).toBe(site.url("programs/yichus.tgz"));
   });
 
   test("the copy button of a transcript copies the command without its output", async () => {

@@ -219,9 +219,7 @@ test.for([
   "the archive of an observed run fails when %s was changed",
   async ([, name, from, to]) => {
     const modules = mkdtempSync(path.join(scratch, "modules-"));
-    const receiptsPackage = /programs\/receipts-[\d.]+tgz/.exec(
-      readRerunCommand("ledger/conversion"),
-    );
+    const receiptsPackage = /programs\/receipts\.tgz/.exec(readRerunCommand("ledger/conversion"));
     for (const [directory, file] of [
       ["run", getArchivePath({ id: "ledger/conversion" })],
       ["receipts", receiptsPackage?.[0] ?? ""],

@@ -17,22 +17,18 @@ export const siteAuditPrograms = sitePrograms.filter((name) => !isDownloadable(n
 const allowRemoteFlag = "--allow-remote=root";
 
 /** Returns the path of a program's package, relative to the site's base. */
-export function getProgramPath(program: string, version: string): string {
-  return `programs/${getPackageFileName(program, version)}`;
+export function getProgramPath(program: string): string {
+  return `programs/${getPackageFileName(program)}`;
 }
 
-/** Returns the name that `npm pack` gives a package's archive. */
-export function getPackageFileName(name: string, version: string): string {
-  return `${name.replace(/^@(.+)\//, "$1-")}-${version}.tgz`;
+/** Returns the name of a package's archive, such as `receipts-astro.tgz` for `@receipts/astro`. */
+export function getPackageFileName(name: string): string {
+  return `${name.replace(/^@(.+)\//, "$1-")}.tgz`;
 }
 
-/** Finds a program's version in the names of the site's files. */
-export function findProgramVersion(program: string, files: readonly string[]): string | undefined {
-  const [start, end] = getProgramPath(program, "|").split("|");
-  if (start === undefined || end === undefined) return undefined;
-  return files
-    .find((file) => file.startsWith(start) && file.endsWith(end))
-    ?.slice(start.length, -end.length);
+/** Adds a version to an archive's name, as `npm pack` does: `yichus.tgz` becomes `yichus-0.7.0.tgz`. */
+export function addVersion(file: string, version: string): string {
+  return file.replace(/\.\w+$/, (extension) => `-${version}${extension}`);
 }
 
 /** Returns the path of a run's archive, relative to the site's base. */
@@ -49,22 +45,22 @@ export function isDownloadable(name: string): boolean {
  * Returns the paths of the packages that a run's archive needs, or undefined if the run has no archive. `receipts`
  * repeats an observed run.
  */
-export function listArchivePackages(run: Run, version: string): readonly string[] | undefined {
+export function listArchivePackages(run: Run): readonly string[] | undefined {
   if (run.recorded) return undefined;
   const [program] = run.command;
-  const programPackage = isDownloadable(program) ? getProgramPath(program, version) : siteAuditFile;
+  const programPackage = isDownloadable(program) ? getProgramPath(program) : siteAuditFile;
   const ownPackages = isSiteProgram(program) ? [programPackage] : [];
   if (!run.observed) return ownPackages.length === 0 ? undefined : ownPackages;
   if (run.requires.length > 0 || listUnpublishedNeeds(run).length > 0) return undefined;
-  return [getProgramPath("receipts", version), ...ownPackages];
+  return [getProgramPath("receipts"), ...ownPackages];
 }
 
 /**
  * Returns the commands that install a program in the current directory, which needs no root, and put it on `PATH`.
  * `baseUrl` is the site's base URL, ending in a slash.
  */
-export function formatInstallCommand(baseUrl: string, program: string, version: string): string {
-  const url = `${baseUrl}${getProgramPath(program, version)}`;
+export function formatInstallCommand(baseUrl: string, program: string): string {
+  const url = `${baseUrl}${getProgramPath(program)}`;
   return `npm install --prefix . ${allowRemoteFlag} ${url}\nPATH="$PWD/node_modules/.bin:$PATH"`;
 }
 

@@ -26,18 +26,18 @@ test.for<[Partial<Run>, readonly object[]]>([
   expect(listMachineTools({ ...declared, ...fields })).toEqual(tools);
 });
 
-const receipts = "programs/receipts-1.tgz";
+const receipts = "programs/receipts.tgz";
 
 test.for<[Partial<Run>, readonly string[] | undefined]>([
-  [{ command: ["yichus"] }, ["programs/yichus-1.tgz"]],
+  [{ command: ["yichus"] }, ["programs/yichus.tgz"]],
   [{ command: ["race-ledger"] }, ["archives/site-audit.tgz"]],
   [{}, undefined],
   [{ observed: true }, [receipts]],
-  [{ observed: true, command: ["yichus"] }, [receipts, "programs/yichus-1.tgz"]],
+  [{ observed: true, command: ["yichus"] }, [receipts, "programs/yichus.tgz"]],
   [{ observed: true, command: ["convert-money"] }, [receipts, "archives/site-audit.tgz"]],
   [{ observed: true, dependencies: [".venv"] }, undefined],
   [{ observed: true, environment: [{ name: "TOKEN" }] }, undefined],
   [{ observed: true, requires: ["postgres"] }, undefined],
 ])("the archive of a run with %j needs the packages %j", ([fields, packages]) => {
-  expect(listArchivePackages({ ...declared, ...fields }, "1")).toEqual(packages);
+  expect(listArchivePackages({ ...declared, ...fields })).toEqual(packages);
 });
