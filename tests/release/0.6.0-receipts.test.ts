@@ -1,11 +1,10 @@
 import { hash } from "node:crypto";
-import { globSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import path from "node:path";
-import { describe, expect, onTestFinished, test } from "vitest";
-import { fixturePath, readTree, scratchDirectory } from "./fixture-files.ts";
+import { globSync, writeFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { fixturePath, readTree } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
+import { deployProject, forgePage } from "./project-site.ts";
 import { restoreProject } from "./restored-project.ts";
-import { getPackage, runScript, runWorkflow, serveSite } from "./support.ts";
 
 const installed = installedPackages("receipts");
 const openProject = () => restoreProject(installed, "0.6.0");
@@ -28,15 +27,7 @@ describe("a site published by release 0.6.0", () => {
 
   test("fails the audit when a figure is changed, even with the page's new digest", () => {
     const { inProject, receipts } = openProject();
-    const replaceIn = (name: string, from: string, to: string) => {
-      const file = inProject(`../published/${name}`);
-      const before = readFileSync(file, "utf8");
-      expect(before, name).toContain(from);
-      writeFileSync(file, before.replaceAll(from, to));
-      return [hash("sha256", before), hash("sha256", readFileSync(file))] as const;
-    };
-    const pageDigests = replaceIn("rides/index.html", ">1,975,307<", ">1,975,308<");
-    replaceIn("receipts/execution.json", ...pageDigests);
+    forgePage(inProject("../published"), "rides/index.html", ">1,975,307<", ">1,975,308<");
     const { problems } = JSON.parse(receipts("audit ../published --format json", 1));
     expect(problems).toHaveLength(1);
     expect(JSON.stringify(problems)).toContain("1,975,308");
@@ -69,35 +60,13 @@ describe("a project created by release 0.6.0", () => {
     expect(leaks).toEqual([]);
   });
 
-  // Astro comes from the registry, as it does for a user.
   test("passes its workflows with the current packages, and deploys the same pages and figures", async () => {
     const { inProject, receipts } = openProject();
-    const project = inProject(".");
-    writeFileSync(inProject("receipts-0.6.0.tgz"), (await getPackage("receipts")).bytes);
-    writeFileSync(
-      inProject("receipts-astro-0.6.0.tgz"),
-      (await getPackage("@receipts/astro")).bytes,
-    );
-    await runScript(
-      project,
-      `npm install --package-lock-only
-      git add --all; git -c user.name=Ann -c user.email=ann@example.com commit --quiet --message Upgrade`,
-    );
-    const served = scratchDirectory();
-    writeFileSync(path.join(served, "404.html"), "Not found");
-    const { origin, close } = await serveSite(served, "/rides/");
-    onTestFinished(close);
-    const host = { scratch: scratchDirectory(), served, url: new URL("/rides/", origin) };
-
-    // A step that fails rejects the promise.
-    await runWorkflow(project, "receipts-check.yml", host);
-    await runWorkflow(project, "receipts-pages.yml", host);
+    const served = await deployProject(inProject("."), "0.6.0", "/rides/");
     const listPages = (cwd: string) => globSync("**/index.html", { cwd }).sort();
     expect(listPages(served)).toEqual(
       [...listPages(storedPath("published")), "receipts/build-record/index.html"].sort(),
     );
-    // This file belongs to the server, so the audit would report it.
-    rmSync(path.join(served, "404.html"));
     expect(JSON.parse(receipts(`audit ${served} --format json`))).toMatchObject({ figures: 11 });
   });
 });

@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { fixtureLines } from "./fixture-files.ts";
 import { base, listSiteFiles, readSiteFile } from "./support.ts";
@@ -7,7 +6,7 @@ import { base, listSiteFiles, readSiteFile } from "./support.ts";
 // For each English page or social card in the list, the Japanese version is checked too. A page that moves must leave
 // a redirect file at its old URL.
 
-test.each(["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"])(
+test.each(["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"])(
   "every page and file of release %s keeps its URL",
   (release) => {
     const listed = fixtureLines(`${release}/routes.txt`).flatMap((name) => [
@@ -23,19 +22,23 @@ test.each(["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"])(
   },
 );
 
-test.each([
-  ...["yichus", "evenly", "receipts", "receipts-astro"].flatMap((name) => [
-    `programs/${name}-0.1.0.tgz`,
-    `programs/${name}-0.4.0.tgz`,
-    `programs/${name}-0.5.0.tgz`,
-    `programs/${name}-0.6.0.tgz`,
-  ]),
-  "programs/bosatsu-0.4.0.vsix",
-  "programs/bosatsu-0.5.0.vsix",
-  "programs/bosatsu-0.6.0.vsix",
-])("%s is the current package, and stays in the checksum list", (released) => {
-  const { version } = JSON.parse(readFileSync("package.json", "utf8"));
-  const current = released.replace(/\d+\.\d+\.\d+/, version);
-  expect(readSiteFile(released).equals(readSiteFile(current))).toBe(true);
-  expect(readSiteFile("SHA256SUMS").toString()).toContain(`  ${released}\n`);
+const versionedArchives = ["0.1.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"].flatMap((version) => [
+  ...["yichus", "evenly", "receipts", "receipts-astro"].map(
+    (name) => `programs/${name}-${version}.tgz`,
+  ),
+  `programs/bosatsu-${version}.vsix`,
+]);
+
+test("no version after 0.7.0 has its own archive address", () => {
+  const published = listSiteFiles().filter((name) => /^programs\/.*\d\.\d/.test(name));
+  expect(new Set(published)).toEqual(new Set(versionedArchives));
 });
+
+test.each(versionedArchives)(
+  "%s is the current package, and stays in the checksum list",
+  (released) => {
+    const current = released.replace(/-\d+\.\d+\.\d+/, "");
+    expect(readSiteFile(released).equals(readSiteFile(current))).toBe(true);
+    expect(readSiteFile("SHA256SUMS").toString()).toContain(`  ${released}\n`);
+  },
+);

@@ -101,6 +101,8 @@ const evenlyLines = [
   // Since 0.4.0.
   `forgive Ann Bea 10 EUR --force ${entryFlags}`,
   "import table.csv --group Flat --currency EUR",
+  // Since 0.7.0.
+  "import table.csv --group Flat --column Jour=date --column Avec=other-sharers",
 ];
 
 const digest = "0".repeat(64);
@@ -128,6 +130,11 @@ const receiptsLines = [
   // Since 0.6.0.
   "init --site",
   "audit https://example.org/ --wait 15",
+  // Since 0.7.0.
+  "add cities/total --recorded --network --historical -- sh total.sh",
+  "accept cities/total --record --discard",
+  "audit public --against dist --allow-link https://example.org/",
+  "pull-request --twice",
 ];
 
 const commandLines = [
@@ -148,7 +155,7 @@ function readFlags(release: string) {
   });
 }
 
-const programCommands = ["0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"]
+const programCommands = ["0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"]
   .flatMap(readFlags)
   .filter(({ command }) => !command.startsWith("npm "));
 const commands = [

@@ -10,17 +10,15 @@ describe.each([
   { release: "0.4.0", journals: 35, repeats: 6, laterSteps: 3, laterJournals: 7 },
   { release: "0.5.0", journals: 18, repeats: 2, laterSteps: 1, laterJournals: 1 },
   { release: "0.6.0", journals: 7, repeats: 1, laterSteps: 3, laterJournals: 6 },
+  { release: "0.7.0", journals: 12, repeats: 2, laterSteps: 3, laterJournals: 12 },
 ])("a ledger written by release $release", (stored) => {
   const { release, journals, repeats } = stored;
 
-  test("keeps its balances, and retried library calls return their first results and write nothing", async () => {
-    const { evenly, retryCalls, countJournals } = await restoreLedger(installed, release);
+  test("keeps its balances and journals", async () => {
+    const { evenly, countJournals } = await restoreLedger(installed, release);
     const balances = JSON.parse(fixtureText(`${release}/ledger/expected/balances.json`));
     expect(JSON.parse(evenly("balances --format json"))).toMatchObject(balances);
     expect(countJournals()).toBe(journals);
-
-    evenly("migrate");
-    retryCalls();
   });
 
   test("recognises its imports, and gives the expected balances after later commands", async () => {
@@ -34,6 +32,15 @@ describe.each([
     expect(countJournals()).toBe(journals + stored.laterJournals);
   });
 });
+
+test.each(["0.4.0", "0.5.0", "0.6.0"])(
+  "retried library calls of release %s return their first results and write nothing",
+  async (release) => {
+    const { evenly, retryCalls } = await restoreLedger(installed, release);
+    evenly("migrate");
+    retryCalls();
+  },
+);
 
 // The events were recorded on the 29th in UTC, so only their `date` says that Cy and 花子 arrived on the 30th.
 test("a ledger written by release 0.6.0 warns about an expense from before two members arrived", async () => {

@@ -1,0 +1,51 @@
+import { hash } from "node:crypto";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { expect, onTestFinished } from "vitest";
+import { scratchDirectory } from "./fixture-files.ts";
+import { getPackage, runScript, runWorkflow, serveSite } from "./support.ts";
+
+/**
+ * Upgrades a release's project to the current packages, runs its workflows, and returns the deployed directory.
+ * Astro comes from the registry, as it does for a user.
+ */
+export async function deployProject(
+  project: string,
+  release: string,
+  base: string,
+): Promise<string> {
+  const getArchive = (name: string) => path.join(project, `${name}-${release}.tgz`);
+  writeFileSync(getArchive("receipts"), (await getPackage("receipts")).bytes);
+  writeFileSync(getArchive("receipts-astro"), (await getPackage("@receipts/astro")).bytes);
+  await runScript(
+    project,
+    `npm install --package-lock-only
+    git add --all; git -c user.name=Ann -c user.email=ann@example.com commit --quiet --message Upgrade`,
+  );
+  const served = scratchDirectory();
+  writeFileSync(path.join(served, "404.html"), "Not found");
+  const { origin, close } = await serveSite(served, base);
+  onTestFinished(close);
+  const host = { scratch: scratchDirectory(), served, url: new URL(base, origin) };
+
+  // A step that fails rejects the promise.
+  await runWorkflow(project, "receipts-check.yml", host);
+  await runWorkflow(project, "receipts-pages.yml", host);
+  // This file belongs to the server, so the audit would report it.
+  rmSync(path.join(served, "404.html"));
+  return served;
+}
+
+/** Replaces text in a page of a built site, and records the page's new digest, as a dishonest publisher would. */
+export function forgePage(site: string, page: string, from: string, to: string): void {
+  const pageDigests = replaceIn(path.join(site, page), from, to);
+  replaceIn(path.join(site, "receipts/execution.json"), ...pageDigests);
+}
+
+/** Replaces text in a file, and returns the file's digests before and after. */
+function replaceIn(file: string, from: string, to: string): readonly [string, string] {
+  const before = readFileSync(file, "utf8");
+  expect(before, file).toContain(from);
+  writeFileSync(file, before.replaceAll(from, to));
+  return [hash("sha256", before), hash("sha256", readFileSync(file))];
+}
