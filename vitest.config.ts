@@ -1,5 +1,6 @@
 import { availableParallelism } from "node:os";
 import { defineConfig } from "vitest/config";
+import { inRoot } from "./scripts/common/paths.ts";
 import { getTestSet, listTestFiles, testSets } from "./scripts/testing/test-files.ts";
 
 /**
@@ -12,6 +13,9 @@ const files = listTestFiles();
 
 // Node loads the sources itself, as it does for users. Only a test that mocks a module needs Vite.
 const needsVite = (file: string) => file.endsWith(".vite.test.ts");
+
+// The programs in this directory fail with the rule, so a quick test cannot start PostgreSQL on any machine.
+const quickEnv = { POSTGRES_BINDIR: inRoot("tests", "support", "no-postgres") };
 
 // Everything runs in Node, and the browser tests drive real browsers themselves. Files share their worker's process, so
 // a test must restore any process state that it changes.
@@ -32,11 +36,15 @@ export default defineConfig({
         extends: true as const,
         test: {
           name,
+          env: name === "quick" ? quickEnv : {},
           include: files.filter((file) => getTestSet(file) === name && !needsVite(file)),
           experimental: { viteModuleRunner: false, nodeLoader: false },
         },
       })),
-      { extends: true, test: { name: "quick-vite", include: files.filter(needsVite) } },
+      {
+        extends: true,
+        test: { name: "quick-vite", env: quickEnv, include: files.filter(needsVite) },
+      },
     ],
   },
 });

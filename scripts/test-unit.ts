@@ -8,15 +8,15 @@ import { chromium, findBrowser } from "./install/browser.ts";
 import { findOrInstallPostgres } from "./servers/install-postgres.ts";
 import { runVitest } from "./testing/run-node.ts";
 import { setTestEnvironment } from "./testing/test-environment.ts";
-import { getTestSet, listTestFiles, needsBuiltSite } from "./testing/test-files.ts";
+import { getTestSet, isQuick, listTestFiles, needsBuiltSite } from "./testing/test-files.ts";
 
 await runAsScript(
   command({
     name: "test:unit",
     description:
       "Runs tests without building the site. Tests that need the built site are left out; npm run test:e2e runs those.",
-    notes: `PostgreSQL is installed if the machine has none. Other programs that tests use
-are installed only by npm run test:e2e.
+    notes: `For end-to-end tests, PostgreSQL is installed if the machine has none. Other
+programs that tests use are installed only by npm run test:e2e.
 
 Exit codes: 0 passed; 1 a test failed; 2 a path selects no test that runs
 without the site.`,
@@ -60,7 +60,8 @@ async function runUnitTests(paths: readonly string[], title: string | undefined)
     for (const file of matches) selected.add(file);
   }
   const runnableFiles = [...selected].filter((file) => !needsBuiltSite(file));
-  setTestEnvironment(paths.length === 0, await findOrInstallPostgres());
+  const postgres = runnableFiles.every(isQuick) ? undefined : await findOrInstallPostgres();
+  setTestEnvironment(paths.length === 0, postgres);
   process.env["CHROME_PATH"] = findBrowser(chromium) ?? "";
   const status = await runVitest(
     // Vitest matches a relative path against the middle of other paths too.

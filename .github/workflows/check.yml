@@ -27,6 +27,7 @@ jobs:
       - run: |
           conda=$(command -v micromamba || command -v conda)
           "$conda" create --yes --quiet --prefix "$RUNNER_TEMP/tools" --override-channels --channel conda-forge actionlint=1.7.12
+      - run: npm run check
       - run: npm test
       - run: PATH="$RUNNER_TEMP/tools/bin:$PATH" npm run test:e2e
 

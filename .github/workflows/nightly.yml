@@ -197,8 +197,8 @@ jobs:
           package-manager-cache: false
       - run: npm ci --cache "$RUNNER_TEMP/npm"
       - run: npm run fuzz -- --seed "$GITHUB_RUN_NUMBER"
-      - run: TEST_SEED="$GITHUB_RUN_NUMBER" node node_modules/vitest/vitest.mjs run property.test
-      - run: RACE_PROGRAMS=60 TEST_SEED="$GITHUB_RUN_NUMBER" node node_modules/vitest/vitest.mjs run race/search/reduction.test race/search/row-reduction.test
+      - run: TEST_SEED="$GITHUB_RUN_NUMBER" node node_modules/vitest/vitest.mjs run .property.
+      - run: RACE_PROGRAMS=60 TEST_SEED="$GITHUB_RUN_NUMBER" node node_modules/vitest/vitest.mjs run race/search/reduction.e2e.test race/search/row-reduction.e2e.test
       - run: npm run simulate -- --seeds 1000
       - run: npm run simulate -- --faults line,client,server,disk,clock,post --seeds 50
 

@@ -63,7 +63,10 @@ describe.skipIf(!existsSync("/proc/self/cmdline"))(
       ...nightly<SignalCase>(
         ["SIGHUP", ["tests/faults/simulate.ts", "--seeds", "1000"]],
         // The test runner then kills its workers, which started the servers.
-        ["SIGTERM", ["node_modules/vitest/vitest.mjs", "run", "scripts/servers/postgres.test.ts"]],
+        [
+          "SIGTERM",
+          ["node_modules/vitest/vitest.mjs", "run", "scripts/servers/postgres.e2e.test.ts"],
+        ],
       ),
       ["SIGKILL", ["tests/faults/simulate.ts", "--faults", "line"]],
     ];

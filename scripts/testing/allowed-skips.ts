@@ -52,12 +52,12 @@ export const allowedSkips: readonly AllowedSkip[] = [
     when: ({ hasProgram }: Machine) => !hasProgram("actionlint") && !hasProgram("micromamba"),
   })),
   {
-    file: "race/front-ends/files/race-transactions.test.ts",
+    file: "race/front-ends/files/race-transactions.e2e.test.ts",
     title: /^another installed PostgreSQL version gives byte-identical results$/,
     reason: "It needs two PostgreSQL versions.",
   },
   {
-    file: "race/front-ends/files/isolation-specs.test.ts",
+    file: "race/front-ends/files/isolation-specs.e2e.test.ts",
     title: /PostgreSQL's isolation spec/,
     reason: "They need PostgreSQL's sources (ISOLATION_SPECS), and some specs are not about races.",
   },

@@ -5,7 +5,8 @@ import { root } from "../common/paths.ts";
 
 /** Runs Vitest once, and returns its exit code. */
 export function runVitest(args: readonly string[]): Promise<number> {
-  return runNode(["node_modules/vitest/vitest.mjs", "run", ...args]);
+  const colorArgs = process.stdout.isTTY ? [] : ["--no-color"];
+  return runNode(["node_modules/vitest/vitest.mjs", "run", ...args, ...colorArgs]);
 }
 
 /** Runs a script in the repository's root, on this terminal, and returns its exit code. */

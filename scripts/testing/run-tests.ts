@@ -14,6 +14,7 @@ import { runNode, runVitest } from "./run-node.ts";
 import { setTestEnvironment } from "./test-environment.ts";
 import {
   getTestSet,
+  isQuick,
   listTestFiles,
   matchesFilter,
   needsBuiltSite,
@@ -49,17 +50,15 @@ export async function runTests(set: TestSet, args: readonly string[]): Promise<n
   }
   printLine(`Running ${files.length} test ${pluralize(files.length, "file", "files")}.`);
   const isQuickSet = isOneSet && set === "quick";
-  const shortReporter = process.stdout.isTTY ? "dot" : "minimal";
-  const status = await runAndSummarize(inRoot("build", `${set}-report.json`), [
-    `--reporter=${isQuickSet ? shortReporter : "default"}`,
+  if (isQuickSet)
+    printLine(
+      "`npm run test:e2e` adds PostgreSQL, the built site, packages, applications and earlier releases.",
+    );
+  return runAndSummarize(inRoot("build", `${set}-report.json`), [
+    `--reporter=${isQuickSet && process.stdout.isTTY ? "dot" : "default"}`,
     ...(isOneSet ? [`--project=${set}*`] : []),
     ...args,
   ]);
-  if (isQuickSet)
-    printLine(
-      "`npm run test:e2e` adds the built site, browsers, packages, applications and earlier releases.",
-    );
-  return status;
 }
 
 /** Installs the programs that the files need, and sets their environment. Returns a message if they cannot run. */
@@ -67,13 +66,15 @@ async function prepareMachine(
   files: readonly string[],
   isFullRun: boolean,
 ): Promise<string | undefined> {
-  const isEndToEnd = files.some((file) => getTestSet(file) !== "quick");
-  const cloneProblem = isEndToEnd && isFullRun ? findCloneProblem(root) : undefined;
+  if (files.every(isQuick)) {
+    setTestEnvironment(isFullRun, undefined);
+    return undefined;
+  }
+  const cloneProblem = isFullRun ? findCloneProblem(root) : undefined;
   if (cloneProblem !== undefined) return cloneProblem;
   const postgres = await findOrInstallPostgres();
   if (postgres === undefined) return formatNotFoundMessage();
   setTestEnvironment(isFullRun, postgres);
-  if (!isEndToEnd) return undefined;
   await installTestPrograms(files);
   await installActionlint();
   const browser = findBrowser(chromium);

@@ -24,6 +24,11 @@ export function getTestSet(file: string): TestSet {
   return /^tests\/(?:clients|deploy|packages|release)\//.test(file) ? "e2e" : "quick";
 }
 
+/** Returns whether a test file needs only Node and git, so that nothing is installed for it. */
+export function isQuick(file: string): boolean {
+  return getTestSet(file) === "quick";
+}
+
 /** Returns whether a test file reads the built site, or the `artifacts/` of its build. */
 export function needsBuiltSite(file: string): boolean {
   return file.startsWith("tests/site/") || file.endsWith(".site.test.ts");

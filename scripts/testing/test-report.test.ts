@@ -151,7 +151,7 @@ test.for([
 );
 
 test("an entry in allowedSkips does not match another file, another title or a todo test", () => {
-  const file = "race/front-ends/files/race-transactions.test.ts";
+  const file = "race/front-ends/files/race-transactions.e2e.test.ts";
   const title = "another installed PostgreSQL version gives byte-identical results";
   expect(getSummaryLine(file, title, debianRoot)).toBe(allowedSummary);
   expect(getSummaryLine("tests/faults/faults.e2e.test.ts", title, debianRoot)).toBe(

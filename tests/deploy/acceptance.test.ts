@@ -62,7 +62,7 @@ const checks: readonly (readonly [string, Readonly<Record<string, readonly strin
   [
     "D7: after a deploy, the audit bypasses all caches to fetch every file, and older pages still find their scripts",
     {
-      "engine/audit/live.test.ts": ["each audit attempt uses new URLs"],
+      "engine/audit/live.e2e.test.ts": ["each audit attempt uses new URLs"],
       "scripts/pages/retained-assets.test.ts": ["are kept, unlike pages and icons"],
       "tests/site/pages.test.ts": ["shows its results and no buttons without JavaScript"],
     },
@@ -86,7 +86,7 @@ const checks: readonly (readonly [string, Readonly<Record<string, readonly strin
     "D11: a published copy can be audited on its own, and each kind of change is reported by file name",
     {
       "engine/audit/audit.test.ts": ["when any file is removed", "audits its own directory"],
-      "engine/attest/attest.test.ts": ["is rejected if another repository signed it"],
+      "engine/attest/attest.e2e.test.ts": ["is rejected if another repository signed it"],
     },
   ],
   [

@@ -8,7 +8,7 @@ import { installedPackages } from "./installed-packages.ts";
 import { startPostgres } from "./support.ts";
 
 // Two ledgers written by evenly release 0.2.0 (schema 0017), each with three groups and 33 journals. The ledgers of
-// release 0.1.0 are tested in the ledger's own stored.test.ts.
+// release 0.1.0 are tested in the ledger's own stored.e2e.test.ts.
 
 const { run } = installedPackages("evenly");
 

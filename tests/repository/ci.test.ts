@@ -14,14 +14,16 @@ const passes = "echo 3 passed, 0 failed, 1 skipped";
 const fails = "echo 1 passed, 2 failed; exit 1";
 
 test.for([
-  ["both commands pass", passes, passes, 0, "6 passed, 0 failed"],
-  ["npm test fails", fails, passes, 1, "4 passed, 2 failed"],
-  ["test:e2e fails", passes, fails, 1, "4 passed, 2 failed"],
-  ["test:e2e cannot start", passes, "exit 2", 2, "3 passed, 1 failed"],
-] as const)("CI ends with the totals and the exit code when %s", ([, quick, e2e, code, totals]) => {
+  ["all commands pass", {}, 0, "6 passed, 0 failed"],
+  ["a static check fails", { check: "exit 1" }, 1, "6 passed, 1 failed"],
+  ["npm test fails", { quick: fails }, 1, "4 passed, 2 failed"],
+  ["test:e2e fails", { e2e: fails }, 1, "4 passed, 2 failed"],
+  ["test:e2e cannot start", { e2e: "exit 2" }, 2, "3 passed, 1 failed"],
+] as const)("CI ends with the totals and the exit code when %s", ([, commands, code, totals]) => {
+  const { check, quick, e2e } = { check: "true", quick: passes, e2e: passes, ...commands };
   // The real npm would run this test again.
   const directory = createTemporaryDirectory(path.join(os.tmpdir(), "receipts-ci-"));
-  const script = `#!/bin/sh\ncase "$*" in test) ${quick};; "run test:e2e") ${e2e};; esac\n`;
+  const script = `#!/bin/sh\ncase "$*" in "run check") ${check};; test) ${quick};; "run test:e2e") ${e2e};; esac\n`;
   writeFileSync(path.join(directory, "npm"), script, { mode: 0o755 });
   const env = { PATH: [directory, process.env["PATH"]].join(path.delimiter) };
   const { status, stdout } = spawnSync("bash", [".ci/run"], { encoding: "utf8", env });

@@ -1,30 +1,12 @@
-import { execFileSync, spawnSync } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import ts from "typescript";
 import { describe, expect, test } from "vitest";
-import { checks, resolveTool } from "../../scripts/checks/static-checks.ts";
 import { findCloneProblem } from "../../scripts/common/git-checks.ts";
 
 const root = path.resolve(import.meta.dirname, "../..");
-
-/** Runs one of the project's tools. Returns its output if it fails, and an empty string otherwise. */
-function runTool(tool: string, args: readonly string[]): string {
-  const { status, stdout, stderr } = spawnSync(resolveTool(tool), args, {
-    cwd: root,
-    encoding: "utf8",
-    env: { ...process.env, ASTRO_TELEMETRY_DISABLED: "1", NO_COLOR: "1" },
-  });
-  return status === 0 ? "" : `${stdout}\n${stderr}`;
-}
-
-describe("the repository passes the static check", () => {
-  test.for(checks)("%s %s", ([tool, ...args], { skip }) => {
-    skip(args.includes("scripts/deps.ts") && findCloneProblem(".") !== undefined);
-    expect(runTool(tool, args)).toBe("");
-  });
-});
 
 // The linter already forbids `eval` itself.
 test.skipIf(findCloneProblem("."))(

@@ -130,7 +130,7 @@ describe("the ledger article's opening figure", () => {
     await page
       .locator('rebuild-balances [data-minor="48000"]')
       .evaluate((cell) => cell.setAttribute("data-minor", "48001"));
-    await page.locator("rebuild-balances [name=rebuild]").click();
+    await page.locator("rebuild-balances [name=rebuild]").press("Enter");
     expect(await page.locator("rebuild-balances dd").allTextContents()).toEqual(
       stored.with(2, "+29,735"),
     );

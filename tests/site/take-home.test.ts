@@ -68,7 +68,7 @@ async function runInCleanShell(
 ): Promise<{ readonly status: number | null; readonly output: string }> {
   const home = path.join(scratch, "home");
   mkdirSync(home, { recursive: true });
-  // `npm test` may have installed PostgreSQL below node_modules.
+  // `test:e2e` may have installed PostgreSQL below node_modules.
   const pathEntries = searchPath
     .split(path.delimiter)
     .filter((entry) => !entry.includes("node_modules") || existsSync(path.join(entry, "initdb")));

@@ -1,7 +1,7 @@
 import { readFileSync, writeSync } from "node:fs";
 import { AdmissionError, type Operation, openAdmitter, type WriteCallback } from "./index.ts";
 
-// A worker for faults.test.ts. As a process, it prints each verdict as soon as it arrives.
+// A worker for faults.e2e.test.ts. As a process, it prints each verdict as soon as it arrives.
 
 /** Submits the operations in a job file, and reports each verdict as `ID:VERDICT`. */
 export async function runJob(job: string, report: (line: string) => void): Promise<void> {

@@ -22,7 +22,7 @@ async function increment(pool: pg.Pool): Promise<void> {
 
 const sourceLines = readFileSync(import.meta.filename, "utf8").split("\n");
 const locate = (marker: string) =>
-  `race/drivers/call-sites.test.ts:${sourceLines.findIndex((line) => line.endsWith(`// ${marker}`)) + 1}`;
+  `race/drivers/call-sites.e2e.test.ts:${sourceLines.findIndex((line) => line.endsWith(`// ${marker}`)) + 1}`;
 
 async function expectLocations(options: Pick<RaceOptions, "calls" | "database">): Promise<void> {
   const rule: RaceOptions["rule"] = async (db) => (await db.query("table t")).rows[0].n === 2;

@@ -99,7 +99,7 @@ const cases = {
   ],
 } as const;
 
-// `npm test` has the first two cases, and the test of cursors wraps a call through the proxy.
+// CI runs the first two cases, and the test of cursors wraps a call through the proxy.
 const rows = Object.entries(cases).flatMap(([title, [statements, expected]], index) =>
   ["proxy", "pool"].flatMap((client) => {
     const row = { client, title, statements, expected };

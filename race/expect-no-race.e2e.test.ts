@@ -69,11 +69,11 @@ test("two buyers without a row lock both buy the last ticket, and the error mess
 
     Conflicting statements on products (id = 1)
       ana, step 1  select stock from products where id = 1
-                   → stock 1; run after ben, it gives stock 0  (race/expect-no-race.test.ts:LINE)
+                   → stock 1; run after ben, it gives stock 0  (race/expect-no-race.e2e.test.ts:LINE)
       ben, step 3  update products set stock = stock - 1 where id = 1
-                   commits in step 5  (race/expect-no-race.test.ts:LINE)
+                   commits in step 5  (race/expect-no-race.e2e.test.ts:LINE)
       ana, step 6  update products set stock = stock - 1 where id = 1
-                   commits in step 8  (race/expect-no-race.test.ts:LINE)
+                   commits in step 8  (race/expect-no-race.e2e.test.ts:LINE)
     Result: products.stock = -1. Every serial order gives 0.
     The race fails when ben runs between ana's steps 1 and 8.
 
