@@ -17,17 +17,18 @@ describe("a site published by release 0.7.0", () => {
     expect(report).toMatchObject({ figures: 18, runs: 9, reran: 2, problems: [] });
   });
 
-  test.each([
-    ["listing", "others", ">console<", ">terminal<", "old/padded"],
+  test.for([
+    ["listing", "others", ">console<", ">context<", "old/padded"],
     ["transcript", "others", ">59</samp>", ">58</samp>", "laps"],
     ["table", "others", ">1250</td>", ">1251</td>", "rides/data"],
     ["marker", "rides", ">2000<", ">2001<", "rides/total"],
-  ])(
+  ] as const)(
     "fails the audit when a %s is changed, even with the page's new digest",
-    (_, post, from, to, run) => {
+    ([, post, from, to, run]) => {
       const { inProject, receipts } = openProject();
       forgePage(inProject("../published"), `posts/${post}/index.html`, from, to);
       const { problems } = JSON.parse(receipts("audit ../published --format json", 1));
+      expect(problems).toHaveLength(1);
       expect(JSON.stringify(problems)).toContain(run);
     },
   );
