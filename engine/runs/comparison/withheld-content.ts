@@ -8,9 +8,16 @@ import {
 import { artifactsDirectory, root } from "../../project.ts";
 import type { RunGraph } from "../inputs/run-graph.ts";
 import type { RunComparison } from "./compare.ts";
-import { type Finding, withoutQuotation } from "./finding.ts";
+import { type Finding, type FindingCode, withoutQuotation } from "./finding.ts";
 
 const omission = "content omitted: an output is withheld";
+
+/** The findings that quote an error message instead of a result. Only a pull request comment omits those. */
+const errorCodes: ReadonlySet<FindingCode> = new Set([
+  "execution-error",
+  "missing-requirement",
+  "wrong-exit-code",
+]);
 
 /** Removes the digests and content of withheld files from findings, which reach logs, annotations and pull requests. */
 export type Redactor = (comparison: RunComparison) => RunComparison;
@@ -52,15 +59,17 @@ export function withoutWithheldContent(
     if (!own?.has(file) && !(own && part === "process" && name === run.id)) return finding;
     return { ...withoutQuotation(rest, omission), differences: [], differing: 0 };
   };
-  // Nobody has reviewed the new lines of a public output yet, and they may quote the withheld input.
-  const omitLines = (finding: Finding): Finding => {
-    if (source === undefined || finding.code !== "changed-lines") return finding;
-    const place = `${artifactsDirectory}/${run.id}/`;
-    return withoutQuotation(finding, `the run reads the withheld ${source}: see ${place}`);
+  // Nobody has reviewed the new content of a public output yet, and it may quote the withheld input.
+  const omitContent = (finding: Finding): Finding => {
+    if (source === undefined || errorCodes.has(finding.code)) return finding;
+    const { quotation, ...rest } = finding;
+    if (quotation === undefined && finding.differing === 0) return finding;
+    const note = `the run reads the withheld ${source}: see ${artifactsDirectory}/${run.id}/`;
+    return { ...rest, message: `${finding.message} (${note})`, differences: [], differing: 0 };
   };
   return {
     ...comparison,
-    findings: findings.map(redact).map(omitLines),
+    findings: findings.map(redact).map(omitContent),
     ...(own && { withheldOutputs: [...own.keys()] }),
   };
 }
