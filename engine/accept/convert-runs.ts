@@ -2,32 +2,24 @@ import { isDeepStrictEqual } from "node:util";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printLine } from "@receipts/command-line/terminal.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { isPackageFileName } from "@receipts/formats/engine/package-files.ts";
 import { manifestPath } from "../project.ts";
 import { isUnaccepted } from "../runs/comparison/compare.ts";
-import type { Finding } from "../runs/comparison/finding.ts";
 import { hasAssumedInputs } from "../runs/inputs/assumed-inputs.ts";
 import { createRunGraph } from "../runs/inputs/run-graph.ts";
 import { type ManifestFile, saveManifest } from "../runs/manifest/manifest-file.ts";
 import { openPipeline, type Pipeline } from "../runs/pipeline.ts";
 import type { RunProvider } from "../runs/programs/provider.ts";
-import { checkInputs } from "../runs/recorded/check-inputs.ts";
 import { checkRecordedRun } from "../runs/recorded/check-recorded.ts";
 import {
-  findListingChanges,
-  withConfirmedListings,
+  describeListingChanges,
   withListingsOf,
+  withUpdatedListings,
 } from "../runs/recorded/listings.ts";
-import { findPendingRun, updatePendingRun } from "../runs/recorded/recordings.ts";
 import { isSealed, withSeal } from "../runs/recorded/seal.ts";
-import {
-  isConfirmable,
-  isUpgrade,
-  withConfirmedEdits,
-  withUpgradableInputs,
-} from "../runs/recorded/upgrades.ts";
+import { withUpgradableInputs } from "../runs/recorded/upgrades.ts";
+import { formatGlobAdvice } from "../runs/recorded/warnings.ts";
 import { writeVerdicts } from "../runs/report/artifacts.ts";
-import { formatFinding, formatFindings } from "../runs/report/report.ts";
+import { formatFindings } from "../runs/report/report.ts";
 import {
   findDirectoriesToPin,
   findUnacceptedInputs,
@@ -37,10 +29,9 @@ import { checkMarkedFiles } from "./marked-files.ts";
 
 export type RunKind = "recorded" | "historical" | "rerun";
 
-/** `pending` replaces a recording that is not accepted yet. */
-type Conversion = { readonly run: Run; readonly notes: readonly string[]; readonly pending?: Run };
+type Conversion = { readonly run: Run; readonly notes: readonly string[] };
 
-/** Changes the kind of accepted runs, or confirms changes around recorded ones. Executes nothing. Throws `CannotRunError` before any change. */
+/** Changes the kind of accepted runs, or clears the directory warnings of recorded ones. Executes nothing. Throws `CannotRunError` before any change. */
 export async function convertRuns(
   named: readonly Run[],
   kind: RunKind,
@@ -61,14 +52,7 @@ export async function convertRuns(
   );
   saveManifest(after);
   for (const entry of named) {
-    const { id } = entry;
-    const { notes = [], pending } = converted.get(id) ?? {};
-    for (const note of notes) printLine(note);
-    if (pending) {
-      updatePendingRun(entry, pending);
-      printLine(`${id} is not accepted yet. Accept it: npx --no -- receipts accept ${id}`);
-      continue;
-    }
+    for (const note of converted.get(entry.id)?.notes ?? []) printLine(note);
     printLine(formatOutcome(entry, kind));
   }
   const results = { after, executions: new Map(), unavailable: new Map() };
@@ -86,6 +70,7 @@ function formatOutcome({ id, recorded }: Run, kind: RunKind): string {
     : `${id} is now a ${kind} run. Its accepted result stays, and is not rerun.`;
 }
 
+/** Every conversion goes through a recorded run, whose check shows that the accepted result is intact. */
 function convertRun(
   entry: Run,
   kind: RunKind,
@@ -93,20 +78,13 @@ function convertRun(
   manifestText: string,
 ): Conversion {
   if (kind === "rerun" && !entry.recorded) return { run: entry, notes: [] };
-  const pending = kind === "recorded" && !isSealed(entry) ? findPendingRun(entry) : undefined;
-  const unaccepted = pending && confirmChanges(pending, pipeline);
-  if (unaccepted?.notes.length) return { ...unaccepted, run: entry, pending: unaccepted.run };
   checkConvertible(entry, kind);
-  // A result that is recorded already may age after its inputs have changed.
-  if (entry.recorded && kind === "historical") {
-    const run = withKind(entry, kind);
-    checkUnchanged(run, pipeline, manifestText);
-    return { run, notes: [] };
-  }
   const { run, notes } = entry.recorded
-    ? confirmChanges(entry, pipeline)
-    : pinListings(entry, pipeline, manifestText);
-  checkUnchanged(withKind(run, "recorded"), pipeline, manifestText);
+    ? clearListingWarning(entry, pipeline)
+    : convertToRecorded(entry, pipeline, manifestText);
+  // Only a result that is recorded already may become historical after its inputs have changed.
+  const checkedKind = entry.recorded && kind === "historical" ? "historical" : "recorded";
+  checkUnchanged(withKind(run, checkedKind), pipeline, manifestText);
   return { run: withKind(run, kind), notes: kind === "rerun" ? [] : notes };
 }
 
@@ -145,7 +123,7 @@ function checkUnchanged(run: Run, pipeline: Pipeline, manifestText: string): voi
 }
 
 /** Makes an accepted run a recorded one. Nothing shows which commit had its tools and libraries, so none is named. */
-function pinListings(entry: Run, pipeline: Pipeline, manifestText: string): Conversion {
+function convertToRecorded(entry: Run, pipeline: Pipeline, manifestText: string): Conversion {
   const { directories, isVerified } = findDirectoriesToPin(entry, pipeline, manifestText);
   const added = findUnacceptedInputs(entry, pipeline).join(", ");
   if (added !== "")
@@ -153,20 +131,12 @@ function pinListings(entry: Run, pipeline: Pipeline, manifestText: string): Conv
       entry,
       `now also reads ${added}. Remove that, or accept a new result first.`,
     );
-  const { graph } = pipeline;
-  const listed = withListingsOf(entry, directories, graph.getView(entry));
-  const pinned = withUpgradableInputs(
-    listed,
-    checkInputs(listed, graph).materials,
-    isPackageFileName,
+  const run = withListingsOf(
+    withUpgradableInputs(entry),
+    directories,
+    pipeline.graph.getView(entry),
   );
-  // A run that is rerun passes after an edit of these files, so its accepted digests may be older.
-  const edits = findPackageEdits(pinned, pipeline).filter(({ name }) => isPackageFileName(name));
-  const run = withConfirmedEdits(
-    pinned,
-    edits.map(({ name }) => name),
-  );
-  const notes = isVerified ? [] : [formatUnverified(run), ...formatDeclaration(entry, edits)];
+  const notes = isVerified ? formatGlobAdvice(run) : [formatUnverified(run)];
   return { run: withSeal(run, run.recorded ?? {}), notes };
 }
 
@@ -177,29 +147,15 @@ function formatUnverified(run: Run): string {
   return `warning: ${run.id} is not known to pass with its present files and tools. A file that was added to ${names} since it was accepted may have outdated its result. To check, convert it back with --as rerun, rerun it, and convert it again.`;
 }
 
-/** Declares that the result does not depend on the entries that came or went, or on the edits of package files. A broken seal stays broken. */
-function confirmChanges(entry: Run, pipeline: Pipeline): Conversion {
-  if (!isSealed(entry)) return { run: entry, notes: [] };
-  const view = pipeline.graph.getView(entry);
-  const edits = findPackageEdits(entry, pipeline);
-  const changes = [...findListingChanges(entry, view).map(({ finding }) => finding), ...edits];
-  if (changes.length === 0) return { run: entry, notes: [] };
-  const run = withConfirmedEdits(
-    withConfirmedListings(entry, view),
-    edits.map(({ name }) => name),
-  );
-  return { run: withSeal(run, run.recorded ?? {}), notes: formatDeclaration(entry, changes) };
-}
-
-function findPackageEdits(run: Run, { graph }: Pipeline): readonly Finding[] {
-  const { changes } = checkInputs(run, graph);
-  return changes.filter(({ name }) => isConfirmable(run, name) && !isUpgrade(run, name));
-}
-
-function formatDeclaration({ id }: Run, changes: readonly Finding[]): readonly string[] {
-  if (changes.length === 0) return [];
-  return [
-    `You declare that the result of ${id} does not depend on these changes:`,
-    ...changes.map((finding) => `  ${formatFinding(finding)}`),
+/** Declares that the result does not depend on the entries that came or went. A broken seal stays broken. */
+function clearListingWarning(entry: Run, { graph }: Pipeline): Conversion {
+  const view = graph.getView(entry);
+  const changes = describeListingChanges(entry, view);
+  if (changes.length === 0 || !isSealed(entry)) return { run: entry, notes: [] };
+  const run = withUpdatedListings(entry, view);
+  const notes = [
+    `${entry.id} no longer warns about these changes:`,
+    ...changes.map((change) => `  ${change}`),
   ];
+  return { run: withSeal(run, run.recorded ?? {}), notes };
 }

@@ -1,6 +1,7 @@
 import { formatExposureWarnings, formatProducerWarnings } from "../privacy/notices.ts";
 import { formatVariableWarnings } from "../privacy/secret-values.ts";
 import { formatCacheWarnings } from "../runs/inputs/committed-caches.ts";
+import { formatRecordedWarnings } from "../runs/recorded/warnings.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
 import { formatSharedPlaceWarnings, formatTrackedOutputWarnings } from "./place-warnings.ts";
 import { formatStoredRunWarnings } from "./stored-runs.ts";
@@ -25,5 +26,6 @@ export function formatOutputWarnings({
       return execution === undefined ? [] : formatVariableWarnings(run, execution, before.runs);
     }),
     ...formatCacheWarnings(selected),
+    ...formatRecordedWarnings(comparisons, before.runs),
   ];
 }

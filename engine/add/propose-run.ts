@@ -3,7 +3,8 @@ import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { everyFile, isGlob, isWithin } from "../paths/globs.ts";
 import { getOutputPath } from "../paths/outputs.ts";
 import { isCacheable } from "../runs/discovery/confirm.ts";
-import { declareObserved, inferGlobs, withLists } from "../runs/discovery/declare.ts";
+import { declareObserved, withLists } from "../runs/discovery/declare.ts";
+import { inferGlobs } from "../runs/discovery/infer-globs.ts";
 import {
   CannotRecordError,
   createModifiedInputError,
@@ -23,6 +24,7 @@ import { withCurrentInputs, withInputs } from "../runs/inputs/current-inputs.ts"
 import { isInHome } from "../runs/inputs/dependencies.ts";
 import { createRunGraph, type RunGraph } from "../runs/inputs/run-graph.ts";
 import { loadPrograms, type RunProvider } from "../runs/programs/provider.ts";
+import { withUpgradableInputs } from "../runs/recorded/upgrades.ts";
 import { checkWithAcceptedCopies } from "./hidden-copies.ts";
 import { withLibraryLists } from "./library-lists.ts";
 import { findFilesOutsideProject, findLikelyCause, timesCause } from "./likely-cause.ts";
@@ -93,7 +95,7 @@ export async function proposeRun(
     if (requested.recorded) {
       const observed = withLibraryLists(withLists(declaredRun, guessed), observation, executor);
       const recording = await recordObserved(observed, observation, executor, { ...context, warn });
-      return { ...recording, observation };
+      return { ...recording, run: withUpgradableInputs(recording.run, requested), observation };
     }
     const result = await verifyOrAssume(withLists(declaredRun, guessed), observation, executor);
     const { run, execution, differences } = result;

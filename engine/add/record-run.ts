@@ -15,7 +15,6 @@ import { defaultSettings, type ExecutionSettings } from "../runs/execution/setti
 import { withCurrentInputs } from "../runs/inputs/current-inputs.ts";
 import { readInputs } from "../runs/inputs/read-inputs.ts";
 import { withListingsOf } from "../runs/recorded/listings.ts";
-import { withUpgradableInputs } from "../runs/recorded/upgrades.ts";
 import { normalizeOutput } from "../runs/variation.ts";
 import { planLibraries } from "./kept-libraries.ts";
 import { findListedDirectories, planPlaceholders } from "./listed-directories.ts";
@@ -52,9 +51,7 @@ export async function recordObserved(
     : await executeBare(run, observation, executor, context);
   for (const line of formatRecordingNotes(kept.run, observation, kept.execution))
     context.warn(line);
-  const uses = withoutGitAccesses(run, observation).used;
-  const isUnread = (name: string) => uses !== undefined && !uses.get(name)?.uses.has("read");
-  return { ...kept, run: withUpgradableInputs(kept.run, kept.execution.materials, isUnread) };
+  return kept;
 }
 
 async function executeBare(

@@ -3,6 +3,7 @@ import os from "node:os";
 import path from "node:path";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { type Run, runSchema } from "@receipts/formats/engine/manifest.ts";
+import { isLibraryListName } from "@receipts/formats/engine/package-files.ts";
 import { isGlob, isWithin } from "../paths/globs.ts";
 import type { FileChoices } from "../privacy/choices.ts";
 import { suggestsCredential } from "../privacy/credentials.ts";
@@ -140,6 +141,8 @@ function withReads(run: Run, options: AddOptions, runs: readonly Run[]): Run {
   const resolve = (names: Iterable<string>) => [...names].map((name) => resolveLinks(name, run));
   const [inputs, listed] = [resolve(files), resolve(directories)];
   const materials = [...new Set(inputs.map(({ name }) => name))].sort().map((name) => ({ name }));
+  // A pattern of its own marks a package file as declared, for every later recording or conversion.
+  globs.push(...materials.map(({ name }) => name).filter(isLibraryListName));
   const linked = withLinks(
     run,
     [...inputs, ...listed].flatMap(({ links }) => links),

@@ -12,7 +12,9 @@ import { findPrivateFiles, ignoredReason } from "../privacy/private-files.ts";
 import { formatVariableWarnings } from "../privacy/secret-values.ts";
 import { manifestPath, root } from "../project.ts";
 import { formatCacheWarnings } from "../runs/inputs/committed-caches.ts";
+import { formatGlobAdvice } from "../runs/recorded/warnings.ts";
 import type { Proposal } from "./propose-run.ts";
+import { formatScriptAdvice } from "./script-advice.ts";
 import { formatWorkflowWarnings } from "./workflow-warnings.ts";
 
 const shownNamesMax = 20;
@@ -65,6 +67,8 @@ export function formatRunSummary(
     ...formatWorkflowWarnings(run),
     ...formatProcessNotes(proposal),
     ...formatBuildHint(proposal),
+    ...formatGlobAdvice(run),
+    ...formatScriptAdvice(run, proposal.observation),
   ];
 }
 

@@ -16,7 +16,6 @@ import { findOutdatedRuns } from "../accept/outdated-runs.ts";
 import { renderChangesPage } from "../accept/page.ts";
 import { discardPreviews, formatPreviewNote, hasPreview } from "../accept/previews.ts";
 import { recordAgain } from "../accept/record-again.ts";
-import { warnOfUntrackedEntries } from "../accept/untracked-entries.ts";
 import { formatOutputWarnings } from "../accept/warnings.ts";
 import { resolveManifest } from "../merge/resolve-manifest.ts";
 import { createEditGuard } from "../ownership/edit-file.ts";
@@ -87,9 +86,6 @@ async function convertOrDiscard(
   const named = selectNamed(ids, file.manifest.runs, flag);
   if (kind) await convertRuns(named, kind, file, provider);
   else discardPreviews(named);
-  const { runs } = (await readProjectManifest()).manifest;
-  const converted = runs.filter(({ id }) => kind && ids.includes(id));
-  warnOfUntrackedEntries(converted, runs);
   return 0;
 }
 
@@ -167,7 +163,6 @@ async function acceptRuns(
   );
   const saved = after.runs.filter(({ id }) => executions.has(id));
   if (saved.length > 0) printLine(formatFilesToCommit(saved, after.runs));
-  warnOfUntrackedEntries(saved, after.runs);
   for (const message of errors) printError(message);
   const status = Math.max(reportRejected(rejected), errors.length > 0 ? 1 : 0);
   if (status !== 0) return status;

@@ -22,6 +22,7 @@ import { openPipeline, type Pipeline } from "./pipeline.ts";
 import type { ProgramSet, RunProvider } from "./programs/provider.ts";
 import { findToolChanges } from "./programs/tools.ts";
 import { checkRecordedRun } from "./recorded/check-recorded.ts";
+import { describeListingChanges } from "./recorded/listings.ts";
 import { formatFinding } from "./report/report.ts";
 import { UnavailableError } from "./requirements.ts";
 
@@ -67,7 +68,9 @@ function getRecordedStatus(
   const { verdict, findings } = pipeline.redact(comparison);
   const copies = describeStaleCopies(run, accepted?.products ?? new Map(), pipeline);
   const state = verdict === "recorded" && copies.length === 0 ? "recorded" : "stale";
-  return { state, reasons: [...findings.map(formatFinding), ...copies] };
+  const listed =
+    verdict === "recorded" ? describeListingChanges(run, pipeline.graph.getView(run)) : [];
+  return { state, reasons: [...findings.map(formatFinding), ...copies, ...listed] };
 }
 
 function describeStaleCopies(

@@ -67,7 +67,6 @@ test.for([
 
 test.for([
   ["changed-input", "material", ["--record"]],
-  ["changed-listing", "material", ["--record", "--as recorded"]],
   ["must-add-again", "process", []],
 ] as const)("the advice for a recorded run follows the code %s", ([code, part, flags]) => {
   const finding = createFinding(code, part, "in.csv", "reworded");
@@ -75,11 +74,32 @@ test.for([
   expect(text.match(/(?<=accept sum ).*/g) ?? []).toEqual(flags);
 });
 
+const changedOutput = createFinding("changed-output", "product", "out.csv", "changed");
+const changedTool = createFinding("changed-tool", "process", "sum", "used node 24 instead of 22");
+const changeInput = (name: string) => createFinding("changed-input", "material", name, "differs");
+
+test.for([
+  ["a new tool", true, [changedTool], []],
+  ["a new tool and lock file", true, [changedTool, changeInput("package-lock.json")], []],
+  ["the same tool", false, [], []],
+  ["a new tool and a changed input", false, [changedTool, changeInput("in.csv")], []],
+  ["a new tool and assumed inputs", false, [changedTool], ["**"]],
+] as const)("a changed result with %s offers --as recorded: %s", ([, isOffered, causes, globs]) => {
+  const materials = [...run.materials, { name: "package-lock.json" }];
+  const text = formatExplanation({
+    run: { ...run, observed: true, materials, globs: [...globs] },
+    verdict: "bad",
+    findings: [changedOutput, ...causes],
+  });
+  expect(text.includes("accept sum --as recorded")).toBe(isOffered);
+});
+
 test.for([
   ["wrong-exit-code", "exit", "node", ["stderr.txt"], "standard error is withheld"],
   ["changed-lines", "product", "out.csv", ["out.csv"], "content omitted"],
   ["changed-lines", "byproduct", "stdout", ["stdout.txt"], "content omitted"],
   ["changed-lines", "product", "out.csv", [], "the run reads the withheld in.csv"],
+  ["differs-in-isolation", "process", "out.csv", [], "the run reads the withheld in.csv"],
   ["differs-in-isolation", "process", "sum", ["out.csv"], "content omitted"],
 ] as const)(
   "a finding %s about the %s %s loses only its quotation if %j and an input are withheld",

@@ -4,7 +4,6 @@ export type FindingCode =
   // Inputs
   | "changed-input"
   | "changed-link"
-  | "changed-listing"
   | "changed-variable"
   | "deleted-withheld-input"
   | "missing-input"

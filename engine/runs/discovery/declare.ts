@@ -51,31 +51,6 @@ export function declareObserved(run: Run, whole: Observation, project: Project):
   });
 }
 
-/**
- * Returns a glob for each file extension of a data directory whose files the command all read. A data directory is
- * one that was listed before any of its files was opened: Python also lists the directory of a script, and make the
- * working directory.
- */
-export function inferGlobs(run: Run, observation: Observation, view: ProjectView): string[] {
-  const { accesses, used } = withoutGitAccesses(run, observation);
-  const openedAt = (name: string) => used?.get(name)?.openedAt;
-  const inputs = new Set(run.materials.map(({ name }) => name));
-  return [...(used ?? [])].flatMap(([directory, { uses, openedAt: listedAt = 0 }]) => {
-    if (!uses.has("list") || [".", run.directory].includes(directory) || isGlob(directory))
-      return [];
-    const files = view.listEntries(directory).filter((name) => inputs.has(name));
-    // Access times are too coarse to show the order.
-    const cameFirst = (name: string) =>
-      accesses ? (openedAt(name) ?? listedAt) < listedAt : name.endsWith(".py");
-    if (files.some(cameFirst)) return [];
-    const extensions = new Set(files.map((name) => path.extname(name)));
-    return [...extensions]
-      .filter((extension) => /^\.\w+$/.test(extension) && extension !== ".py")
-      .map((extension) => `${directory}/*${extension}`)
-      .filter((glob) => view.findMatches(glob).every((name) => openedAt(name) !== undefined));
-  });
-}
-
 /** Returns the run with every file that the command used, also those that are inputs only if the result needs them. */
 export function withUsedFiles(run: Run, observation: Observation, project: Project): Run {
   const extended = withInputs(run, listUsedFiles(run, observation, project.view), project);

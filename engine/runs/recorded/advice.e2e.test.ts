@@ -122,18 +122,13 @@ test.for([
   expect([theirs, ours].indexOf(read("t.txt"))).toBe(isEdited ? -1 : 1);
 });
 
-test("accept names the listed entries that a clone would lack, and its advice works", async () => {
-  newRepository({ "b/job.sh": "ls b | wc -l", "b/notes/a.md": "" });
-  write("b/scratch.txt", "");
-  await added("job", ["sh", "b/job.sh"], recorded);
-  const warning = "git does not track: b/scratch.txt. Commit";
-  expect(await acceptWith()).toContain(warning);
-  const { output } = await receipts("accept", "job", "--as", "recorded");
-  expect(output).toContain(warning);
-  fs.rmSync(inRoot("b/scratch.txt"));
-  const [, advice = ""] = /then run: npx --no -- receipts (.*)/.exec(output) ?? [];
-  expect((await receipts(...advice.split(" "))).output).not.toContain("does not track");
-  expect(await rerunReport()).toMatch(/^recorded job/);
+test("the advice to add a run again declares only the package files that were declared", async () => {
+  newRepository({ "job.sh": "cat package.json uv.lock", "package.json": "{}", "uv.lock": "1" });
+  await added("job", ["sh", "job.sh"], { ...recorded, reads: ["uv.lock"] });
+  await acceptWith();
+  write("job.sh", `${read("job.sh")}; exit 3`);
+  await addAgain((await receipts("accept", "job", "--record")).output, "--exit", "3");
+  expect(runNamed("job").recorded?.upgradable).toEqual([{ name: "package.json" }]);
 });
 
 test("an npm script can be recorded with an empty home directory in which npx has run", async () => {

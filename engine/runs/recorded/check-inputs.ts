@@ -10,7 +10,6 @@ import { getContentDigest, type InputContent, readContent } from "../inputs/cont
 import { withCurrentInputs } from "../inputs/current-inputs.ts";
 import { getKindOnDisk } from "../inputs/project-view.ts";
 import type { RunGraph } from "../inputs/run-graph.ts";
-import { findListingChanges, type ListingChange } from "./listings.ts";
 import { listCompanions } from "./private-groups.ts";
 
 type Input = Run["materials"][number];
@@ -20,8 +19,6 @@ type CheckedInputs = {
   readonly materials: ReadonlyMap<string, InputContent>;
   /** One finding for each input or variable that has changed, appeared or disappeared. */
   readonly changes: readonly Finding[];
-  /** The other entries that have appeared in a listed directory, or disappeared from it. */
-  readonly listed: readonly ListingChange[];
 };
 
 const missingInput: Diagnosis = { code: "missing-input", message: "is missing" };
@@ -64,10 +61,7 @@ export function checkInputs(entry: Run, graph: RunGraph): CheckedInputs {
   const unchanged = [...contents].filter(
     ([name, it]) => getContentDigest(it) === digests.get(name),
   );
-  const listed = findListingChanges(run, graph.getView(run)).filter(
-    ({ finding }) => !changes.some(({ name }) => name === finding.name),
-  );
-  return { materials: new Map(unchanged), changes, listed };
+  return { materials: new Map(unchanged), changes };
 }
 
 /** The setting that withholds a file applies to all runs, but only one of them may have it. */

@@ -1,3 +1,4 @@
+import { posix } from "node:path";
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { sha256 } from "../../bytes.ts";
@@ -14,7 +15,7 @@ import { normalizeOutput } from "../variation.ts";
 import { checkInputs } from "./check-inputs.ts";
 import { findPendingRun, readRecordedFile } from "./recordings.ts";
 import { isSealed } from "./seal.ts";
-import { isUpgrade } from "./upgrades.ts";
+import { isPackageEdit } from "./upgrades.ts";
 
 export type RecordedContext = {
   readonly graph: RunGraph;
@@ -46,10 +47,9 @@ export function checkRecordedRun(entry: Run, context: RecordedContext): RunResul
 }
 
 function checkAccepted(run: Run, context: RecordedContext): RunResult {
-  const { materials, changes, listed } = checkInputs(run, context.graph);
+  const { materials, changes } = checkInputs(run, context.graph);
   const { outputs, problems, isComplete } = readOutputs(run, context);
-  const findings = [...changes.filter(({ name }) => !mayChange(run, name)), ...problems];
-  if (!run.recorded?.historical) findings.push(...listed.map(({ finding }) => finding));
+  const findings = [...changes.filter((change) => !mayChange(run, change)), ...problems];
   const accepted = { ...outputs, materials, reason };
   if (findings.length > 0) {
     return {
@@ -57,9 +57,7 @@ function checkAccepted(run: Run, context: RecordedContext): RunResult {
       ...(problems.length === 0 && { accepted }),
     };
   }
-  // These findings are published, so they name a directory and not its entries.
-  const directories = new Set(listed.map(({ directory }) => `${directory}/`));
-  const aged = [...changes.map(({ name }) => name), ...directories].map((name) =>
+  const aged = [...new Set(changes.map(getPublicName))].map((name) =>
     createFinding("changed-input", "material", name, "has changed since the recording"),
   );
   const comparison = { run, verdict: "recorded", findings: aged } as const;
@@ -68,19 +66,23 @@ function checkAccepted(run: Run, context: RecordedContext): RunResult {
     : { comparison, accepted };
 }
 
-function mayChange(run: Run, name: string): boolean {
-  return run.recorded?.historical === true || isUpgrade(run, name);
+function mayChange(run: Run, change: Finding): boolean {
+  return run.recorded?.historical === true || isPackageEdit(run, change);
+}
+
+/** Names only the directory of a new file, because nobody has agreed to publish the file's name. */
+function getPublicName({ code, name }: Finding): string {
+  return code === "new-input" ? `${posix.dirname(name)}/` : name;
 }
 
 /** A recording that is not accepted yet never passes. */
 function checkPending(entry: Run, run: Run, { graph }: RecordedContext): RunResult {
-  const { materials, changes: all, listed } = checkInputs(run, graph);
-  const changes = all.filter(({ name }) => !isUpgrade(run, name));
-  if (changes.length + listed.length > 0 && !run.recorded?.historical) {
+  const { materials, changes: all } = checkInputs(run, graph);
+  const changes = all.filter((change) => !mayChange(run, change));
+  if (changes.length > 0) {
     const findings = changes.map(({ part, name }) =>
       createFinding("changed-input", part, name, "has changed since the recording"),
     );
-    findings.push(...listed.map(({ finding }) => finding));
     return { comparison: { run: entry, verdict: "fail", findings } };
   }
   const message = `has a recording that is not accepted yet. Review ${artifactsDirectory}/${run.id}/, then run \`npx --no -- receipts accept ${run.id}\``;

@@ -1,12 +1,15 @@
 import fs from "node:fs";
 import { expect, test, vi } from "vitest";
+import { runReceipts } from "../../command-line.testing.ts";
 import { accept } from "../../commands/accept.ts";
 import { publish } from "../../commands/publish.ts";
 import { git } from "../../git/git.ts";
-import { inRoot, manifestPath } from "../../project.ts";
+import { readAllBelow } from "../../git/repository.testing.ts";
+import { inRoot, manifestPath, root } from "../../project.ts";
 import {
   acceptAll,
   added,
+  addOutput,
   listNames,
   newProject,
   printed,
@@ -24,6 +27,13 @@ async function convert(as: "recorded" | "historical" = "recorded"): Promise<stri
   const settings = { publish: [], withhold: [], as };
   const options = { provider: emptyProvider, previewOnly: false, settings };
   return (await printed(() => accept(["sum"], options))).output;
+}
+
+/** Returns the warnings of a rerun, which must pass. */
+async function rerunWarnings(): Promise<string> {
+  const { status, output } = await runReceipts(root, ["rerun"]);
+  expect(status, output).toBe(0);
+  return /warning: sum lists.*/s.exec(output)?.[0] ?? "";
 }
 
 function remove(...names: string[]): void {
@@ -48,39 +58,51 @@ const createSum = shareProject(async () => {
 });
 
 test.each([
-  ["d.csv", "d.csv"],
+  ["d.txt", "d.txt"],
   ["data/2025/d.csv", "data/2025"],
   ["more/deep/d.csv", "more"],
   ["empty/d.csv", "empty"],
   ["private/d.txt", "private/d.txt"],
   ["private/new/d.csv", "private/new"],
-])("a recorded run fails on the new file %s until the author confirms it", async (file, entry) => {
-  await createSum();
-  const { date, machine } = runNamed("sum").recorded ?? {};
-  write(file, "4");
-  const report = await rerunReport();
-  expect(report).toMatch(/^bad sum[\s\S]*accept sum --record\n.*accept sum --as recorded/);
-  expect(report).toContain(`${entry} is new`);
-  expect(await convert()).toContain(`${entry} is new`);
-  expect(await rerunReport()).toMatch(/^recorded sum/);
-  expect(runNamed("sum").recorded).toMatchObject({ date, machine });
-});
+])(
+  "a recorded run warns about the new file %s until the author clears the warning",
+  async (file, entry) => {
+    await createSum();
+    const { date, machine } = runNamed("sum").recorded ?? {};
+    write(file, "4");
+    const report = await rerunWarnings();
+    expect(report).toMatch(/accept sum --record\n.*accept sum --as recorded/);
+    expect(report).toContain(`${entry} is new`);
+    expect((await runReceipts(root, ["status"])).output).toContain(`${entry} is new`);
+    expect(await convert()).toContain(`${entry} is new`);
+    expect(await rerunWarnings()).toBe("");
+    expect(runNamed("sum").recorded).toMatchObject({ date, machine });
+  },
+);
 
-test.each<[string, () => unknown, string]>([
-  ["an edit of a listed file", () => write("post.md", "More\n"), "recorded"],
-  ["a new ignored file", () => write(".DS_Store", ""), "recorded"],
-  ["a new ignored directory", () => write("dist/index.html", ""), "recorded"],
-  ["a directory of ignored files", () => write("photos/.DS_Store", ""), "recorded"],
-  ["a new library", () => write("node_modules/a/index.js", ""), "recorded"],
-  ["a fresh clone", () => remove(".env", "private", "empty", ".receipts"), "recorded"],
-  ["a deleted entry", () => remove("post.md"), "bad"],
-])("the verdict of a run that lists the project after %s", async (_, change, verdict) => {
+test.each<[string, () => unknown]>([
+  ["a new library", () => write("node_modules/a/index.js", "")],
+  ["a clone without private data", () => remove(".env", "private", "empty", ".receipts")],
+])("a run that lists the project does not warn after %s", async (_, change) => {
   await createSum();
   change();
-  expect(await rerunReport()).toMatch(new RegExp(`^${verdict} sum`));
+  expect(await rerunWarnings()).toBe("");
 });
 
-test("a confirmation accepts neither a changed input nor an edited listing", async () => {
+test.each([
+  ["cat *.csv", [], undefined],
+  ["cat *.csv; echo logs/*", [], "logs/"],
+  ["echo * logs/*", ["logs"], "./"],
+])(
+  "add of `%s` with --reads %j names the directory without a glob: %s",
+  async (script, reads, name) => {
+    newProject({ "a.csv": "1\n", "logs/b.txt": "" });
+    const output = await addOutput("sum", script, { ...recorded, reads });
+    expect(/has no glob in (.*), so .*--reads/.exec(output)?.[1]).toBe(name);
+  },
+);
+
+test("--as recorded accepts neither a changed input nor an edited listing", async () => {
   await createSum();
   write("notes.txt", "");
   write("a.csv", "5");
@@ -90,19 +112,27 @@ test("a confirmation accepts neither a changed input nor an edited listing", asy
   await expect(convert()).rejects.toThrow("was edited or merged");
 });
 
-test("a historical run names the directory that has changed, and no listed name is published", async () => {
-  await createSum();
-  await convert("historical");
-  write("data/draft.txt", "");
-  const report = await rerunReport();
-  expect(report).toMatch(/^recorded sum[\s\S]*data\/ has changed since/);
-  expect(report).not.toContain("draft");
-  vi.stubEnv("RECEIPTS_DEPLOY", "1");
-  const { result, output } = await printed(() => publish("site", { allowUnavailable: false }));
-  expect(result, output).toBe(0);
-  expect(read("site/deploy-manifest.json")).not.toMatch(/listings|\.env|post\.md/);
-  expect(read(manifestPath)).not.toMatch(/\.env|post\.md/);
-});
+test.each([
+  ["recorded", "data/unannounced.txt"],
+  ["historical", "data/unannounced.txt"],
+  ["historical", "unannounced.csv"],
+] as const)(
+  "a %s run prints the new name %s, but puts it in no finding or published file",
+  async (kind, name) => {
+    await createSum();
+    await convert(kind);
+    write(name, "");
+    expect(await rerunReport()).not.toContain("unannounced");
+    vi.stubEnv("RECEIPTS_DEPLOY", "1");
+    const { result, output } = await printed(() => publish("site", { allowUnavailable: false }));
+    expect(result, output).toBe(0);
+    expect(output).toContain(`${name} is new`);
+    for (const directory of ["site", ".receipts/artifacts"])
+      expect(readAllBelow(inRoot(directory))).not.toContain("unannounced");
+    expect(read("site/deploy-manifest.json")).not.toMatch(/listings|\.env|post\.md/);
+    expect(read(manifestPath)).not.toMatch(/\.env|post\.md/);
+  },
+);
 
 test("a post in a listed directory converges without git, and the kept execution sees every name", async () => {
   newProject({
@@ -123,20 +153,20 @@ test("add refuses a command whose kept execution reads a placeholder", async () 
   await expect(added("sum", script, recorded)).rejects.toThrow(/reads data\/a.txt.*--reads/);
 });
 
-test("another run's output counts unless that run depends on this one, also before accept", async () => {
+test("another run's output warns unless that run depends on this one", async () => {
   newProject({ "a.csv": "1\n" });
   await added("sum", "cat *.csv > sum.txt", recorded);
   await added("other", "echo 2 > other.txt");
-  await expect(acceptAll()).rejects.toThrow(/other.txt is new[\s\S]*--as recorded/);
-  await convert();
   await acceptAll();
+  expect(await rerunWarnings()).toContain("other.txt is new");
+  await convert();
   await added("chart", "mkdir -p charts; cat sum.txt > charts/sum.svg");
   await acceptAll();
-  expect(await rerunReport()).toMatch(/^recorded sum/);
+  expect(await rerunWarnings()).toBe("");
 });
 
 test.each([true, false])(
-  "a converted run fails on a new file, and warns without a cache (cached: %s)",
+  "a converted run warns about a new file in each directory that it may list (cached: %s)",
   async (isCached) => {
     newProject({ "a.csv": "1\n", "data/2024/b.csv": "2\n", "other/c.txt": "3\n" });
     await added("sum", "cat *.csv data/*/*.csv other/c.txt");
@@ -144,11 +174,11 @@ test.each([true, false])(
     if (!isCached) remove(".receipts");
     expect((await convert()).includes("warning: sum is not known to pass")).toBe(!isCached);
     write("other/d.txt", "");
-    expect(await rerunReport()).toMatch(isCached ? /^recorded sum/ : /^bad sum/);
+    expect((await rerunWarnings()).includes("other/d.txt")).toBe(!isCached);
     remove("other/d.txt");
     for (const name of ["c.csv", "data/2025/c.csv"]) {
       write(name, "4\n");
-      expect(await rerunReport()).toMatch(/^bad sum/);
+      expect(await rerunWarnings()).toContain("is new");
       remove(name);
     }
   },

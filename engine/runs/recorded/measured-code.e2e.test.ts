@@ -145,38 +145,68 @@ function auditSite() {
 test.each([
   ["recorded", "package.json", ['"fast":"1"', '"fast": "2"'], "passes"],
   ["recorded", "package-lock.json", ["1", "2"], "passes"],
-  ["recorded", "package.json", ["1000", "5"], "needs a confirmation"],
-  ["recorded", "package.json", ["{", '{"imports":{},'], "needs a confirmation"],
-  ["recorded", "requirements.txt", ["1", "2"], "needs a confirmation"],
+  ["recorded", "package.json", ["1000", "5"], "passes"],
+  ["recorded", "package.json", ["{", '{"imports":{},'], "passes"],
+  ["recorded", "requirements.txt", ["1", "2"], "passes"],
   ["recorded", "lib/package.json", ["v1", "v2"], "fails"],
   ["converted", "package.json", ['"fast":"1"', '"fast":"2"'], "passes"],
-  ["converted", "package.json", ["1000", "5"], "needs a confirmation"],
+  ["converted", "package.json", ["1000", "5"], "passes"],
   ["converted", "lib/package.json", ["v1", "v2"], "fails"],
 ] as const)("in a %s run, an edit of %s (%j) %s", async (kind, name, [from, to], outcome) => {
   await projects[kind]();
   edit(name, from, to);
   const report = await rerunReport();
   expect(report).toMatch(outcome === "passes" ? /^recorded bench/ : /^bad bench/);
-  expect(report.includes("--as recorded")).toBe(outcome === "needs a confirmation");
   if (outcome === "fails") {
     await expect(acceptBench({ as: "recorded" })).rejects.toThrow(`${name} differs`);
     return;
   }
-  if (outcome !== "passes")
-    expect((await acceptBench({ as: "recorded" })).output).toContain(`input ${name} differs`);
   await acceptAll();
   expect(await rerunReport()).toContain(`${name} has changed since the recording`);
   expect(await publishAndAudit()).toMatchObject({
     result: 0,
     output: expect.stringContaining(`changed since: ${name}`),
   });
-  edit("package.json", "bench.cjs", "other.cjs");
-  expect(await rerunReport()).toMatch(/^bad bench/);
 });
+
+test.each([
+  ["package.json", true],
+  ["*.json", true],
+  ["package.json", false],
+])(
+  "after --reads %s, an edit of package.json always fails (added as recorded: %s)",
+  async (name, isRecorded) => {
+    newProject(packages);
+    await added("bench", ["sh", "run.sh"], { recorded: isRecorded, reads: [name] });
+    await acceptAll();
+    await acceptBench({ as: "recorded" });
+    for (const size of ["10001", "10002"]) {
+      edit("package.json", "1000", size);
+      expect(await rerunReport()).toMatch(/^bad bench/);
+      await expect(acceptBench({ as: "recorded" })).rejects.toThrow("package.json differs");
+      await acceptBench({ record: true });
+    }
+    edit("requirements.txt", "1", "2");
+    expect(await rerunReport()).toMatch(/^recorded bench/);
+  },
+);
+
+test.each([
+  ["node --run bench", [], true],
+  ["node --run bench", ["package.json"], false],
+  ["node bench.cjs", [], false],
+])(
+  "add of `%s` with --reads %j advises --reads package.json: %s",
+  async (script, reads, isAdvised) => {
+    newProject(packages);
+    const output = await addOutput("bench", script, { ...recorded, reads });
+    expect(output.includes("--reads package.json")).toBe(isAdvised);
+  },
+);
 
 test("the seal covers the upgradable inputs", async () => {
   await projects.recorded();
-  write(manifestPath, read(manifestPath).replace(/,\s*"rest": "\w+"/, ""));
+  write(manifestPath, read(manifestPath).replace(/("upgradable":[^\]]*)package.json/, "$1run.sh"));
   expect(await rerunReport()).toMatch(/^fail bench/);
 });
 

@@ -30,12 +30,6 @@ export function saveRecording(entry: Run, run: Run, outputs: RunOutputs): void {
   changeFiles(getStore(entry), { write, remove: (name) => !accepted.has(name) });
 }
 
-/** Replaces the entry that accepting the latest recording would write, and keeps its outputs. */
-export function updatePendingRun(entry: Run, run: Run): void {
-  const pending = Buffer.from(JSON.stringify({ replaces: identifyEntry(entry), run }));
-  changeFiles(getStore(entry), { write: new Map([[pendingName, pending]]) });
-}
-
 /** Returns the entry that accepting the latest recording would write, if it was made for this entry and is intact. */
 export function findPendingRun(entry: Run): Run | undefined {
   const text = readInside(getStore(entry).base, pendingName)?.toString() ?? "";

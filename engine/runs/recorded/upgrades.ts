@@ -1,69 +1,40 @@
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { isLibraryListName } from "@receipts/formats/engine/package-files.ts";
-import { sha256, tryParseJson } from "../../bytes.ts";
-import { isWithin } from "../../paths/globs.ts";
-import { inRoot } from "../../project.ts";
-import { getContentBytes, type InputContent, readContent } from "../inputs/content.ts";
-import { getKindOnDisk } from "../inputs/project-view.ts";
+import { everyFile, isWithin, matchesGlob } from "../../paths/globs.ts";
+import type { Finding } from "../comparison/finding.ts";
 
-// A library upgrade does not fail a recorded run. Its entry lists the inputs that an upgrade may change, and how far.
+// An edit of a package file, such as package.json or uv.lock, only warns. `recorded.upgradable` lists these files.
 
-type Upgradable = NonNullable<NonNullable<Run["recorded"]>["upgradable"]>[number];
-
-const dependencyFields = new Set([
-  "dependencies",
-  "devDependencies",
-  "optionalDependencies",
-  "overrides",
-  "peerDependencies",
-  "peerDependenciesMeta",
-  "resolutions",
-]);
-
-/**
- * Returns the run with the list of its upgradable inputs. A lock or requirements file is one only if it `isOnlyPin`:
- * a command that reads it may depend on anything in it.
- */
-export function withUpgradableInputs(
-  run: Run,
-  contents: ReadonlyMap<string, InputContent>,
-  isOnlyPin: (name: string) => boolean,
-): Run {
-  const upgradable = listLibraryLists(run).flatMap((name): Upgradable[] => {
-    if (!isPackageJson(name)) return isOnlyPin(name) ? [{ name }] : [];
-    const content = contents.get(name);
-    return content ? [{ name, rest: hashRest(name, content) }] : [];
-  });
-  return withList(run, upgradable);
-}
-
-/** Returns whether the change of an input is only a library upgrade, or an edit that the author has confirmed. */
-export function isUpgrade({ recorded }: Run, name: string): boolean {
-  const listed = recorded?.upgradable?.find((it) => it.name === name);
-  return listed !== undefined && (listed.rest === undefined || listed.rest === readRest(name));
-}
-
-/** Returns whether the author may declare that the result does not depend on an edit of this input. */
-export function isConfirmable(run: Run, name: string): boolean {
-  return listLibraryLists(run).includes(name) && getKindOnDisk(name) === "file";
-}
-
-/** Returns the run that passes with the present versions of these inputs. Their recorded digests stay. */
-export function withConfirmedEdits(run: Run, names: readonly string[]): Run {
-  const others = (run.recorded?.upgradable ?? []).filter(({ name }) => !names.includes(name));
-  const confirmed = names.map((name) => ({ name, rest: readRest(name) ?? "" }));
-  return withList(run, [...others, ...confirmed]);
-}
-
-function withList(run: Run, list: readonly Upgradable[]): Run {
+/** Returns the run with the list of its package files, except those that it declared `before` its observation. */
+export function withUpgradableInputs(run: Run, before: Run = run): Run {
+  const names = listPackageFiles(run).filter((name) => !isDeclared(before, name));
+  const upgradable = names.sort().map((name) => ({ name }));
   const { upgradable: _, ...recorded } = run.recorded ?? {};
-  const upgradable = list.toSorted((left, right) => (left.name < right.name ? -1 : 1));
-  return { ...run, recorded: { ...recorded, ...(list.length > 0 && { upgradable }) } };
+  return { ...run, recorded: { ...recorded, ...(upgradable.length > 0 && { upgradable }) } };
+}
+
+export function isUpgradable({ recorded }: Run, name: string): boolean {
+  return recorded?.upgradable?.some((file) => file.name === name) ?? false;
+}
+
+/** Returns whether a change only warns. A lock file may even disappear, as it does with a new package manager. */
+export function isPackageEdit(run: Run, { code, name }: Finding): boolean {
+  if (code === "missing-input" && isPackageJson(name)) return false;
+  return isUpgradable(run, name);
+}
+
+/** Returns whether `--reads` declared a package file. `add` stores that as a glob, such as `package.json` or `lib/**`. */
+function isDeclared(run: Run, name: string): boolean {
+  // An inferred glob, such as `*.json`, declares nothing.
+  if (isUpgradable(run, name)) return false;
+  // A recording of release 0.7.0 has no such glob, so an accepted input that is off the list stays off it.
+  if (run.recorded && run.materials.some((it) => it.name === name && it.digest)) return true;
+  return (run.globs ?? []).some((glob) => glob !== everyFile && matchesGlob(glob, name));
 }
 
 /** Leaves out the `package.json` of a nested package, unless the run starts in it or loads its libraries. */
-function listLibraryLists({ observed, materials, directory, dependencies = [] }: Run): string[] {
+function listPackageFiles({ observed, materials, directory, dependencies = [] }: Run): string[] {
   const isOwn = (place: string) =>
     place === "." || isWithin(directory, place) || dependencies.includes(`${place}/node_modules`);
   return materials
@@ -74,18 +45,4 @@ function listLibraryLists({ observed, materials, directory, dependencies = [] }:
 
 function isPackageJson(name: string): boolean {
   return path.posix.basename(name) === "package.json";
-}
-
-function readRest(name: string): string | undefined {
-  return getKindOnDisk(name) === "file" ? hashRest(name, readContent(inRoot(name))) : undefined;
-}
-
-/** Returns the digest of a `package.json` without its dependency fields, or of all of another file. */
-function hashRest(name: string, content: InputContent): string {
-  const bytes = getContentBytes(content);
-  const json = isPackageJson(name) ? tryParseJson(new TextDecoder().decode(bytes)) : undefined;
-  if (typeof json !== "object" || json === null) return sha256(bytes);
-  // The order of the keys stays, because it decides between the conditions of `exports`.
-  const rest = Object.entries(json).filter(([field]) => !dependencyFields.has(field));
-  return sha256(Buffer.from(JSON.stringify(rest)));
 }

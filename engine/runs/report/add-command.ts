@@ -9,6 +9,7 @@ import { root } from "../../project.ts";
 import { isInHome } from "../inputs/dependencies.ts";
 import type { DirectoryMove } from "../inputs/moved-directory.ts";
 import { getKindOnDisk } from "../inputs/project-view.ts";
+import { isUpgradable } from "../recorded/upgrades.ts";
 
 /**
  * Returns a run with the `publish` settings that keep its moved inputs public or withheld. Once a withheld file has
@@ -91,7 +92,9 @@ function listNamedInputs(run: Run): readonly string[] {
   return materials
     .filter(({ from, publish }) => !from && !publish)
     .map(({ name }) => name)
-    .filter((name) => !isCovered(name, globs) && !unread.includes(name));
+    .filter(
+      (name) => !isCovered(name, globs) && !unread.includes(name) && !isUpgradable(run, name),
+    );
 }
 
 function renamePath(name: string, { from, to }: DirectoryMove): string {

@@ -6,8 +6,9 @@ import { formatCount } from "@receipts/formats/text/plural.ts";
 import { getProjectPathInRepository } from "../../git/git.ts";
 import { isPassing, type RunComparison } from "../comparison/compare.ts";
 import { type Finding, type FindingCode, formatFullMessage } from "../comparison/finding.ts";
+import { hasAssumedInputs } from "../inputs/assumed-inputs.ts";
 import { findToolChanges } from "../programs/tools.ts";
-import { isConfirmable } from "../recorded/upgrades.ts";
+import { isPackageEdit, withUpgradableInputs } from "../recorded/upgrades.ts";
 import { formatCommand } from "./format-command.ts";
 
 const shortDigestLength = 12;
@@ -95,8 +96,20 @@ export function formatExplanation(comparison: RunComparison): string {
     lines.push(...formatRecordingAdvice(comparison));
   } else if (verdict === "bad" && !needsOtherFix) {
     lines.push(`  To accept this change: npx --no -- receipts accept ${run.id}`);
+    if (mayKeepOldResult(comparison))
+      lines.push(`  To keep the old result: npx --no -- receipts accept ${run.id} --as recorded`);
   }
   return lines.join("\n");
+}
+
+/** Returns whether a tool has changed, and the run would pass as a recorded one. */
+function mayKeepOldResult({ run, findings }: RunComparison): boolean {
+  if (run.browser || hasAssumedInputs(run)) return false;
+  const converted = withUpgradableInputs(run);
+  return (
+    findings.some(({ code }) => code === "changed-tool") &&
+    findings.every((it) => it.part !== "material" || isPackageEdit(converted, it))
+  );
 }
 
 function formatRecordingAdvice({ run, findings }: RunComparison): readonly string[] {
@@ -105,11 +118,6 @@ function formatRecordingAdvice({ run, findings }: RunComparison): readonly strin
   const upstream = run.materials.filter(
     ({ name, from }) => from && findings.some((it) => it.part === "material" && it.name === name),
   );
-  const others = findings.filter(
-    (each) =>
-      each.code !== "changed-listing" &&
-      !(each.part === "material" && isConfirmable(run, each.name)),
-  );
   const accept = `npx --no -- receipts accept ${run.id}`;
   return [
     !isOutdated && "  Restore the file. `accept` restores a copy outside accepted/.",
@@ -117,10 +125,9 @@ function formatRecordingAdvice({ run, findings }: RunComparison): readonly strin
     ...upstream.map(
       ({ name, from }) => `  ${name} comes from ${from}. If that run has changed, accept it first.`,
     ),
-    others.some(({ part }) => part === "material") &&
+    findings.some(({ part }) => part === "material") &&
       "  If it measures a program that you build, rebuild that first.",
     `  To record it again: ${accept} --record`,
-    others.length === 0 && `  If the result does not depend on that: ${accept} --as recorded`,
   ].filter((line) => typeof line === "string");
 }
 

@@ -36,8 +36,8 @@ export const recordedSchema = z.strictObject({
     )
     .optional(),
   /**
-   * The inputs that a library upgrade may change. `rest` is the digest of the part that must stay: a `package.json`
-   * without its dependency fields, or all of another file whose edit the author has confirmed.
+   * The package files, whose edits only warn. Release 0.7.0 also wrote a digest as `rest`, which now matters only to
+   * the seal.
    */
   upgradable: z.array(z.strictObject({ name: z.string(), rest: z.string().optional() })).optional(),
   /**
