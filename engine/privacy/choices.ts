@@ -61,7 +61,7 @@ export function withNewRunChoices(run: Run, choices: FileChoices, others: readon
   const materials = run.materials.map((input) =>
     withSetting(input, hidden.has(input.name) ? "name" : undefined),
   );
-  return withChoices({ ...run, materials, ignoredOutputs: "withhold" }, choices);
+  return withChoices({ ...run, materials }, choices);
 }
 
 /**

@@ -3,7 +3,7 @@ import { type ListedOutput, listRunOutputs } from "../paths/outputs.ts";
 import { manifestPath, root } from "../project.ts";
 import { formatAcceptCommand } from "./accept-command.ts";
 import { findPrivateFiles } from "./private-files.ts";
-import { findWithheldFiles, findWithheldSource, type Withholding } from "./withheld-files.ts";
+import { findPrivateSource, findWithheldFiles, type Withholding } from "./withheld-files.ts";
 
 // The messages that tell the user which files are public and which are withheld.
 
@@ -134,7 +134,7 @@ export function formatProducerWarnings(
 
 /** Returns a warning for each stream that is public by default, although it may quote withheld data. */
 function formatPublicStreams(run: Run, { inputs, outputs }: ReturnType<typeof findWithheldFiles>) {
-  const source = findWithheldSource(run, inputs);
+  const source = findPrivateSource(run, inputs);
   return listRunOutputs(run).flatMap(({ part, file, publish }) => {
     if (!source || part === "product" || publish || outputs.get(run.id)?.has(file)) return [];
     return `warning: what ${run.id} prints (${file}) is public, although it reads the withheld ${source}.\n  To withhold it: ${formatAcceptCommand(run.id, "--withhold")} ${file}\n  To publish it without this warning: ${formatAcceptCommand(run.id, "--publish")} ${file}`;

@@ -15,7 +15,12 @@ import { createPatternMatcher, listedReason, readWithheldList } from "./withheld
 // Decides which inputs and outputs are withheld. Everything that shows a file to the public asks here.
 
 /** The part of a withheld file that is public, and why the rest is not. */
-export type Withholding = { readonly part: "name" | "digest"; readonly reason: string };
+export type Withholding = {
+  readonly part: "name" | "digest";
+  readonly reason: string;
+  /** Set if nothing marks the file as private, and it is withheld only because no run is known to read it. */
+  readonly isOnlyUnread?: true;
+};
 
 type WithholdingByName = ReadonlyMap<string, Withholding>;
 
@@ -53,15 +58,19 @@ export function findWithheldFiles(runs: readonly Run[], root: string): WithheldF
   const withhold = ({ run, output, file }: (typeof all)[number], reason: string) => {
     const withholding = { part: getPublicPart(output.publish, settings.get(file)), reason };
     outputs.set(run.id, (outputs.get(run.id) ?? new Map()).set(output.file, withholding));
-    if (isRead(file, run, runs) && inputs.get(file)?.part !== "name") inputs.set(file, withholding);
+    if (!isRead(file, run, runs)) return;
+    const known = inputs.get(file);
+    if (known?.part !== "name") inputs.set(file, withholding);
+    else if (known.isOnlyUnread) inputs.set(file, { part: "name", reason });
   };
   for (const each of all.filter(({ output }) => isWithheld(output))) withhold(each, settingReason);
   const matchesPattern = createPatternMatcher(readWithheldList(root), root);
   const covered = all.filter(({ output, file }) => !output.publish && matchesPattern(file));
   for (const each of covered) withhold(each, listedReason);
+  const countPrivate = () => [...inputs.values()].filter((it) => !it.isOnlyUnread).length;
   // Each pass may withhold further inputs, whose readers the next pass looks at again.
-  for (let count = -1; count !== inputs.size; ) {
-    count = inputs.size;
+  for (let count = -1; count !== countPrivate(); ) {
+    count = countPrivate();
     for (const each of all.filter(({ run }) => getRunPolicy(run).withholdsIgnoredOutputs)) {
       const reason = getDefaultReason(each.run, each.output);
       if (reason !== undefined) withhold(each, reason);
@@ -88,6 +97,15 @@ export function findWithheldSource(run: Run, inputs: WithholdingByName): string 
   return run.materials.find(({ name }) => inputs.has(name))?.name ?? (secret && `$${secret.name}`);
 }
 
+/** Returns a withheld source that makes a run's outputs private. An ordinary file that the run only examined does not. */
+export function findPrivateSource(run: Run, inputs: WithholdingByName): string | undefined {
+  const examined = new Set(getRunPolicy(run).countsExaminedInputs ? [] : run.unread);
+  const materials = run.materials.filter(
+    ({ name }) => !(examined.has(name) && inputs.get(name)?.isOnlyUnread),
+  );
+  return findWithheldSource({ ...run, materials }, inputs);
+}
+
 /** Returns the names of withheld files by digest. Content that is public anyway, or that no run reads, is left out. */
 export function findWithheldDigests(runs: readonly Run[], root: string) {
   const { inputs, outputs } = findWithheldFiles(runs, root);
@@ -109,9 +127,7 @@ function getPublicPart(...settings: readonly RunOutput["publish"][]): Withholdin
 
 function getStreamReason(run: Run, inputs: WithholdingByName): string | undefined {
   const source =
-    getRunPolicy(run).withholdsStreams &&
-    run.products.length > 0 &&
-    findWithheldSource(run, inputs);
+    getRunPolicy(run).withholdsStreams && run.products.length > 0 && findPrivateSource(run, inputs);
   return source ? `the run writes files, and reads the withheld ${source}` : undefined;
 }
 
@@ -156,19 +172,32 @@ function findWithheldSources(
     }
   }
   const reasons = [
-    ...[...unread].filter(([name]) => !named.has(name) && !guessed.has(name)),
     ...findUntrackedFiles(
       [...guessed].filter((name) => !named.has(name)),
       root,
     ),
     ...findPrivateFiles([...new Set([...guessed, ...named])], root),
   ];
-  const inputs = new Map<string, Withholding>();
+  const neverRead = [...unread].filter(([name]) => !named.has(name) && !guessed.has(name));
+  const inputs = withholdUnread(new Map(neverRead), root);
   for (const [name, part] of settings) {
     if (part !== "content") inputs.set(name, { part, reason: settingReason });
   }
   for (const [name, reason] of reasons) inputs.set(name, { part: "name", reason });
   return inputs;
+}
+
+function withholdUnread(
+  reasons: ReadonlyMap<string, string>,
+  root: string,
+): Map<string, Withholding> {
+  const alsoPrivate = findPrivateFiles([...reasons.keys()], root);
+  return new Map(
+    [...reasons].map(([name, reason]) => [
+      name,
+      { part: "name", reason, ...(!alsoPrivate.has(name) && { isOnlyUnread: true }) },
+    ]),
+  );
 }
 
 function getUnreadReason(name: string, run: Run): string | undefined {
@@ -197,7 +226,7 @@ function createOutputRule(
       .map((it) => it.path),
   );
   const getFileReason = (run: Run, file: string): string | undefined => {
-    const source = findWithheldSource(run, inputs);
+    const source = findPrivateSource(run, inputs);
     if (source === undefined && !run.recorded?.network) return undefined;
     reasons ??= findPrivateFiles(
       runs.flatMap(({ directory, products }) =>

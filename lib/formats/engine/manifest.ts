@@ -195,7 +195,7 @@ const runV4Fields = {
   trackedOutputs: z.enum(["update", "ignore"]).optional(),
   /**
    * Withholds each output that git ignores and that has no `publish` setting, if the run reads anything withheld.
-   * Without this field, such an output is published with a warning.
+   * An `unread` input counts too. Without this field or `outputRule`, such an output is published with a warning.
    */
   ignoredOutputs: z.literal("withhold").optional(),
 };

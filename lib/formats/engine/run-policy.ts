@@ -23,6 +23,8 @@ export type RunPolicy = {
   readonly withholdsIgnoredOutputs: boolean;
   /** Withholds standard output and error, if the run writes files and reads anything withheld. */
   readonly withholdsStreams: boolean;
+  /** Counts an input as withheld data even if it is withheld only because the command examined it without reading it. */
+  readonly countsExaminedInputs: boolean;
   /** Keeps a file withheld when it is renamed or dropped, or when another run uses it. */
   readonly propagatesWithholding: boolean;
 };
@@ -41,6 +43,8 @@ export function getRunPolicy(run: Run): RunPolicy {
     rejectsOldResults: isManaged,
     withholdsIgnoredOutputs: isManaged || ignoredOutputs === "withhold" || !!run.recorded?.network,
     withholdsStreams: isManaged,
+    // Up to 0.7.0, `add` wrote `ignoredOutputs` beside `outputRule`. Without a trace, a read can go unnoticed.
+    countsExaminedInputs: !isManaged || ignoredOutputs === "withhold" || inputRule === "read",
     propagatesWithholding: isManaged,
   };
 }
