@@ -21,6 +21,7 @@ import { findListedDirectories, planPlaceholders } from "./listed-directories.ts
 import { createProjectGuard } from "./project-guard.ts";
 import { checkReach } from "./recorded-reach.ts";
 import { formatRecordingNotes } from "./recording-notes.ts";
+import { withTracedTools } from "./traced-tools.ts";
 
 type Recording = { readonly run: Run; readonly execution: Execution };
 
@@ -36,10 +37,10 @@ export async function recordObserved(
   executor: Executor,
   context: RecordingContext,
 ): Promise<Recording> {
-  checkReach(observed, observation);
+  for (const warning of checkReach(observed, observation)) context.warn(warning);
   // No comparison of outputs can show that a file is not needed, so every file that was used is an input.
   const used = withUsedFiles(
-    withUntracedPaths(observed, observation),
+    withUntracedPaths(withTracedTools(observed, observation), observation),
     withoutGitAccesses(observed, observation),
     executor,
   );

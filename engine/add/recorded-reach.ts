@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
@@ -11,8 +11,10 @@ import { findGitDirectory } from "../runs/execution/git-directory.ts";
 import { listHiddenDirectories } from "../runs/execution/sandbox/bubblewrap.ts";
 import { findInstallations } from "../runs/execution/sandbox/installations.ts";
 import { type Accesses, looksForGit } from "../runs/execution/tracing/accesses.ts";
+import type { Access } from "../runs/execution/tracing/parse-trace.ts";
 import { getDependencyPath } from "../runs/inputs/dependencies.ts";
 import { splitSearchPath } from "../runs/programs/program.ts";
+import { findUserSettings } from "./user-settings.ts";
 
 // The outputs of a recorded run may vary, so only its trace shows what the result depends on.
 
@@ -25,10 +27,31 @@ const systemPath = /^\/(?:s?bin|etc|gnu|lib\w*|nix|opt|snap|usr|var\/(?:cache|li
 const runtimeCache =
   /\/(?:node-compile-cache|hsperfdata_[^/]+|\.npm\/(?:_logs|_update-notifier-last-checked))(?:\/|$)/;
 
-/** Throws `CannotRecordError` if the command read something that cannot be an input. */
-export function checkReach(run: Run, observation: Observation): void {
+/** `go run` keeps the program that it has built from the project. */
+const cachedGoProgram = /\/[0-9a-f]{64}-d\/[^/]+$/;
+
+const cargoWarning =
+  "warning: cargo looks at .git, as it does for a package with a build.rs. The kept execution has no .git.";
+
+/** Returns warnings about what the kept execution lacks. Throws `CannotRecordError` if the command read something that cannot be an input. */
+export function checkReach(run: Run, observation: Observation): readonly string[] {
   const { accesses } = observation;
-  if (accesses === undefined) return;
+  if (accesses === undefined) return [];
+  return [...checkRepository(accesses), ...checkOutsidePaths(run, observation, accesses)];
+}
+
+/** Returns the programs outside the project and the system that the command executed, except the Node of receipts. */
+export function listOutsidePrograms({ accesses }: Observation): readonly string[] {
+  const node = resolveRealPath(process.execPath);
+  const isOutside = (real: string) =>
+    real !== node && !systemPath.test(real) && !cachedGoProgram.test(real);
+  return (accesses ? listExecuted(accesses) : [])
+    .filter((file) => existsSync(file) && isOutside(resolveRealPath(file)))
+    .map(shortenPath)
+    .sort();
+}
+
+function checkRepository(accesses: Accesses): readonly string[] {
   const searched = findSearchedState(accesses);
   if (searched !== undefined) {
     throw new CannotRecordError(
@@ -40,22 +63,48 @@ export function checkReach(run: Run, observation: Observation): void {
       "the command reads git's history, which cannot be an input. Write what it needs into a file. If a tool only looks up the version, turn that off, as `go build -buildvcs=false` does.",
     );
   }
-  const outside = listOutsidePaths(run, observation, accesses);
-  if (outside.length === 0) return;
-  const names = outside.slice(0, shownNamesMax).map(shortenPath);
-  throw new CannotRecordError(
-    `the command reads outside the project, where no deploy could notice a change: ${names.join(", ")}. Copy the data or the measured program into the project. Put the directory of a tool on PATH, and pass --dependency for a directory of libraries. If these are only settings or caches, put HOME=$(mktemp -d) before the receipts command.`,
-  );
+  return readsGitFiles(accesses.project) ? [cargoWarning] : [];
 }
 
-/** Returns the programs outside the project and the system that the command executed, except the Node of receipts. */
-export function listOutsidePrograms({ accesses }: Observation): readonly string[] {
-  const node = resolveRealPath(process.execPath);
-  const isOutside = (real: string) => real !== node && !systemPath.test(real);
-  return (accesses ? listExecuted(accesses) : [])
-    .filter((file) => existsSync(file) && isOutside(resolveRealPath(file)))
-    .map(shortenPath)
-    .sort();
+function checkOutsidePaths(
+  run: Run,
+  observation: Observation,
+  accesses: Accesses,
+): readonly string[] {
+  const settings = findUserSettings(accesses);
+  const outside = listOutsideAccesses(run, observation, accesses);
+  const read = outside.filter(([file, access]) => wasRead(file, access)).map(([file]) => file);
+  const data = read.filter((file) => !settings.has(file));
+  if (data.length > 0) {
+    throw new CannotRecordError(
+      `the command reads outside the project, where no deploy could notice a change: ${formatPaths(data)}. Copy the data or the measured program into the project. Put the directory of a tool on PATH, and pass --dependency for a directory of libraries.`,
+    );
+  }
+  const isDownload = run.recorded?.network;
+  if (isDownload && read.length > 0) {
+    throw new CannotRecordError(
+      `the command reads your settings or caches, and with --network this execution would be published: ${formatPaths(read)}. Copy what it needs into the project, pass a token with --secret-env, or pass --dependency for a directory that it may read.`,
+    );
+  }
+  // A download has already executed without the settings.
+  const missed = outside.filter(([, { first }]) => first === "absent").map(([file]) => file);
+  const places = (isDownload ? missed : read).flatMap((file) => settings.get(file) ?? []);
+  if (places.length === 0) return [];
+  return [
+    `warning: the kept execution has its own home directory, so it runs without your settings and caches: ${formatPaths(places)}. No deploy notices a change there. If the result depends on such a file, copy it into the project.`,
+  ];
+}
+
+/** Opening a directory reveals nothing until it is listed. Go opens the temporary directory to delete its build. */
+function wasRead(file: string, { first, uses }: Access): boolean {
+  if (first !== "read" && first !== "list") return false;
+  return uses.has("list") || !statSync(file, { throwIfNoEntry: false })?.isDirectory();
+}
+
+function formatPaths(files: readonly string[]): string {
+  const names = [...new Set(files.map(shortenPath))];
+  const shown = names.slice(0, shownNamesMax).join(", ");
+  return names.length > shownNamesMax ? `${shown} and ${names.length - shownNamesMax} more` : shown;
 }
 
 function shortenPath(file: string): string {
@@ -85,14 +134,15 @@ function findSearchedState({ withoutGit }: Accesses): string | undefined {
 /** Many tools only check whether `.git` exists. The trace omits the files of a repository above the project. */
 function readsRepository(accesses: Accesses): boolean {
   if (!looksForGit(accesses) || findGitDirectory() === undefined) return false;
-  return (
-    hasExecuted(accesses, /^git$/) ||
-    [...accesses.project].some(([name, { uses }]) => isWithin(name, ".git") && uses.has("read"))
-  );
+  return hasExecuted(accesses, /^git$/) || readsGitFiles(accesses.withoutGit);
 }
 
-/** Returns the files and directories that the command read, and that belong to no system, tool or library. */
-function listOutsidePaths(run: Run, { copy, runtime }: Observation, accesses: Accesses) {
+function readsGitFiles(paths: Accesses["project"]): boolean {
+  return [...paths].some(([name, { uses }]) => isWithin(name, ".git") && uses.has("read"));
+}
+
+/** Returns the accesses to existing files and directories that belong to no system, tool or library. */
+function listOutsideAccesses(run: Run, { copy, runtime }: Observation, accesses: Accesses) {
   // Only PATH makes a program a tool. Any other may be what the command measures.
   const searched = new Set(splitSearchPath().map((directory) => resolveRealPath(directory)));
   const tools = listExecuted(accesses).filter(
@@ -118,8 +168,6 @@ function listOutsidePaths(run: Run, { copy, runtime }: Observation, accesses: Ac
     .flatMap((file) => [file, resolveRealPath(file)]);
   const installed = [...accesses.machine].filter(([file]) => !systemPath.test(file));
   return [...accesses.hidden, ...installed]
-    .filter(([file, { first }]) => (first === "read" || first === "list") && existsSync(file))
-    .map(([file]) => file)
-    .filter((file) => !runtimeCache.test(file))
-    .filter((file) => !allowed.some((directory) => isWithin(file, directory)));
+    .filter(([file]) => existsSync(file) && !runtimeCache.test(file))
+    .filter(([file]) => !allowed.some((directory) => isWithin(file, directory)));
 }

@@ -21,7 +21,7 @@ import {
   type Variable,
 } from "../runs/inputs/variables.ts";
 import { findProgram } from "../runs/programs/program.ts";
-import { anyVersion, getInstalledVersion } from "../runs/programs/tools.ts";
+import { anyVersion, describeTool } from "../runs/programs/tools.ts";
 
 /** The flags of `receipts add`. Paths are relative to the working directory. */
 export type AddOptions = FileChoices & {
@@ -210,9 +210,8 @@ function parseVariables(options: AddOptions): Variable[] {
 
 function detectTools(program: string, needs: readonly string[]): NonNullable<Run["tools"]> {
   return [...new Set([program, ...needs])].flatMap((name) => {
-    const version = name.includes("/") ? undefined : getInstalledVersion(name);
-    // Pin major and minor only: patch releases should give the same results.
-    if (version !== undefined) return [{ name, version: version.split(".").slice(0, 2).join(".") }];
+    const tool = describeTool(name);
+    if (tool !== undefined) return [tool];
     if (!needs.includes(name)) return [];
     if (!name.includes("/") && findProgram(name) !== undefined)
       return [{ name, version: anyVersion }];

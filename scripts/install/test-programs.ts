@@ -157,6 +157,14 @@ const programs: readonly TestProgram[] = [
     testedFeature: "a Makefile and a compiled program",
   },
   {
+    name: "cargo, Go or a JDK",
+    packages: ["cargo", "golang-go", "default-jdk-headless"],
+    isInstalled: () =>
+      spawnSync("sh", ["-c", "cargo -V && go version && javac -version"]).status === 0,
+    testedFeature: "a recorded benchmark in its language",
+    neededOnlyBy: ["engine/runs/recorded/toolchains.e2e.test.ts"],
+  },
+  {
     name: "hyperfine",
     packages: ["hyperfine"],
     isInstalled: () => spawnSync("hyperfine", ["--version"]).status === 0,

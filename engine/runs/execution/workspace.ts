@@ -244,21 +244,27 @@ function createParents(base: string, name: string): string {
   return path.join(base, name);
 }
 
-function prepareHome({ scratch, inHome, options, settings: { asUser = false } }: Workspace): void {
+function prepareHome(workspace: Workspace): void {
+  const { scratch, inHome, options, settings } = workspace;
+  const { asUser = false } = settings;
   const home = path.join(scratch, "home");
   fs.mkdirSync(home);
   if (!options.isTraced) return;
   fs.writeFileSync(path.join(scratch, scratchNames.matplotlibrc), getMatplotlibSettings(asUser));
-  if (asUser) mirrorHome(home);
+  if (asUser) mirrorHome(home, workspace);
   for (const name of asUser ? [] : keepOutermost(inHome)) {
     fs.symlinkSync(getDependencyPath(name), createParents(home, name.slice(2)));
   }
 }
 
 /** Shows the user's home directory. A file that the command writes directly into it stays in the scratch directory. */
-function mirrorHome(home: string): void {
+function mirrorHome(home: string, { run, settings, tools }: Workspace): void {
+  // The observation of a download is its kept execution. Only a trace can tell the user which settings it missed.
+  const hidesSettings = run.recorded?.network && usesTracer(settings);
   for (const name of fs.existsSync(os.homedir()) ? fs.readdirSync(os.homedir()) : []) {
     const [source, target] = [path.join(os.homedir(), name), path.join(home, name)];
+    if (hidesSettings && name.startsWith(".") && !tools.some((file) => isWithin(file, source)))
+      continue;
     try {
       const stat = fs.statSync(source);
       if (stat.isFile() && stat.size <= inMemoryBytesMax) fs.copyFileSync(source, target);

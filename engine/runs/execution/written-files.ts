@@ -16,8 +16,8 @@ export type WrittenFiles = {
   readonly deleted: readonly string[];
 };
 
-/** The first bytes of ELF and Mach-O files and of static libraries, which differ between compilers. */
-const compiledStarts = ["7f454c46", "cffaedfe", "213c6172"];
+/** The first bytes of ELF, Mach-O and Java class files and of static libraries, which differ between compilers. */
+const compiledStarts = ["7f454c46", "cffaedfe", "cafebabe", "213c6172"];
 
 export function collectWrittenFiles(workspace: Workspace, accesses?: Accesses): WrittenFiles {
   const { run, copy, copies, mounts, options } = workspace;

@@ -19,10 +19,17 @@ export function getInstalledVersion(name: string): string | undefined {
   return versions.get(key);
 }
 
+/** Returns a program on `PATH` as a run's tool; undefined if it reports no version. */
+export function describeTool(name: string): NonNullable<Run["tools"]>[number] | undefined {
+  const version = name.includes("/") ? undefined : getInstalledVersion(name);
+  // Pin major and minor only: patch releases should give the same results.
+  return version === undefined ? undefined : { name, version: version.split(".", 2).join(".") };
+}
+
 function queryVersion(name: string): string | undefined {
   // Runs of Node are started by the one that runs this.
   if (name === "node") return process.versions.node;
-  const result = spawnSync(name, ["--version"], {
+  const result = spawnSync(name, [name === "go" ? "version" : "--version"], {
     encoding: "utf8",
     timeout: secondsMax * 1000,
     stdio: ["ignore", "pipe", "pipe"],

@@ -326,7 +326,7 @@ test("Python's search for modules makes no inputs, and add names what the kept e
 });
 
 test.each([recorded, { ...recorded, network: true }])(
-  "add refuses git's history and files outside the project with %o, and its advice works",
+  "add refuses git's history and files outside the project with %o",
   async (options) => {
     newProject({ "../home/staff.csv": "private\n", "work.txt": "" });
     git("init", "-q");
@@ -335,8 +335,6 @@ test.each([recorded, { ...recorded, network: true }])(
     await expect(added("log", "git log | wc -l", options)).rejects.toThrow("git's history");
     for (const script of [`cat ${inRoot("../home/staff.csv")}`, "cat ~/staff.csv | wc -l"])
       await expect(added("staff", script, options)).rejects.toThrow(/outside the project.*staff/);
-    vi.stubEnv("HOME", fs.mkdtempSync(inRoot("../empty-")));
-    await added("settings", "cat ~/staff.csv | wc -l", options);
   },
 );
 

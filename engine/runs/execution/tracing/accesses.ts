@@ -15,7 +15,7 @@ import { readTrace } from "./strace.ts";
 export type Accesses = {
   /** By name in the project; "." is its top. */
   readonly project: ReadonlyMap<string, Access>;
-  /** The same without the accesses of git, which looks at the whole working tree. */
+  /** The same without the accesses of git, which looks at the whole working tree, and those of cargo to `.git`. */
   readonly withoutGit: ReadonlyMap<string, Access>;
   /** By absolute path: the system, tools and libraries, which an isolated run sees too. */
   readonly machine: ReadonlyMap<string, Access>;

@@ -31,13 +31,13 @@ export type Access = {
 /** The accesses by absolute path. */
 export type Trace = {
   readonly paths: ReadonlyMap<string, Access>;
-  /** Without those of git, which looks at the whole working tree. */
+  /** Without those of git, which looks at the whole working tree, and those of cargo to `.git`. */
   readonly ownPaths: ReadonlyMap<string, Access>;
   readonly usedNetwork: boolean;
 };
 
 /** Threads share one such object, and a new process gets a copy. */
-type WorkingDirectory = { path: string; isGit?: boolean };
+type WorkingDirectory = { path: string; program?: string };
 
 type Call = { readonly name: string; readonly args: string; readonly result: string };
 
@@ -125,8 +125,13 @@ function record(state: State, pid: string, call: Call): void {
   }
   for (const [file, use] of followCall(call, directory)) {
     recordUse(state.paths, file, use, state.position);
-    if (!directory.isGit) recordUse(state.ownPaths, file, use, state.position);
+    if (!isGitAccess(directory, file)) recordUse(state.ownPaths, file, use, state.position);
   }
+}
+
+/** Counts cargo's built-in git too, with which it lists the files of a package that has a `build.rs`. */
+function isGitAccess({ program }: WorkingDirectory, file = ""): boolean {
+  return program === "git" || (program === "cargo" && /\/\.git(?:\/|$)/.test(file));
 }
 
 /** Returns the paths that a call uses, and notes a change of the process's directory or program. */
@@ -135,7 +140,8 @@ function followCall({ name, args, result }: Call, directory: WorkingDirectory): 
   const [first] = files;
   if (name.startsWith("getdents")) return [[descriptor, "list"]];
   if (name.endsWith("chdir") && result === "0") directory.path = first ?? descriptor ?? "/";
-  if (name.startsWith("execve") && result === "0") directory.isGit = /\/git$/.test(first ?? "");
+  if (name.startsWith("execve") && result === "0")
+    directory.program = path.posix.basename(first ?? "");
   // The result names the file behind any symbolic links.
   const opened = /<(\/.*)>/.exec(result)?.[1];
   return classifyCall(name, files, flags).flatMap(([file, use]): PathUse[] => [
