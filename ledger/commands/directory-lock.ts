@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { describeFsError } from "@receipts/disk/fs-error.ts";
 import { type Database, ENGINE_VERSION } from "../store/database.ts";
+import { VERSION_FILE } from "../store/local/layout.ts";
 import { tryLockFile } from "./file-lock.ts";
 import { findLegacyLockHolder } from "./legacy-lock.ts";
 
@@ -35,9 +36,11 @@ export async function openLocked(
 
 /** Throws if another major version of PostgreSQL wrote the directory. */
 function assertEngineVersion(directory: string): void {
-  const file = join(directory, "PG_VERSION");
+  const file = join(directory, VERSION_FILE);
   const version = existsSync(file) ? readFileSync(file, "utf8").trim() : ENGINE_VERSION;
   if (version === ENGINE_VERSION) return;
+  if (!/^\d[\d.]*$/.test(version))
+    throw new CannotRunError(`${file} is damaged: restore the whole directory from a backup`);
   throw new CannotRunError(
     `${directory} was written by PostgreSQL ${version}, but this evenly embeds PostgreSQL ${ENGINE_VERSION}: open it with the version of evenly that wrote it`,
   );

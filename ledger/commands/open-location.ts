@@ -1,9 +1,9 @@
-import { existsSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { statSync } from "node:fs";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { formatConnectionError } from "../report/database-messages.ts";
 import type { Database } from "../store/database.ts";
+import { hasCluster } from "../store/local/layout.ts";
 import { withRetries } from "../store/retry.ts";
 import { openLocked } from "./directory-lock.ts";
 
@@ -44,7 +44,8 @@ export async function openLocation(
 
 /** Opens PGlite, importing it on demand, because a command needs at most one of the two database drivers. */
 async function openPglite(directory?: string): Promise<Database> {
-  return (await import("../store/pglite.ts")).openPglite(directory);
+  if (directory === undefined) return (await import("../store/pglite.ts")).openPglite();
+  return (await import("../store/local/open-directory.ts")).openPgliteDirectory(directory);
 }
 
 async function openDirectory(
@@ -67,7 +68,7 @@ async function openDirectory(
  */
 function describeMissingLedger(directory: string): string | undefined {
   const stats = statSync(directory, { throwIfNoEntry: false });
-  if (stats?.isDirectory() === false || existsSync(join(directory, "PG_VERSION"))) return undefined;
+  if (stats?.isDirectory() === false || hasCluster(directory)) return undefined;
   const reason = stats === undefined ? "does not exist" : "does not contain one";
   return `no ledger found: ${directory} ${reason}. Check the path, or create a ledger with \`evenly migrate --data FOLDER\``;
 }

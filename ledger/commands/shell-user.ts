@@ -1,6 +1,6 @@
-import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { isAbsolute, join } from "node:path";
+import { hasCluster } from "../store/local/layout.ts";
 import type { ShellUser } from "./context.ts";
 
 /** Returns the default directory, local date and terminal prompt of the user who runs this process. */
@@ -8,7 +8,7 @@ export function createShellUser(): ShellUser {
   return {
     getDefaultDirectory: () => {
       const path = getDefaultDirectory(process.platform, process.env, homedir());
-      return { path, hasLedger: existsSync(join(path, "PG_VERSION")) };
+      return { path, hasLedger: hasCluster(path) };
     },
     today: () => formatLocalDate(new Date()),
     ask,

@@ -18,12 +18,12 @@ export type SingleConnection = {
   readonly close: () => Promise<void>;
 };
 
-/** Starts and migrates PGlite. `from` is a data directory or PGlite's preloaded files, as in `openPglite`. */
+/** Starts and migrates PGlite. `from` has PGlite's preloaded files, as in `openPglite`. */
 export async function openSingleConnection({
   from,
   progress = () => undefined,
 }: {
-  readonly from?: string | EngineFiles;
+  readonly from?: EngineFiles;
   readonly progress?: (step: StartStep) => void;
 } = {}): Promise<SingleConnection> {
   const engine = await startMigrated({ from, progress });

@@ -13,7 +13,7 @@ import { getSqlState, SQL_STATE } from "./sql-state.ts";
  * machine's time zone. These parsers are exact: int8 is a BigInt, and so is an integer numeric, such as a sum of int8.
  * Times, dates and JSON stay as the text that the engine returned.
  */
-const parsers = {
+export const parsers = {
   [types.INT8]: BigInt,
   [types.NUMERIC]: parseNumeric,
   [types.DATE]: keepAsText,
@@ -33,20 +33,15 @@ export type EngineFiles = {
   readonly image: Blob;
 };
 
-/**
- * Opens PostgreSQL inside this process. If `source` is a string, it names persistent storage: a directory under Node,
- * or `idb://name` in a browser. Otherwise the data is kept in memory. Transactions share one connection and run one at
- * a time.
- */
-export async function openPglite(source?: string | EngineFiles): Promise<Database> {
-  return createPgliteDatabase(await startPglite(source));
+/** Opens PostgreSQL inside this process, in memory. Transactions share one connection and run one at a time. */
+export async function openPglite(files?: EngineFiles): Promise<Database> {
+  return createPgliteDatabase(await startPglite(files));
 }
 
 /** Starts PGlite without the `Database` wrapper, for callers that issue BEGIN and COMMIT themselves. */
-export async function startPglite(source?: string | EngineFiles): Promise<PGlite> {
-  const storageOptions =
-    typeof source === "object" ? getOptionsFromFiles(source) : await getStorageOptions(source);
-  return PGlite.create({ ...storageOptions, parsers });
+export async function startPglite(files?: EngineFiles): Promise<PGlite> {
+  const options = files === undefined ? await getDefaultOptions() : getOptionsFromFiles(files);
+  return PGlite.create({ ...options, parsers });
 }
 
 export function createPgliteDatabase(engine: PGlite): Database {
@@ -74,17 +69,7 @@ export function createPgliteDatabase(engine: PGlite): Database {
   };
 }
 
-/**
- * A small buffer pool. PGlite zeroes its shared memory at every start, and with the default of 128 MB that takes
- * longer than the queries of a short command. The operating system caches a data directory's files anyway.
- */
-const sharedBuffers = "shared_buffers=16MB";
-
-/** Returns the storage options. Only a database in memory starts from the prebuilt cluster. */
-async function getStorageOptions(dataDir: string | undefined) {
-  if (dataDir !== undefined) {
-    return { dataDir, startParams: [...PGlite.defaultStartParams, "-c", sharedBuffers] };
-  }
+async function getDefaultOptions(): Promise<PGliteOptions> {
   return emptyCluster === undefined ? {} : { loadDataDir: await emptyCluster() };
 }
 

@@ -8,14 +8,14 @@ import { createPgliteDatabase, startPglite } from "./pglite.ts";
 export type StartStep = "starting" | "migrating";
 
 /**
- * Starts and migrates PGlite. `from` is a data directory or PGlite's preloaded files, as in `openPglite`. Throws if
+ * Starts and migrates PGlite. `from` has PGlite's preloaded files, as in `openPglite`. Throws if
  * the database's migration history does not match this version's migrations.
  */
 export async function startMigrated({
   from,
   progress,
 }: {
-  readonly from: string | EngineFiles | undefined;
+  readonly from: EngineFiles | undefined;
   readonly progress: (step: StartStep) => void;
 }): Promise<PGlite> {
   progress("starting");

@@ -95,7 +95,7 @@ const libraryInterfaces: Plugin = {
 
 const clusterName = "empty-cluster.tar";
 
-/** Makes the ledger start each in-memory database from a prebuilt empty cluster. */
+/** Makes the ledger start each new embedded database from a prebuilt empty cluster. */
 const emptyCluster: Plugin = {
   name: "empty-cluster",
   setup: ({ onLoad }) => {

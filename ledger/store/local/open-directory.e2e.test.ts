@@ -1,0 +1,167 @@
+import { execFileSync, spawnSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { runEvenly } from "../../testing/evenly.ts";
+import { openPgliteDirectory } from "./open-directory.ts";
+
+const parent = mkdtempSync(join(tmpdir(), "evenly-local-"));
+afterAll(() => rmSync(parent, { recursive: true, force: true }));
+
+const newDirectory = () => mkdtempSync(join(parent, "ledger-"));
+const run = (line: string, directory: string) => runEvenly(...line.split(" "), "--data", directory);
+const createGroup = "group add Flat Ann Bea --yes";
+
+const original = newDirectory();
+await run(createGroup, original);
+await run("add Tea 9 EUR --paid Ann --yes", original);
+
+function copyLedger(directory = newDirectory()): string {
+  cpSync(original, directory, { recursive: true });
+  return directory;
+}
+
+/** Digests the names and contents of a directory's entries, except the lock file. */
+function digestDirectory(directory: string): string {
+  const hash = createHash("sha256");
+  for (const entry of readdirSync(directory, { recursive: true, withFileTypes: true })) {
+    if (entry.name === "evenly.lock") continue;
+    const path = join(entry.parentPath, entry.name);
+    hash.update(path).update(entry.isFile() ? readFileSync(path) : "");
+  }
+  return hash.digest("hex");
+}
+
+async function expectIntact(directory: string): Promise<void> {
+  expect(await run("balances", directory)).toMatchObject({
+    err: "",
+    out: expect.stringContaining("-4.50"),
+  });
+}
+
+/** Returns Node's arguments for a script that has `fs`, `evenly` and `folder`. */
+function toNodeArguments(folder: string, script: string): readonly string[] {
+  const header = `import fs from "node:fs"; import * as evenly from "./ledger/index.ts"; const folder = process.argv[1];`;
+  const flags = [
+    "--liftoff-only",
+    "--import=./tests/support/with-empty-cluster.ts",
+    "--input-type=module",
+  ];
+  return [...flags, "--eval", header + script, folder];
+}
+
+/** Starts to create a ledger, and kills the process after a number of calls of a file system function. */
+function interruptCreation(name: string, count: number): string {
+  const directory = newDirectory();
+  const script = `
+    const call = fs.${name};
+    let count = 0;
+    fs.${name} = (...args) => {
+      call(...args);
+      if (String(args[0]).startsWith(folder) && ++count === ${count}) process.kill(process.pid, "SIGKILL");
+    };
+    (await import("node:module")).syncBuiltinESMExports();
+    await evenly.migrate({ folder });`;
+  expect(spawnSync(process.execPath, toNodeArguments(directory, script)).signal).toBe("SIGKILL");
+  return directory;
+}
+
+test.each(readdirSync(original))(
+  "a ledger without %s opens whole, or is refused and left unchanged",
+  async (name) => {
+    const directory = copyLedger();
+    rmSync(join(directory, name), { recursive: true });
+    const before = digestDirectory(directory);
+    if ((await run("migrate", directory)).status === 0) return expectIntact(directory);
+    for (const line of ["migrate", createGroup, "relay", "rebuild-balances", "balances"]) {
+      expect(await run(line, directory)).toMatchObject({
+        status: 2,
+        err: expect.stringContaining(`lacks ${name}. Restore`),
+      });
+    }
+    expect(digestDirectory(directory)).toBe(before);
+  },
+);
+
+test("a ledger is not created over a file that has the name of one of its entries", async () => {
+  const names = readdirSync(original).filter((name) => name !== "evenly.lock");
+  expect(names).toContain("PG_VERSION");
+  for (const name of names) {
+    const directory = newDirectory();
+    writeFileSync(join(directory, name), "mine");
+    const before = digestDirectory(directory);
+    expect((await run("migrate", directory)).status, name).toBe(2);
+    expect(digestDirectory(directory), name).toBe(before);
+  }
+});
+
+test("a ledger is created beside unrelated files", async () => {
+  const directory = newDirectory();
+  mkdirSync(join(directory, "lost+found"));
+  writeFileSync(join(directory, "notes.txt"), "mine");
+  expect((await run(createGroup, directory)).status).toBe(0);
+  expect(readFileSync(join(directory, "notes.txt"), "utf8")).toBe("mine");
+});
+
+test("a copy without empty directories opens, and accepts writes", async () => {
+  const directory = copyLedger();
+  execFileSync("find", [directory, "-type", "d", "-empty", "-delete"]);
+  expect((await run("group add Flat Cy --yes", directory)).status).toBe(0);
+  await expectIntact(directory);
+});
+
+test.each([
+  ["writeFileSync", 100],
+  ["renameSync", 1],
+  ["renameSync", 20],
+])(
+  "a creation that was killed in %s number %i is finished by the next one",
+  async (name, count) => {
+    const directory = interruptCreation(name, count);
+    expect((await run("balances", directory)).err).toContain("no ledger found");
+    expect(await run(createGroup, directory)).toMatchObject({ status: 0, err: "" });
+    expect(readdirSync(directory)).toEqual(readdirSync(original));
+  },
+);
+
+test("a backup that is restored over an unfinished creation is kept", async () => {
+  const directory = copyLedger(interruptCreation("renameSync", 1));
+  expect((await run("migrate", directory)).status).toBe(0);
+  await expectIntact(directory);
+});
+
+test("a commit flushes the log before it returns, and closing flushes the tables", () => {
+  const trace = join(parent, "trace");
+  const script = `
+    const ledger = evenly.orThrow(await evenly.open({ folder }));
+    fs.mkdirSync(folder + "/boundary-1");
+    const tea = { title: "Tea", amount: "9 EUR", paid: "Ann" };
+    evenly.orThrow(await evenly.add(ledger, tea, { at: "2026-10-03T09:00:00.000Z", seed: "tea" }));
+    fs.mkdirSync(folder + "/boundary-2");
+    await ledger.close();`;
+  const node = [process.execPath, ...toNodeArguments(copyLedger(), script)];
+  execFileSync("strace", ["-y", "-o", trace, "-e", "trace=fsync,/^mkdir", ...node]);
+  const [, duringCall, duringClose] = readFileSync(trace, "utf8").split("boundary-");
+  expect(duringCall).toMatch(/fsync\(.*\/pg_wal\//);
+  expect(duringClose).toMatch(/fsync\(.*\/base\/.*fsync\(.*\/pg_control/s);
+});
+
+test("one transaction can lock 10,000 groups and write 100 MB of log", async () => {
+  const database = await openPgliteDirectory(copyLedger());
+  const written = database.transaction("owner", (session) =>
+    session.script(`
+      select lock_group(gen_random_uuid()) from generate_series(1, 10000);
+      select pg_logical_emit_message(true, 'filler', repeat('x', 1000000)) from generate_series(1, 100)`),
+  );
+  await expect(written.finally(database.close)).resolves.toBeUndefined();
+});
