@@ -159,3 +159,10 @@ test.for(legacyLocks)(
     expect(existsSync(lock)).toBe(false);
   },
 );
+
+test("another program's file with the name of an evenly 0.1.0 lock file is kept", async () => {
+  const directory = newDirectory();
+  writeFileSync(`${directory}.lock`, "# yarn lockfile v1\n");
+  await (await open(directory)).close();
+  expect(existsSync(`${directory}.lock`)).toBe(true);
+});

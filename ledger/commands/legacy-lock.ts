@@ -6,10 +6,13 @@ import { readFileSync, rmSync, statSync } from "node:fs";
  * A stale lock file is deleted.
  */
 export function findLegacyLockHolder(path: string): number | undefined {
-  const modifiedAt = statSync(path, { throwIfNoEntry: false })?.mtimeMs;
-  if (modifiedAt === undefined) return undefined;
+  const stats = statSync(path, { throwIfNoEntry: false });
+  if (!stats?.isFile()) return undefined;
   const owner = Number(readFileSync(path, "utf8"));
-  if (owner !== process.pid && isRunning(owner) && !startedAfter(owner, modifiedAt)) return owner;
+  // The file belongs to another program, as `yarn.lock` does beside a ledger named `yarn`.
+  if (!Number.isInteger(owner)) return undefined;
+  if (owner !== process.pid && isRunning(owner) && !startedAfter(owner, stats.mtimeMs))
+    return owner;
   rmSync(path, { force: true });
   return undefined;
 }
