@@ -124,6 +124,11 @@ async function readRows(session: Session, { group, journals: journalIds }: Snaps
   const groupParameters = group === undefined ? [] : [group];
   const where = group === undefined ? "" : "where group_id = $1::uuid";
   const journalParameters = journalIds === undefined ? groupParameters : [journalIds];
+  // Postings have no index on the group, so they are found through its journals.
+  const postingsWhere =
+    group === undefined
+      ? ""
+      : `where journal_id = any(array(select journal_id from journals ${where}))`;
   const buildWhere = (column: string, fallback: string) =>
     journalIds === undefined ? fallback : `where ${column} = any($1::uuid[])`;
   return {
@@ -134,7 +139,7 @@ async function readRows(session: Session, { group, journals: journalIds }: Snaps
       journalParameters,
     ),
     postings: await session.query(
-      buildPostingsQuery(buildWhere("journal_id", where)),
+      buildPostingsQuery(buildWhere("journal_id", postingsWhere)),
       journalParameters,
     ),
     balances: await session.query(buildBalanceRowsQuery(where), groupParameters),

@@ -10,8 +10,8 @@ import {
 } from "../store/row.ts";
 
 /**
- * Counts the undelivered outbox rows, which are those after the ledger's checkpoint, using the index. Before the relay
- * has first run, that is every row.
+ * Counts the undelivered outbox rows. They lie after the ledger's checkpoint, among the rows that were delivered by
+ * their own transaction, as in `add`.
  */
 const outboxQuery = `
   with checkpoint as (
@@ -26,7 +26,8 @@ const outboxQuery = `
     (extract(epoch from clock_timestamp() - min(o.written_at)) * 1000)::bigint as oldest_ms
   from checkpoint as c
   left join outbox as o
-    on (o.epoch, o.inserted_xid, o.event_id) > (c.epoch, c.inserted_xid, c.event_id)`;
+    on (o.epoch, o.inserted_xid, o.event_id) > (c.epoch, c.inserted_xid, c.event_id)
+    and not exists (select from deliveries as d where d.event_id = o.event_id)`;
 
 const relayStateQuery = `
   select
