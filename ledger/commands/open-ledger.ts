@@ -91,7 +91,7 @@ function assertNoInMemoryFlags({ events, tamper = [] }: LedgerOptions): void {
  * Throws unless the database holds a ledger that is readable or is about to be migrated. Returns whether all
  * migrations have been applied to it.
  */
-async function assertLedgerExists(
+export async function assertLedgerExists(
   database: Database,
   mode: Exclude<OpenMode, "create">,
 ): Promise<boolean> {

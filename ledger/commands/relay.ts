@@ -2,11 +2,14 @@ import { CannotRunError } from "@receipts/command-line/context.ts";
 import type { RelayReport } from "@receipts/formats/ledger/relay.ts";
 import { encodeRelay } from "@receipts/formats/ledger/relay.ts";
 import { checkTransactionIds, rebaseOutbox } from "../delivery/outbox.ts";
-import { relayRound } from "../delivery/relay.ts";
+import { type RelayRoundCounts, relayRound } from "../delivery/relay.ts";
+import { formatServerError, isServerUnavailable } from "../report/database-messages.ts";
 import { formatForeignIdsProblem, formatRelayReport } from "../report/relay-text.ts";
+import { createAutocommitSession } from "../store/autocommit.ts";
 import type { Database } from "../store/database.ts";
+import { getOnlyRow, getText } from "../store/row.ts";
 import type { LedgerCommandContext } from "./context.ts";
-import { withLedgerMode } from "./open-ledger.ts";
+import { assertLedgerExists, withLedgerMode } from "./open-ledger.ts";
 import type { LocationFlags } from "./open-location.ts";
 import type { OutputOptions } from "./output.ts";
 import { emitReport, requireLocation } from "./output.ts";
@@ -23,12 +26,9 @@ export async function relayCommand(
   options: RelayOptions,
 ): Promise<number> {
   const location = requireLocation(context, options);
-  const report = await withLedgerMode("create", context, location, async (database) => {
-    const transactionIdCheck = await checkTransactionIds(database);
-    if (!transactionIdCheck.ok)
-      throw new CannotRunError(formatForeignIdsProblem(transactionIdCheck.error));
-    return relayAll(context, database, options);
-  });
+  const report = await withLedgerMode("create", context, location, (database) =>
+    relayAll(context, database, options),
+  );
   emitReport(context, { text: formatRelayReport(report), json: encodeRelay(report) }, options);
   return report.parked === 0 ? 0 : 1;
 }
@@ -40,20 +40,67 @@ async function relayAll(
 ): Promise<RelayReport> {
   // `known` counts the events that had already been delivered.
   let totals = { read: 0, applied: 0, known: 0, waiting: 0, parked: 0 };
+  const runRound = createRoundRunner(context, database, { follow, batchSize });
   for (;;) {
-    const round = await relayRound(database, { idsAndClock: context.idsAndClock, size: batchSize });
-    totals = {
-      read: totals.read + round.read,
-      applied: totals.applied + round.applied,
-      known: totals.known + round.known,
-      waiting: round.waiting,
-      parked: totals.parked + round.parked,
-    };
-    context.progress(`delivered ${totals.read} events`);
-    if (round.read === batchSize) continue;
+    const round = await runRound();
+    if (round !== undefined) {
+      totals = {
+        read: totals.read + round.read,
+        applied: totals.applied + round.applied,
+        known: totals.known + round.known,
+        waiting: round.waiting,
+        parked: totals.parked + round.parked,
+      };
+      context.progress(`delivered ${totals.read} events`);
+      if (round.read === batchSize) continue;
+    }
     if (!follow || !(await context.pause(pollIntervalMs)))
       return { schema: "evenly.relay/1", ...totals };
   }
+}
+
+/**
+ * Returns a function that runs one round. It checks the ledger first, and again whenever the server has restarted,
+ * because it may have been restored from a dump. With `follow`, it returns undefined while the server is unavailable.
+ */
+function createRoundRunner(
+  context: LedgerCommandContext,
+  database: Database,
+  { follow, batchSize }: { readonly follow: boolean; readonly batchSize: number },
+): () => Promise<RelayRoundCounts | undefined> {
+  let checkedInstance: string | undefined;
+  let outage: string | undefined;
+  return async () => {
+    try {
+      const instance = await identifyInstance(database);
+      if (instance !== checkedInstance || outage !== undefined) await assertCanRelay(database);
+      if (outage !== undefined) context.error("the server is available again\n");
+      checkedInstance = instance;
+      outage = undefined;
+      return await relayRound(database, { idsAndClock: context.idsAndClock, size: batchSize });
+    } catch (error) {
+      if (!follow || !isServerUnavailable(error)) throw error;
+      const reason = formatServerError(error);
+      context.progress("");
+      if (reason !== outage) context.error(`waiting for the server: ${reason}\n`);
+      outage = reason;
+      return undefined;
+    }
+  };
+}
+
+/** Identifies the server's start and the database. A restart between two rounds raises no error, but changes this. */
+async function identifyInstance(database: Database): Promise<string> {
+  const rows = await createAutocommitSession(database).query(`
+    select concat(pg_postmaster_start_time(), ' ', oid) as instance
+    from pg_database where datname = current_database()`);
+  return getText(getOnlyRow(rows), "instance");
+}
+
+async function assertCanRelay(database: Database): Promise<void> {
+  await assertLedgerExists(database, "read");
+  const check = await checkTransactionIds(database);
+  if (!check.ok) throw new CannotRunError(formatForeignIdsProblem(check.error));
 }
 
 /**

@@ -1,7 +1,7 @@
 import type { FindLedgerProblem } from "../store/find-ledger.ts";
 import { OLDEST_READABLE_MIGRATION } from "../store/find-ledger.ts";
 import type { MigrationProblem } from "../store/migrate.ts";
-import { getSqlState } from "../store/sql-state.ts";
+import { ConnectionError, getSqlState } from "../store/sql-state.ts";
 
 /** Explains why a database cannot be read as a ledger, and what to do about it. */
 export function formatFindLedgerProblem(problem: FindLedgerProblem): string {
@@ -54,10 +54,21 @@ export function formatConnectionError(error: unknown): string {
 
 /** Explains a known server error, with advice. Returns undefined for any other error, which is a bug in evenly. */
 export function formatServerError(error: unknown): string | undefined {
+  if (error instanceof ConnectionError) return formatConnectionError(error.cause);
   const errorText = `${getErrorCode(error)} ${getErrorMessage(error)}`;
   const advice = queryAdvice.find(([state]) => state.test(errorText))?.[1];
   return advice === undefined ? undefined : `database error: ${getErrorMessage(error)}. ${advice}`;
 }
+
+/** Returns whether a connection was lost or could not be opened, so that a later attempt may succeed. */
+export function isServerUnavailable(error: unknown): boolean {
+  if (error instanceof ConnectionError) return true;
+  return lostConnectionPattern.test(`${getErrorCode(error)} ${getErrorMessage(error)}`);
+}
+
+/** Matches an error's code and message. The driver's own errors have no code. */
+const lostConnectionPattern =
+  /^(08|57P|ECONNRESET|EPIPE)|^\S* (Connection terminated|Client has encountered a connection error)/;
 
 type AdviceTable = readonly (readonly [pattern: RegExp, advice: string])[];
 
@@ -85,10 +96,7 @@ const connectionAdvice: AdviceTable = [
 
 /** Advice by SQLSTATE, or by its class prefix. */
 const queryAdvice: AdviceTable = [
-  [
-    /^(08|57P|ECONNRESET|EPIPE)|^\S* Connection terminated/,
-    "Try again when the server is available",
-  ],
+  [lostConnectionPattern, "Try again when the server is available"],
   [/^25006/, "The server is read-only: connect to the primary"],
   [/^(42501|22023 role)/, "Ask the ledger's owner to grant this privilege"],
   [

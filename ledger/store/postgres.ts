@@ -7,7 +7,7 @@ import type { Database, Session, SqlParameter, TransactionMode } from "./databas
 import { TRANSACTION_START } from "./database.ts";
 import { keepAsText, parseNumeric, toExactRow } from "./exact-row.ts";
 import { withinTransaction } from "./savepoints.ts";
-import { getSqlState, SQL_STATE } from "./sql-state.ts";
+import { ConnectionError, getSqlState, SQL_STATE } from "./sql-state.ts";
 
 /**
  * The driver's own parsers return int8 and numeric as text, and a date as midnight in the machine's time zone. These
@@ -54,7 +54,7 @@ async function openPool(Client: ClientClass): Promise<Database> {
   pool.on("error", () => undefined);
   const direct = await withClient(pool, isDirectConnection).catch(async (error: unknown) => {
     await pool.end();
-    throw error;
+    throw error instanceof ConnectionError ? error.cause : error;
   });
   return createPoolDatabase(pool, { isDirect: direct, resolveRole: createAppRoleLookup() });
 }
@@ -184,7 +184,10 @@ const schemaGenerations = new WeakMap<pg.Pool | pg.PoolClient, number>();
 /** Returns a connection, discarding any whose prepared statements predate a known schema change. */
 async function connect(pool: pg.Pool): Promise<pg.PoolClient> {
   for (;;) {
-    const client = await pool.connect();
+    const client = await pool.connect().catch((cause: unknown) => {
+      // Using a closed ledger is the caller's mistake, which no retry fixes.
+      throw pool.ending ? cause : new ConnectionError(`cannot connect: ${cause}`, { cause });
+    });
     const poolGeneration = schemaGenerations.get(pool) ?? 0;
     const clientGeneration = schemaGenerations.get(client) ?? poolGeneration;
     schemaGenerations.set(client, clientGeneration);

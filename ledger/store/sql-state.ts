@@ -21,6 +21,9 @@ export const SQL_STATE = {
   noSuchStatement: "26000",
 } as const;
 
+/** No connection to the server could be opened. The driver's error is the `cause`. */
+export class ConnectionError extends Error {}
+
 /** Returns a database error's SQLSTATE, or undefined for any other error. */
 export function getSqlState(error: unknown): string | undefined {
   if (!(error instanceof Error) || !("code" in error)) return undefined;
