@@ -64,7 +64,7 @@ export type * from "./types.ts";
 /**
  * Returns a result's value, or throws an `Error` with its problem's message.
  *
- *     const ledger = orThrow(await open({ folder: "trip", exactNames: true }));
+ *     const ledger = orThrow(await open({ folder: "trip", exactNames: true, decimalMark: "." }));
  */
 export function orThrow<Value>(result: Result<Value>): Value {
   if (result.ok) return result.value;
@@ -173,7 +173,7 @@ export function balances(
     readonly asOf?: string;
   } = {},
 ): Promise<Result<readonly Balance[]>> {
-  return withLedgerDatabase(ledger, async (database, nameRule) => {
+  return withLedgerDatabase(ledger, async (database, { nameRule }) => {
     const groupId =
       checkArgument("balances", options, { group: optionalText, asOf: date }) ??
       (await resolveGroupId(database, options.group, nameRule));
@@ -209,7 +209,7 @@ export function settleUp(
     readonly group?: string;
   } = {},
 ): Promise<Result<readonly Payment[]>> {
-  return withLedgerDatabase(ledger, async (database, nameRule) => {
+  return withLedgerDatabase(ledger, async (database, { nameRule }) => {
     const groupId =
       checkArgument("settleUp", filter, { group: optionalText }) ??
       (await resolveGroupId(database, filter.group, nameRule));

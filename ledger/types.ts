@@ -40,6 +40,11 @@ export type LedgerOptions = {
    * applications. Otherwise a unique prefix also matches, unless it ends inside a number or the name contains `@`, `-` or `_`.
    */
   readonly exactNames?: boolean | undefined;
+  /**
+   * The decimal mark of amounts that can be read in two ways. Set it in applications: with `"."`, `9.995 USD` is
+   * rejected as too precise. Without it, that amount is read as 9,995.00 USD, with a warning.
+   */
+  readonly decimalMark?: "." | "," | undefined;
 };
 
 /** A client of the `pg` driver, either standalone or checked out of a pool. */
@@ -345,7 +350,7 @@ export type EntrySelector = {
 
 /** The members of a new group, or the members to add to an existing one. */
 export type AddPeopleInput = {
-  /** The name of a new or existing group. */
+  /** The name of a new group, or the name or id of an existing one. */
   readonly group: string;
   /** The names of the members to add. */
   readonly members: readonly string[];

@@ -176,7 +176,7 @@ export function log(
 ): Promise<Result<readonly Log[]>> {
   return withLedgerDatabase(
     ledger,
-    async (database, nameRule) =>
+    async (database, { nameRule }) =>
       checkArgument("log", filter, { group: optionalText }) ?? readLog(database, filter, nameRule),
   );
 }
@@ -192,7 +192,7 @@ export function why(
 ): Promise<Result<readonly BalanceExplanation[]>> {
   return withLedgerDatabase(
     ledger,
-    async (database, nameRule) =>
+    async (database, { nameRule }) =>
       checkArgument("why", query, { group: optionalText, member: text }) ??
       explainBalance(database, query, nameRule),
   );
@@ -213,9 +213,9 @@ function write<Name extends keyof WriteInputs>(
 ): Promise<Result<WriteResult>> {
   return withLedgerDatabase(
     ledger,
-    async (database, nameRule) =>
+    async (database, rules) =>
       checkInput(call.name, call.input) ??
       checkArgument(call.name, options, writeOptions) ??
-      operation(database, call.input, { ...options, call, nameRule, localDay: undefined }),
+      operation(database, call.input, { ...options, ...rules, call, localDay: undefined }),
   );
 }

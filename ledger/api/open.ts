@@ -16,6 +16,7 @@ import {
 import type { Database } from "../store/database.ts";
 import { findLedger } from "../store/find-ledger.ts";
 import { migrate as migrateDatabase } from "../store/migrate.ts";
+import { getQueue } from "../store/queue.ts";
 import { getSqlState, SQL_STATE } from "../store/sql-state.ts";
 import type { Client, Ledger, LedgerLocation, LedgerOptions, Result } from "../types.ts";
 import { checkArgument, checkLocation, ledgerOptions } from "./options.ts";
@@ -23,7 +24,7 @@ import { checkArgument, checkLocation, ledgerOptions } from "./options.ts";
 /**
  * Opens an existing ledger without migrating it, or creates a new one in memory.
  *
- *     const opened = await open({ server: "postgres://shop@db.example/ledger", exactNames: true });
+ *     const opened = await open({ server: "postgres://shop@db.example/ledger", exactNames: true, decimalMark: "." });
  *     if (!opened.ok) throw new Error(opened.problem.message);
  *     const ledger = opened.value;
  */
@@ -48,10 +49,11 @@ export async function open(location: LedgerLocation & LedgerOptions): Promise<Re
 
 /**
  * Joins the open transaction on your connection: writes to this ledger commit or roll back with it. You keep
- * ownership of the connection. Throws if an option is invalid.
+ * ownership of the connection. Calls run one after another: await them before you send a query of your own, because a
+ * failed call rolls back everything since its start. Throws if an option is invalid.
  *
  *     await client.query("begin");
- *     const ledger = await join(client, { exactNames: true });
+ *     const ledger = await join(client, { exactNames: true, decimalMark: "." });
  *     orThrow(await add(ledger, { title: "Toner", amount: "30 EUR", paid: "Asha" }, now()));
  *     await client.query("commit");
  */
@@ -60,7 +62,7 @@ export async function join(client: Client, options: LedgerOptions = {}): Promise
   if (invalid?.ok === false) throw new Error(invalid.error.message, { cause: invalid.error });
   const { joinTransaction } = await import("../store/postgres.ts");
   const ledger: Ledger = { close: async () => undefined };
-  registerDatabase(ledger, joinTransaction(client), options);
+  registerDatabase(ledger, joinTransaction(client), options, getQueue(client));
   return ledger;
 }
 

@@ -146,4 +146,5 @@ export const deliverOptions: OptionTable<TimestampAndSeed> = {
 
 export const ledgerOptions: OptionTable<LedgerOptions> = {
   exactNames: optional((value) => typeof value === "boolean" || "true or false"),
+  decimalMark: optional((value) => value === "." || value === "," || '"." or ","'),
 };

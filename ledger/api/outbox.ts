@@ -1,7 +1,7 @@
 import { success } from "@receipts/formats/result.ts";
 import { checkTransactionIds, relayBatch } from "../delivery/outbox.ts";
 import { isEventRow } from "../delivery/relay.ts";
-import { apiFailure, withLedgerDatabase } from "../operations/result.ts";
+import { apiFailure, withReentrantDatabase } from "../operations/result.ts";
 import { formatForeignIdsProblem } from "../report/relay-text.ts";
 import type { Ledger, OutboxEvent, Result } from "../types.ts";
 import { checkArgument, text } from "./options.ts";
@@ -24,7 +24,7 @@ export function consume(
   },
   handle: (events: readonly OutboxEvent[]) => Promise<void>,
 ): Promise<Result<number>> {
-  return withLedgerDatabase(ledger, async (database) => {
+  return withReentrantDatabase(ledger, async (database) => {
     const invalid = checkArgument("consume", options, { consumer: text, size: checkSize });
     if (invalid !== undefined) return invalid;
     if (typeof handle !== "function")

@@ -4,16 +4,16 @@ import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import { declareGroups, type GroupProblem } from "../delivery/apply.ts";
 import { getEventMembers } from "../delivery/event.ts";
 import { getCurrencyExponent } from "../money/currency.ts";
-import { type GroupMember, readGroupMembers } from "../operations/groups.ts";
+import { type GroupMember, listGroupsOrReserveName } from "../operations/groups.ts";
 import { readGroupHistory } from "../operations/history.ts";
+import { lockGroup } from "../operations/lock-group.ts";
 import { writeAddition, writeMembership } from "../operations/membership.ts";
 import { writeNote } from "../operations/notes.ts";
 import type { CallOptions } from "../operations/preview.ts";
-import { lockGroupForWrite, recordEvents, type WriteContext } from "../operations/record-entry.ts";
+import { createWriteContext, recordEvents, type WriteContext } from "../operations/record-entry.ts";
 import { createSeededIdSource } from "../operations/seeded-ids.ts";
 import { readBalances } from "../reads/balances.ts";
 import type { Database, Session } from "../store/database.ts";
-import { getText } from "../store/row.ts";
 import { withinTransaction } from "../store/savepoints.ts";
 import { tryTransaction } from "../store/try-transaction.ts";
 import { absAmount, type NetAmount } from "./entry-content.ts";
@@ -86,15 +86,10 @@ export function importIntoGroup(
   options: GroupImportOptions,
 ): Promise<Result<ImportResult, GroupImportProblem>> {
   return tryTransaction(database, "append", async (session) => {
-    const resolved = await resolveGroup(session, file, options.group);
-    if (!resolved.ok) return resolved;
-    const { id, name } = resolved.value;
-    const locked = await lockGroupForWrite(session, { id, name, members: [] }, options);
-    const context = {
-      ...locked,
-      group: { id, name, members: await readGroupMembers(session, id) },
-    };
-    await extendIdleTimeout(session, id, file.entries.length);
+    const group = await lockGroup(session, () => resolveGroup(session, file, options.group));
+    if (!group.ok) return group;
+    const context = createWriteContext(session, group.value, options);
+    await extendIdleTimeout(session, group.value.id, file.entries.length);
     return importLocked(context, file, options);
   });
 }
@@ -226,15 +221,7 @@ async function resolveGroup(
   { people, entries }: ParsedExport,
   nameOrId: string,
 ): Promise<Result<Person, GroupImportProblem>> {
-  const rows = await session.query(
-    `select group_id::text as id, name from groups
-     where group_id::text = $1 or lower(name) = lower($1) order by group_id`,
-    [nameOrId],
-  );
-  const caseInsensitiveMatches = rows.map((row) => ({
-    id: getText(row, "id"),
-    name: getText(row, "name"),
-  }));
+  const caseInsensitiveMatches = await listGroupsOrReserveName(session, nameOrId);
   const exactMatches = caseInsensitiveMatches.filter(
     ({ id, name }) => id === nameOrId || name === nameOrId,
   );

@@ -25,12 +25,12 @@ export function addExpense(
     if (!total.ok) return total;
     const day = parseDateInput(date, context);
     if (!day.ok) return day;
-    const paidBy = parsePayers(paid, total.value, context.findMember);
+    const paidBy = parsePayers(paid, total.value, context);
     if (!paidBy.ok) return paidBy;
     const split =
       splitInput === undefined
         ? await splitAmongMembers(context, day.value)
-        : parseSplit(splitInput, total.value, context.findMember);
+        : parseSplit(splitInput, total.value, context);
     if (!split.ok) return split;
     const parsedTitle = parseTitle(title);
     if (!parsedTitle.ok) return parsedTitle;

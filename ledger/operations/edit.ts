@@ -89,7 +89,7 @@ function getEditedPayers(
   total: ParsedAmount,
   { changes: { paid }, context }: EditContext,
 ): OperationResult<ExpenseEvent["paidBy"]> {
-  if (paid !== undefined) return parsePayers(paid, total, context.findMember);
+  if (paid !== undefined) return parsePayers(paid, total, context);
   if (isSameAmount(previousTotal, total)) return success(paidBy);
   const [payer, ...others] = paidBy;
   if (payer !== undefined && others.length === 0) {
@@ -110,7 +110,7 @@ function getEditedSplit(
   total: ParsedAmount,
   { changes: { for: splitInput }, context }: EditContext,
 ): OperationResult<ExpenseEvent["split"]> {
-  if (splitInput !== undefined) return parseSplit(splitInput, total, context.findMember);
+  if (splitInput !== undefined) return parseSplit(splitInput, total, context);
   const keepsCurrencyAndSign =
     previousTotal.currency === total.currency && previousTotal.minor < 0n === total.minor < 0n;
   const isFixed = split.mode === "exact" || (split.mode === "adjustments" && !keepsCurrencyAndSign);

@@ -29,7 +29,7 @@ export function getActiveMembers(
   );
 }
 
-/** Finds a group by its name or id, or the only group if neither is given, and reads its members. */
+/** Finds a group by its name or id, or the only group if neither is given, and reads its members. A write uses `lockGroup`. */
 export async function findGroup(
   session: Session,
   groupInput: string | undefined,
@@ -89,16 +89,21 @@ function getOnlyGroup(candidates: readonly NamedEntity[]): OperationResult<Named
   );
 }
 
+const selectGroups = "select group_id::text as id, name from groups";
+
+async function queryGroupById(session: Session, text: string): Promise<readonly NamedEntity[]> {
+  if (!idSchema.safeParse(text).success) return [];
+  const rows = await session.query(`${selectGroups} where group_id = $1::uuid`, [text]);
+  return rows.map(toNamedEntity);
+}
+
 async function queryGroupsByNameOrId(
   session: Session,
   groupInput: string,
 ): Promise<readonly NamedEntity[]> {
-  const select = "select group_id::text as id, name from groups";
-  if (idSchema.safeParse(groupInput).success) {
-    const byId = await session.query(`${select} where group_id = $1::uuid`, [groupInput]);
-    if (byId.length > 0) return byId.map(toNamedEntity);
-  }
-  const rows = await session.query(`${select} where name in ($1, $2) order by group_id`, [
+  const byId = await queryGroupById(session, groupInput);
+  if (byId.length > 0) return byId;
+  const rows = await session.query(`${selectGroups} where name in ($1, $2) order by group_id`, [
     groupInput,
     groupInput.normalize(),
   ]);
@@ -106,9 +111,7 @@ async function queryGroupsByNameOrId(
 }
 
 async function queryAllGroups(session: Session): Promise<readonly NamedEntity[]> {
-  const rows = await session.query(
-    `select group_id::text as id, name from groups order by name collate "C", group_id`,
-  );
+  const rows = await session.query(`${selectGroups} order by name collate "C", group_id`);
   return rows.map(toNamedEntity);
 }
 
@@ -150,20 +153,47 @@ function toNamedEntity(row: Parameters<typeof getText>[0]): NamedEntity {
   return { id: getText(row, "id"), name: getText(row, "name") };
 }
 
-/** Finds the group with this name, ignoring case. */
-export async function findGroupIgnoringCase(
+/** Seeds the hash of a name's advisory lock. It differs from the seed of `lock_group`. */
+const nameLockSeed = "111554866244730";
+
+/**
+ * Returns the group with this id, or else the groups with this name, ignoring case. If there is none, no other
+ * operation can take the name until this transaction ends.
+ */
+export async function listGroupsOrReserveName(
+  session: Session,
+  nameOrId: string,
+): Promise<readonly NamedEntity[]> {
+  const byId = await queryGroupById(session, nameOrId);
+  if (byId.length > 0) return byId;
+  const byName = await queryGroupsIgnoringCase(session, nameOrId);
+  if (byName.length > 0) return byName;
+  await session.query(
+    `select pg_advisory_xact_lock(hashtextextended(lower($1), ${nameLockSeed}))`,
+    [nameOrId],
+  );
+  return queryGroupsIgnoringCase(session, nameOrId);
+}
+
+/** Calls `listGroupsOrReserveName`, and fails if several groups have the name. */
+export async function findGroupOrReserveName(
+  session: Session,
+  nameOrId: string,
+): Promise<OperationResult<NamedEntity | undefined>> {
+  const [first, ...others] = await listGroupsOrReserveName(session, nameOrId);
+  if (others.length === 0) return success(first);
+  return apiFailure("ambiguous", `several groups are called ${nameOrId}: rename one`);
+}
+
+async function queryGroupsIgnoringCase(
   session: Session,
   name: string,
-): Promise<OperationResult<GroupWithMembers | undefined>> {
+): Promise<readonly NamedEntity[]> {
   const rows = await session.query(
-    `select group_id::text as id, name from groups where lower(name) = lower($1) order by group_id`,
+    `${selectGroups} where lower(name) = lower($1) order by group_id`,
     [name],
   );
-  const [first, ...others] = rows.map(toNamedEntity);
-  if (first === undefined) return success(undefined);
-  if (others.length > 0)
-    return apiFailure("ambiguous", `several groups are called ${name}: rename one`);
-  return success({ ...first, members: await readGroupMembers(session, first.id) });
+  return rows.map(toNamedEntity);
 }
 
 /** Reads every group with its members. */

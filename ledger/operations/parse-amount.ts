@@ -1,5 +1,6 @@
 import { isMinor, type Minor } from "@receipts/formats/ledger/minor.ts";
 import { success } from "@receipts/formats/result.ts";
+import type { DecimalMark } from "@receipts/formats/tables/normalize-number.ts";
 import { getAmbiguousReadings, parseScaledNumber } from "@receipts/formats/tables/scaled-number.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import { formatAmount, parseAmount } from "../money/amount.ts";
@@ -18,6 +19,8 @@ export type AmountContext = {
   readonly currencies: readonly string[];
   /** The currency to choose whenever the text allows it, such as the currency of the entry that is being edited. */
   readonly preferred?: string | undefined;
+  /** Decides a number such as `9.995`, whose separator may also group thousands. */
+  readonly decimalMark?: DecimalMark | undefined;
   /** Receives a warning if the amount was accepted but may not be what the user meant. */
   readonly warn?: ((warning: string) => void) | undefined;
 };
@@ -117,13 +120,14 @@ function resolveCurrency(
 function parseMinorUnits(
   number: string,
   currency: string,
-  { warn }: AmountContext,
+  { warn, decimalMark }: AmountContext,
 ): OperationResult<Minor> | undefined {
   const exponent = getCurrencyExponent(currency) ?? 0n;
   const canonicalParse = parseAmount(stripGroupingCommas(number, exponent), currency);
-  const parsed = canonicalParse.ok
-    ? canonicalParse
-    : parseScaledNumber(number, { scale: Number(exponent) });
+  const parsed =
+    canonicalParse.ok && decimalMark === undefined
+      ? canonicalParse
+      : parseScaledNumber(number, { scale: Number(exponent), point: decimalMark });
   const reject = (problem: MoneyProblem): OperationResult<never> =>
     apiFailure("amount", formatMoneyProblem(problem));
   if (!parsed.ok) {
@@ -141,7 +145,7 @@ function parseMinorUnits(
   const mayBeDecimal = canonicalParse.ok
     ? /^-?0+,\d{3}$/.test(number)
     : getAmbiguousReadings(number) !== undefined;
-  if (mayBeDecimal && exponent > 0n) {
+  if (mayBeDecimal && exponent > 0n && decimalMark === undefined) {
     warn?.(
       `${number} is read as ${formatAmount(units, currency)} ${currency}, not as a decimal number`,
     );

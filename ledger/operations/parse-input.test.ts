@@ -101,8 +101,10 @@ test("every amount that release 0.2.0 accepted parses to the same value, whichev
 describe("parsing a list of members", () => {
   const candidates = ["Ann", "Bea", "Room 101", "山田、太郎"].map((name) => ({ id: name, name }));
   const parseTestSplit = (text: string, currency: string) =>
-    parseSplit(text, { currency, minor: 3000n }, (name) =>
-      findName(name, { candidates, scope: "Flat" }),
+    parseSplit(
+      text,
+      { currency, minor: 3000n },
+      { findMember: (name) => findName(name, { candidates, scope: "Flat" }) },
     );
   const fixed = (member: string, minor: bigint) => ({ member, minor });
 

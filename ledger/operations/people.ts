@@ -15,19 +15,20 @@ import type {
   WriteResult,
 } from "../types.ts";
 import { findName, isSameName, joinWithAnd, type NamedEntity } from "./find-name.ts";
-import { findGroup, findGroupIgnoringCase, type GroupWithMembers } from "./groups.ts";
+import { findGroupOrReserveName, type GroupWithMembers, identifyGroup } from "./groups.ts";
+import { lockGroup } from "./lock-group.ts";
 import { writeAddition, writeMembership } from "./membership.ts";
 import { commaPattern } from "./name-list.ts";
 import { getLocalDay, parseDateInput } from "./parse-date.ts";
 import { type CallOptions, runWrite, type WriteSummary } from "./preview.ts";
-import { lockGroupForWrite } from "./record-entry.ts";
+import { createWriteContext } from "./record-entry.ts";
 import { renameMember, setGroupName } from "./rename.ts";
 import type { OperationResult } from "./result.ts";
 import { apiFailure } from "./result.ts";
 import { createSeededIdSource } from "./seeded-ids.ts";
 
 /**
- * Creates a group with the given members. If a group with that name exists, adds the people to it and keeps its
+ * Creates a group with the given members. If a group with that name or id exists, adds the people to it and keeps its
  * existing members.
  */
 export function addPeople(
@@ -39,13 +40,13 @@ export function addPeople(
     const name = parseName(group);
     if (!name.ok) return name;
     const newId = createSeededIdSource(writeOptions.seed);
-    const existing = await findGroupIgnoringCase(session, name.value);
-    if (!existing.ok) return existing;
-    const targetGroup = existing.value ?? {
-      id: await newId("group"),
-      name: name.value,
-      members: [],
-    };
+    const locked = await lockGroup(session, async () => {
+      const existing = await findGroupOrReserveName(session, name.value);
+      if (!existing.ok) return existing;
+      return success(existing.value ?? { id: await newId("group"), name: name.value });
+    });
+    if (!locked.ok) return locked;
+    const { isNew, ...targetGroup } = locked.value;
     const memberNames = parseMemberNames(members);
     if (!memberNames.ok) return memberNames;
     const clash =
@@ -65,8 +66,6 @@ export function addPeople(
       return apiFailure("nobody", "no members specified: a group needs at least one");
     }
     const { at, localDay: date = getLocalDay(at) } = writeOptions;
-    const isNew = existing.value === undefined;
-    await session.query("select lock_group($1::uuid)", [targetGroup.id]);
     await storeNewMembers(session, { ...targetGroup, members: added }, { isNew, at, date });
     const returning = targetGroup.members.filter(
       (each) => each.left !== undefined && pending.some(({ name }) => isSameName(name, each.name)),
@@ -82,14 +81,14 @@ export function addPeople(
 
 /** Rejects a name that differs only in case from the group's or a member's, because it may be another identifier. */
 function checkExactNames(
-  { name, members }: GroupWithMembers,
+  { id, name, members }: GroupWithMembers,
   groupName: string,
   memberNames: readonly string[],
 ): OperationResult<never> | undefined {
   const isNearMatch = (text: string) =>
     members.some((each) => isSameName(each.name, text)) &&
     members.every((each) => each.name.normalize() !== text);
-  const text = name === groupName ? memberNames.find(isNearMatch) : groupName;
+  const text = [id, name].includes(groupName) ? memberNames.find(isNearMatch) : groupName;
   if (text === undefined) return undefined;
   return apiFailure(
     "name_taken",
@@ -158,10 +157,9 @@ export function leave(
   writeOptions: WriteOptions,
 ): Promise<OperationResult<WriteResult>> {
   return runWrite(database, "append", writeOptions, async (session, matching) => {
-    const group = await findGroup(session, groupInput, matching);
+    const group = await lockGroup(session, () => identifyGroup(session, groupInput, matching));
     if (!group.ok) return group;
     const { id, name, members: candidates } = group.value;
-    await session.query("select lock_group($1::uuid)", [id]);
     const match = findName(member, { candidates, scope: name, ...matching });
     if (!match.ok) return match;
     const { value: person } = match;
@@ -228,9 +226,9 @@ export function rename(
   return runWrite(database, "owner", writeOptions, async (session, matching) => {
     const name = parseName(to);
     if (!name.ok) return name;
-    const group = await findGroup(session, groupInput, matching);
+    const group = await lockGroup(session, () => identifyGroup(session, groupInput, matching));
     if (!group.ok) return group;
-    const context = await lockGroupForWrite(session, group.value, {
+    const context = createWriteContext(session, group.value, {
       writeOptions,
       matching,
     });

@@ -2,6 +2,7 @@ import type { Split } from "@receipts/formats/ledger/events.ts";
 import type { MemberAmount } from "@receipts/formats/ledger/ledger-values.ts";
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { success } from "@receipts/formats/result.ts";
+import type { DecimalMark } from "@receipts/formats/tables/normalize-number.ts";
 import { getAmbiguousReadings } from "@receipts/formats/tables/scaled-number.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import { apportion } from "../money/apportion.ts";
@@ -32,6 +33,11 @@ type PortionValue =
 /** Finds a member by the name that the user typed. */
 export type MemberFinder = (name: string) => OperationResult<NamedEntity>;
 
+type PortionContext = {
+  readonly findMember: MemberFinder;
+  readonly decimalMark?: DecimalMark | undefined;
+};
+
 /** Marks a split whose leftover minor units rotate among the members. */
 const rotatingRemainder = { remainder: "in_turns" } as const;
 
@@ -39,9 +45,9 @@ const rotatingRemainder = { remainder: "in_turns" } as const;
 export function parseSplit(
   text: string | readonly string[],
   total: Money,
-  findMember: MemberFinder,
+  context: PortionContext,
 ): OperationResult<Split> {
-  const parsed = parsePortions(text, total.currency, findMember);
+  const parsed = parsePortions(text, total.currency, context);
   if (!parsed.ok) return parsed;
   const portions = parsed.value;
   const kinds = new Set(portions.map(({ part }) => part?.kind));
@@ -60,9 +66,9 @@ export function createEqualSplit(members: readonly NamedEntity[]): Split {
 export function parsePayers(
   text: string | readonly string[],
   { currency, minor }: Money,
-  findMember: MemberFinder,
+  context: PortionContext,
 ): OperationResult<MemberAmount[]> {
-  const parsed = parsePortions(text, currency, findMember);
+  const parsed = parsePortions(text, currency, context);
   if (!parsed.ok) return parsed;
   const payers = parsed.value.map(({ member, part }) => ({
     payer: member,
@@ -173,11 +179,11 @@ function splitByAmount(portions: readonly Portion[]): Split {
 function parsePortions(
   text: string | readonly string[],
   currency: string,
-  findMember: MemberFinder,
+  context: PortionContext,
 ): OperationResult<readonly Portion[]> {
   const portions: Portion[] = [];
-  for (const item of splitIntoItems(typeof text === "string" ? [text] : text, findMember)) {
-    const parsed = parsePortion(item, currency, findMember);
+  for (const item of splitIntoItems(typeof text === "string" ? [text] : text, context.findMember)) {
+    const parsed = parsePortion(item, currency, context);
     if (!parsed.ok) return parsed;
     const { member } = parsed.value;
     if (portions.some((other) => other.member.id === member.id)) {
@@ -208,7 +214,7 @@ function isName(text: string, findMember: MemberFinder): boolean {
 function parsePortion(
   item: string,
   currency: string,
-  findMember: MemberFinder,
+  { findMember, decimalMark }: PortionContext,
 ): OperationResult<Portion> {
   const [, name = item, value] = isName(item, findMember)
     ? []
@@ -217,16 +223,21 @@ function parsePortion(
   if (!match.ok) return match;
   const member = match.value;
   if (value === undefined) return success({ member, part: undefined });
-  const part = parsePortionValue(value.trim(), currency);
+  const part = parsePortionValue(value.trim(), currency, decimalMark);
   return part.ok ? success({ member, part: part.value }) : part;
 }
 
-function parsePortionValue(input: string, currency: string): OperationResult<PortionValue> {
+function parsePortionValue(
+  input: string,
+  currency: string,
+  decimalMark: DecimalMark | undefined,
+): OperationResult<PortionValue> {
   const text = input.replaceAll(/[！-～]/g, (wide) => wide.normalize("NFKC"));
   const [, number, whole, fraction = ""] =
     /^((\d{0,9})(?:[.,](\d{1,6}))?)\s*[x×]$/i.exec(text) ?? [];
   if (number) {
-    if (getAmbiguousReadings(number) !== undefined)
+    const hasDeclaredMark = decimalMark !== undefined && number.includes(decimalMark);
+    if (!hasDeclaredMark && getAmbiguousReadings(number) !== undefined)
       return apiFailure(
         "part",
         `${quoteInput(text)} is ambiguous: write ${whole}.${fraction}0x or ${whole}${fraction}x`,
@@ -240,7 +251,10 @@ function parsePortionValue(input: string, currency: string): OperationResult<Por
   const [, percent] = /^(\d{1,3}(?:[.,]\d{1,6})?)\s*%$/.exec(text) ?? [];
   if (percent !== undefined)
     return success({ kind: "percent", percent: percent.replace(",", ".") });
-  const amount = parseAmountOrZero(text.replace(/^\+/, ""), { currencies: [currency] });
+  const amount = parseAmountOrZero(text.replace(/^\+/, ""), {
+    currencies: [currency],
+    decimalMark,
+  });
   if (amount?.ok === false) return amount;
   if (amount?.value.currency === currency) {
     return success({

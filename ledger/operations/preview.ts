@@ -1,4 +1,5 @@
 import { failure, success } from "@receipts/formats/result.ts";
+import type { DecimalMark } from "@receipts/formats/tables/normalize-number.ts";
 import type { Database, Session, TransactionMode } from "../store/database.ts";
 import { getSqlState, SQL_STATE } from "../store/sql-state.ts";
 import { tryTransaction } from "../store/try-transaction.ts";
@@ -31,6 +32,7 @@ export type CallOptions = WriteOptions & {
   /** Set by the library. A command is never retried, because it has a random seed. */
   readonly call?: Call;
   readonly nameRule?: NameRule;
+  readonly decimalMark?: DecimalMark | undefined;
   /** The user's local date. Set by commands, whose `at` is in UTC. */
   readonly localDay?: string | undefined;
 };

@@ -17,7 +17,8 @@ import type { WriteOptions, WriteResult } from "../types.ts";
 import type { NameMatching } from "./find-name.ts";
 import { findName } from "./find-name.ts";
 import type { GroupWithMembers } from "./groups.ts";
-import { findGroup, readGroupCurrencies } from "./groups.ts";
+import { identifyGroup, readGroupCurrencies } from "./groups.ts";
+import { type LockedGroup, lockGroup } from "./lock-group.ts";
 import { buildGroupLog, formatLogEntry } from "./log-entries.ts";
 import type { AmountContext } from "./parse-amount.ts";
 import { getLocalDay } from "./parse-date.ts";
@@ -59,13 +60,13 @@ type EventBuilder = (context: EntryContext) => Promise<OperationResult<readonly 
 export function recordEntry(
   database: Database,
   group: string | undefined,
-  writeOptions: WriteOptions & { readonly force?: boolean },
+  writeOptions: CallOptions & { readonly force?: boolean },
   buildEvents: EventBuilder,
 ): Promise<OperationResult<WriteResult>> {
   return runWrite(database, "append", writeOptions, async (session, matching) => {
-    const groupResult = await findGroup(session, group, matching);
+    const groupResult = await lockGroup(session, () => identifyGroup(session, group, matching));
     if (!groupResult.ok) return groupResult;
-    const context = await lockGroupForWrite(session, groupResult.value, {
+    const context = createWriteContext(session, groupResult.value, {
       writeOptions,
       matching,
     });
@@ -74,6 +75,7 @@ export function recordEntry(
     const events = await buildEvents({
       ...context,
       currencies,
+      decimalMark: writeOptions.decimalMark,
       warn: (it) => parseWarnings.push(it),
     });
     if (!events.ok) return events;
@@ -95,19 +97,15 @@ export function recordEntry(
   });
 }
 
-/**
- * Locks the group and returns the context for writing to it. Call it before any write, and before reading the data
- * that the new events depend on (see the SQL function `lock_group`).
- */
-export async function lockGroupForWrite(
+/** Returns the context for writing to a group. */
+export function createWriteContext(
   session: Session,
-  group: GroupWithMembers,
+  group: LockedGroup,
   {
     writeOptions,
     matching,
   }: { readonly writeOptions: WriteOptions; readonly matching?: NameMatching | undefined },
-): Promise<WriteContext> {
-  await session.query("select lock_group($1::uuid)", [group.id]);
+): WriteContext {
   const now = new Date(writeOptions.at).toISOString();
   const newId = createSeededIdSource(writeOptions.seed);
   const candidates = group.members.filter(({ isRemoved }) => !isRemoved);

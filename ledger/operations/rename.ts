@@ -3,7 +3,7 @@ import type { Session } from "../store/database.ts";
 import { getText } from "../store/row.ts";
 import { reusedSeedFailure } from "./call-records.ts";
 import { isSameName, type NamedEntity } from "./find-name.ts";
-import { findGroupIgnoringCase } from "./groups.ts";
+import { findGroupOrReserveName } from "./groups.ts";
 import { writeNote } from "./notes.ts";
 import type { WriteContext } from "./record-entry.ts";
 import type { OperationResult } from "./result.ts";
@@ -20,7 +20,7 @@ export async function setGroupName(
   const header = await createEventHeader("rename");
   const earlier = await findEarlierRename(session, header.id, to);
   if (earlier !== undefined) return earlier;
-  const sameName = await findGroupIgnoringCase(session, to);
+  const sameName = await findGroupOrReserveName(session, to);
   if (!sameName.ok) return sameName;
   if (sameName.value !== undefined && sameName.value.id !== group.id)
     return nameTakenFailure(to, "this ledger");

@@ -1,6 +1,7 @@
 import { failure, type Result } from "@receipts/formats/result.ts";
 import { formatServerError } from "../report/database-messages.ts";
 import type { Database } from "../store/database.ts";
+import { type Queue, queueTransactions } from "../store/queue.ts";
 import type {
   Ledger,
   LedgerLocation,
@@ -12,30 +13,55 @@ import type {
 /** The result of an internal operation. `toPublicResult` converts it to the type that the public API returns. */
 export type OperationResult<Value> = Result<Value, Problem>;
 
-type LibraryNameRule = "library" | "exact";
+/** The rules by which a ledger reads names and amounts. */
+type InputRules = Pick<LedgerOptions, "decimalMark"> & { readonly nameRule: "library" | "exact" };
 
-/** The database behind each open ledger, hidden from the library's callers. */
-const databases = new WeakMap<Ledger, { database: Database; nameRule: LibraryNameRule }>();
+type OpenLedger = {
+  readonly database: Database;
+  readonly rules: InputRules;
+  readonly queue: Queue;
+};
 
-/** Associates a ledger with its database. */
+/** The state of each open ledger, hidden from the library's callers. */
+const openLedgers = new WeakMap<Ledger, OpenLedger>();
+
+/** Associates a ledger with its database. Without a queue, its calls run concurrently. */
 export function registerDatabase(
   ledger: Ledger,
   database: Database,
-  options?: LedgerOptions,
+  { exactNames, decimalMark }: LedgerOptions = {},
+  queue: Queue = (task) => task(),
 ): void {
-  databases.set(ledger, { database, nameRule: options?.exactNames ? "exact" : "library" });
+  const nameRule = exactNames ? "exact" : "library";
+  openLedgers.set(ledger, { database, rules: { nameRule, decimalMark }, queue });
 }
 
-/** Runs `work` on the database of an open ledger. */
+/** Runs `work` on the database of an open ledger. On a joined ledger, it first waits for the earlier calls. */
 export function withLedgerDatabase<Value>(
   ledger: Ledger,
-  work: (database: Database, nameRule: LibraryNameRule) => Promise<OperationResult<Value>>,
+  work: (database: Database, rules: InputRules) => Promise<OperationResult<Value>>,
 ): Promise<PublicResult<Value>> {
-  const opened = databases.get(ledger);
-  if (opened === undefined) throw new TypeError("expected a ledger returned by `open` or `join`");
-  return catchServerErrors(undefined, () => work(opened.database, opened.nameRule)).then(
+  const { database, rules, queue } = getOpenLedger(ledger);
+  return queue(() => catchServerErrors(undefined, () => work(database, rules))).then(
     toPublicResult,
   );
+}
+
+/** Runs work that calls the application back. Only its transactions are queued, so the callback may use the ledger. */
+export function withReentrantDatabase<Value>(
+  ledger: Ledger,
+  work: (database: Database) => Promise<OperationResult<Value>>,
+): Promise<PublicResult<Value>> {
+  const { database, queue } = getOpenLedger(ledger);
+  return catchServerErrors(undefined, () => work(queueTransactions(database, queue))).then(
+    toPublicResult,
+  );
+}
+
+function getOpenLedger(ledger: Ledger): OpenLedger {
+  const opened = openLedgers.get(ledger);
+  if (opened === undefined) throw new TypeError("expected a ledger returned by `open` or `join`");
+  return opened;
 }
 
 /** Converts a result to the shape of the public API, in which the `error` field is named `problem`. */

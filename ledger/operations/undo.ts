@@ -4,16 +4,17 @@ import { getSubjectId } from "../delivery/event.ts";
 import type { Database, TransactionMode } from "../store/database.ts";
 import type { EntrySelector, WriteOptions, WriteResult } from "../types.ts";
 import { findLoggedEntry, type LoggedEntry, unreadableEntryFailure } from "./find-entry.ts";
-import { findGroup } from "./groups.ts";
+import { identifyGroup } from "./groups.ts";
 import {
   type EntryStep,
   type GroupHistory,
   type HistoryStep,
   readGroupHistory,
 } from "./history.ts";
+import { lockGroup } from "./lock-group.ts";
 import { writeNote } from "./notes.ts";
 import { runWrite, type WriteSummary } from "./preview.ts";
-import { lockGroupForWrite, recordEvents, type WriteContext } from "./record-entry.ts";
+import { createWriteContext, recordEvents, type WriteContext } from "./record-entry.ts";
 import type { OperationResult } from "./result.ts";
 import { apiFailure } from "./result.ts";
 import { getCurrentEvent, reviseThread } from "./revise.ts";
@@ -31,9 +32,11 @@ export async function undoCommandOrEntry(
 ): Promise<OperationResult<WriteResult>> {
   const tryUndo = (mode: TransactionMode) =>
     runWrite(database, mode, writeOptions, async (session, matching) => {
-      const group = await findGroup(session, selector.group, matching);
+      const group = await lockGroup(session, () =>
+        identifyGroup(session, selector.group, matching),
+      );
       if (!group.ok) return group;
-      const context = await lockGroupForWrite(session, group.value, {
+      const context = createWriteContext(session, group.value, {
         writeOptions,
         matching,
       });

@@ -1,0 +1,214 @@
+import { randomUUID } from "node:crypto";
+import pg from "pg";
+import { afterAll, afterEach, describe, expect, onTestFinished, test } from "vitest";
+import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
+import * as evenly from "../index.ts";
+import { runEvenly, runEvenlyWith } from "../testing/evenly.ts";
+import { eventsFile, expense, id } from "../testing/event-fixtures.ts";
+
+const { add, addPeople, balances, join, orThrow } = evenly;
+
+const [installation] = await listInstallations();
+if (installation === undefined) throw new Error("These tests need PostgreSQL.");
+const server = await startServer(installation);
+afterEach(server.restart);
+afterAll(server.stop);
+
+const now = () => ({ at: "2026-10-03T09:00:00.000Z", seed: randomUUID() });
+const tea = { group: "Flat", title: "Tea", amount: "10 EUR", paid: "Ann" };
+const batch = {
+  groups: eventsFile().groups,
+  events: [expense({ event: id("e1"), expense: id("1"), minor: 900n })],
+};
+const getCode = (result: evenly.Result<unknown>) => (result.ok ? "ok" : result.problem.code);
+
+async function connect(url: string): Promise<pg.Client> {
+  const client = new pg.Client(url).on("error", () => undefined);
+  await client.connect();
+  onTestFinished(() => client.end());
+  return client;
+}
+
+/** Creates a ledger with the group Flat in a new database. */
+async function setUp() {
+  const name = randomUUID();
+  await (await connect(server.url())).query(`create database "${name}"`);
+  const url = server.url("postgres", name);
+  orThrow(await evenly.migrate({ server: url }));
+  const ledger = orThrow(await evenly.open({ server: url, exactNames: true }));
+  onTestFinished(ledger.close);
+  orThrow(await addPeople(ledger, { group: "Flat", members: ["Ann", "Bea"] }, now()));
+  return { url, ledger, client: await connect(url) };
+}
+
+async function waitForBlockedCall(client: pg.Client): Promise<void> {
+  const countBlocked = async () =>
+    (await client.query("select from pg_locks where not granted")).rowCount;
+  await expect.poll(countBlocked).toBe(1);
+}
+
+describe("a joined ledger", () => {
+  test("runs simultaneous calls in order, and keeps the application's row", async () => {
+    const { client, ledger } = await setUp();
+    await client.query("create table orders (title text)");
+    await client.query("begin; insert into orders values ('Tea')");
+    const [one, other] = [await join(client), await join(client)];
+    const results = await Promise.all([
+      add(one, tea, now()),
+      add(other, { ...tea, paid: "Nobody" }, now()),
+      add(one, tea, { ...now(), preview: true }),
+      add(other, tea, now()),
+      balances(one),
+    ]);
+    await client.query("commit");
+    expect(results.map(getCode)).toEqual(["ok", "unknown_name", "ok", "ok", "ok"]);
+    expect(orThrow(results[4])).toContainEqual(expect.objectContaining({ minor: 1000n }));
+    expect(await balances(ledger)).toEqual(results[4]);
+    expect((await client.query("select from orders")).rowCount).toBe(1);
+  });
+
+  test("can be called from a consumer's callback", async () => {
+    const { client, ledger } = await setUp();
+    orThrow(await add(ledger, tea, now()));
+    await client.query("begin");
+    const joined = await join(client);
+    const consumed = await evenly.consume(joined, { consumer: "mail" }, async () => {
+      orThrow(await add(joined, tea, now()));
+    });
+    expect(orThrow(consumed)).toBe(1);
+  });
+});
+
+test("an import waits for the creation of its group, and does not create another", async () => {
+  const { client, url } = await setUp();
+  await client.query("begin");
+  orThrow(await addPeople(await join(client), { group: "Trip", members: ["Cy", "Dev"] }, now()));
+  const text =
+    "Date,Description,Amount,Payer\n2026-11-01,Tea,8 EUR,Cy\n2026-11-02,Soap,2 EUR,Dev\n";
+  const imported = runEvenlyWith({ files: [{ name: "a.csv", text }] }, [
+    "import",
+    "a.csv",
+    "--group",
+    "Trip",
+    "--database",
+    url,
+  ]);
+  await waitForBlockedCall(client);
+  await client.query("commit");
+  expect((await imported).status).toBe(0);
+  expect((await client.query("select from members")).rowCount).toBe(4);
+});
+
+test.each(["halt", "kill"] as const)(
+  "calls return a database problem after a server's %s, and work once it is back",
+  async (stop) => {
+    const { client, ledger } = await setUp();
+    await client.query("begin");
+    const joined = await join(client);
+    orThrow(await add(joined, tea, now()));
+    const key = now();
+    const interrupted = add(ledger, tea, key);
+    await waitForBlockedCall(client);
+    await server[stop]();
+    expect(getCode(await interrupted)).toBe("database");
+    for (const each of [ledger, joined]) {
+      const results = await Promise.all([
+        add(each, tea, key),
+        balances(each),
+        evenly.record(each, batch),
+        evenly.deliver(each, key),
+        evenly.verify(each),
+        evenly.rebuild(each),
+        evenly.consume(each, { consumer: "mail" }, async () => undefined),
+      ]);
+      expect(new Set(results.map(getCode))).toEqual(new Set(["database"]));
+    }
+    await server.restart();
+    orThrow(await add(ledger, tea, key));
+    expect(orThrow(await evenly.verify(ledger))).toMatchObject({ findings: [], journals: 1 });
+  },
+);
+
+describe("relay --follow", () => {
+  const idle = async () => undefined;
+
+  /** Runs the relay with one step in each of its pauses, and stops it after the last. */
+  function follow(url: string, steps: (() => Promise<unknown>)[]) {
+    const pause = async () => {
+      const step = steps.shift();
+      await step?.();
+      return step !== undefined;
+    };
+    return runEvenlyWith({ pause }, ["relay", "--follow", "--format", "json", "--database", url]);
+  }
+
+  test("waits for a restarting server, and then delivers", async () => {
+    const { url, ledger } = await setUp();
+    const record = async () => orThrow(await evenly.record(ledger, batch));
+    const { status, out, err } = await follow(url, [
+      server.halt,
+      idle,
+      idle,
+      server.restart,
+      record,
+    ]);
+    expect(status).toBe(0);
+    expect(err).toMatch(/^(waiting for the server: .*\n){1,2}the server is available again\n$/);
+    expect(JSON.parse(out)).toMatchObject({ applied: 1 });
+  });
+
+  test.each([
+    [
+      "foreign transaction ids",
+      "update relay_checkpoints set inserted_xid = '999999999'",
+      "relay rebase",
+    ],
+    [
+      "a newer schema",
+      "insert into schema_migrations (name, digest) select '9999_later.sql', digest from schema_migrations limit 1",
+      "upgrade evenly",
+    ],
+  ])("stops if the server comes back between two rounds with %s", async (_, sql, advice) => {
+    const { url, client } = await setUp();
+    const replaceServer = () => client.query(sql).then(server.halt).then(server.restart);
+    expect(await follow(url, [replaceServer, idle])).toMatchObject({
+      status: 2,
+      err: expect.stringContaining(advice),
+    });
+  });
+});
+
+test("addPeople accepts a group's id, and takes any other UUID as a name", async () => {
+  const { ledger, client } = await setUp();
+  const [flat] = (await client.query("select group_id from groups")).rows;
+  for (const [group, name] of [
+    [flat.group_id, "Flat"],
+    [id("f"), id("f")],
+  ]) {
+    expect(orThrow(await addPeople(ledger, { group, members: ["Cy"] }, now())).group).toBe(name);
+  }
+});
+
+test("status does not count the events that their own transaction delivered", async () => {
+  const { ledger, url } = await setUp();
+  orThrow(await add(ledger, tea, now()));
+  orThrow(await evenly.record(ledger, batch));
+  const { out } = await runEvenly("status", "--format", "json", "--database", url);
+  expect(JSON.parse(out)).toMatchObject({ undelivered: 1 });
+});
+
+test("log reads only its group's postings", async () => {
+  const { ledger, client } = await setUp();
+  orThrow(await add(ledger, tea, now()));
+  const events = Array.from({ length: 1000 }, (_, index) =>
+    expense({ event: id(`e${index}`), expense: id(`d${index}`), minor: 900n }),
+  );
+  orThrow(await evenly.record(ledger, { ...batch, events }));
+  expect(orThrow(await evenly.deliver(ledger, now())).applied).toBe(1000);
+  await client.query("begin; analyze");
+  orThrow(await evenly.log(await join(client), { group: "Flat" }));
+  const { rows } = await client.query(
+    "select seq_tup_read + idx_tup_fetch as count from pg_stat_xact_user_tables where relname = 'postings'",
+  );
+  expect(rows).toEqual([{ count: "3" }]);
+});
