@@ -29,7 +29,7 @@ test("a withheld file that is renamed, copied or joined by another is not publis
   newRepository({ "data/a.csv": "PRIVATE-A\n", "keys/b.txt": "PRIVATE-B\n" }, untraced);
   await added("demo/a", "echo 1", { withhold: ["data/a.csv", "keys/b.txt"] });
   await assumeEveryFile("demo/a");
-  await editRuns(({ outputRule: _, ...run }) => run);
+  await editRuns(({ outputRule: _, ...run }) => ({ ...run, ignoredOutputs: "withhold" }));
   await acceptWith();
   runInProject(`cp data/a.csv a.bak; echo PRIVATE-C > data/c.csv; echo public > new.py
   mv keys/b.txt moved.txt; echo edited >> moved.txt`);
