@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import pg from "pg";
 import { afterAll, expect, test } from "vitest";
 import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
@@ -11,8 +11,8 @@ import { openPostgres } from "../store/postgres.ts";
 
 // Runs the crontab line from the manual the way cron would.
 
-const [cronLine = ""] =
-  /^15 3 \* \* \* .*$/m.exec(readFileSync("docs/evenly/server.md", "utf8")) ?? [];
+const [, cronPath = "/usr/bin:/bin", cronLine = ""] =
+  /^(?:PATH=(.*)\n)?(15 3 \* \* \* .*)$/m.exec(readFileSync("docs/evenly/server.md", "utf8")) ?? [];
 
 const [installation] = await listInstallations();
 if (installation === undefined) throw new Error("this machine has no PostgreSQL");
@@ -43,7 +43,9 @@ function runCronJob() {
       cwd: directory,
       encoding: "utf8",
       env: {
-        PATH: `${directory}:/usr/bin:/bin`,
+        PATH: cronPath
+          .replace("/srv/books/node_modules/.bin", directory)
+          .replace("/usr/local/bin", dirname(process.execPath)),
         PGHOST: server.directory,
         PGUSER: "postgres",
         NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"],
@@ -61,7 +63,7 @@ function runCronJob() {
 test("the documented nightly cron job mails verification problems and errors, and is silent for an intact ledger", async () => {
   // cron treats % as the end of the command.
   expect(cronLine).not.toContain("%");
-  writeExecutable("evenly", `exec "${process.execPath}" "${resolve("ledger/evenly.mjs")}" "$@"`);
+  symlinkSync(resolve("ledger/evenly.mjs"), join(directory, "evenly"));
   writeExecutable("mail", '{ echo "$@"; cat; } > "$(dirname "$0")/sent"');
 
   await runSql("postgres", "create database ledger");
