@@ -7,12 +7,13 @@ import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { AcceptSettings } from "../../accept/acceptable.ts";
 import { formatTestResult } from "../../attest/statements.ts";
+import { runReceipts } from "../../command-line.testing.ts";
 import { accept } from "../../commands/accept.ts";
 import { audit } from "../../commands/audit.ts";
 import { publish } from "../../commands/publish.ts";
 import { status } from "../../commands/status.ts";
 import { git } from "../../git/git.ts";
-import { inRoot, manifestPath } from "../../project.ts";
+import { inRoot, manifestPath, root } from "../../project.ts";
 import { collectAcceptedChanges } from "../../workflow/accepted-changes.ts";
 import { formatResults } from "../../workflow/text.ts";
 import {
@@ -302,7 +303,7 @@ test.each([
   ["a tree", "find photos -type f | wc -l", "photos/new/4.jpg"],
   ["the top directory", "ls | grep -c txt", "d.txt"],
 ])(
-  "a recorded run that only lists %s sees its files, and fails on a new one",
+  "a recorded run that only lists %s sees its files, and warns about a new one",
   async (_, script, name) => {
     const names = ["photos/1.jpg", "photos/.2.jpg", "photos/old/3.jpg", "a.txt", "b.txt", "c.txt"];
     newProject(Object.fromEntries(names.map((each) => [each, each])));
@@ -311,7 +312,10 @@ test.each([
     expect(read("accepted/count/stdout.txt")).toMatch(/^3\n/);
     expect(await rerunReport()).toMatch(/^recorded count/);
     write(name, "new");
-    expect(await rerunReport()).toMatch(/^bad count/);
+    expect(await runReceipts(root, ["rerun"])).toMatchObject({
+      status: 0,
+      output: expect.stringMatching(/warning: count lists .* is new/),
+    });
   },
 );
 
