@@ -26,7 +26,7 @@ import { type ImportPlan, planImport } from "./plan-import.ts";
 import type { ParsedExport } from "./read-splitwise.ts";
 import { createMatchingRowCounter } from "./renamed-columns.ts";
 import { getFirstDay, hasTotals, type ImportPlanOptions, type RowChange } from "./resolve-rows.ts";
-import { splitSheet } from "./split-sheet.ts";
+import { type MatchedFile, type SplitOptions, splitSheet } from "./split-sheet.ts";
 import { findNameProblem } from "./splitwise.ts";
 import { readStoredEntries, type StoredEntry } from "./stored-entries.ts";
 
@@ -127,34 +127,18 @@ async function importLocked(
       group: existingGroup.name,
       ambiguities: people.error,
     });
-  const split = await splitSheet(context, parsed, {
+  const planned = await splitAndPlan(context, parsed, {
+    ...options,
     people: people.value,
     history,
     stored: storedEntries,
-    aliases: options.aliases,
+    newRows: new Set(),
   });
-  if (!split.ok) return failure({ code: "file", problem: split.error });
-  const { file } = split.value;
-  const group = { id: existingGroup.id, name: existingGroup.name, members: split.value.people };
-  const columns = { group: group.id, members: group.members };
-  const rows = toFileRows(file.entries, columns);
-  if (!rows.ok) return failure({ code: "file", problem: { code: "rows", rows: rows.error } });
-  const added = group.members.filter(
-    ({ id }) => findMember(existingGroup.members, id) === undefined,
-  );
-  const members = [
-    ...existingGroup.members,
-    ...added.map((each) => ({ ...each, isRemoved: false })),
-  ];
-  const plan = await planImport(file, rows.value, {
-    ...options,
-    context,
-    columns,
-    history,
-    stored: storedEntries,
-  });
-  if (!plan.ok) return failure({ code: "undecided", changes: plan.error, members });
-  const { events, rowByEventId, repeatedDays } = plan.value;
+  if (!planned.ok) return planned;
+  const { split, members, plan } = planned.value;
+  const { file } = split;
+  const group = { id: existingGroup.id, name: existingGroup.name, members: split.people };
+  const { events, rowByEventId, repeatedDays } = plan;
   const declared = await declareGroups(withinTransaction(session), [group]);
   if (!declared.ok) return declared;
   const joining = findJoiningMembers(existingGroup.members, { file, group, events });
@@ -176,16 +160,52 @@ async function importLocked(
     await writeNote(session, { type: "file.imported", ...note });
   }
   return success({
-    ...plan.value,
+    ...plan,
     file,
     group,
     members,
     isNewGroup,
     joiningNames: joining.map(({ name }) => name),
-    differences: await findBalanceDifferences(session, file, { group, plan: plan.value }),
-    notes: [...split.value.notes, ...plan.value.notes],
-    warnings: [...split.value.warnings, ...recorded.value.warnings],
+    differences: await findBalanceDifferences(session, file, { group, plan }),
+    notes: [...(split.unreadSharers ? [split.unreadSharers] : []), ...split.notes, ...plan.notes],
+    warnings: [...split.warnings, ...recorded.value.warnings],
   });
+}
+
+type PlannedImport = {
+  readonly split: MatchedFile;
+  /** The group's members, and the people whom the file adds. */
+  readonly members: readonly GroupMember[];
+  readonly plan: ImportPlan;
+};
+
+/**
+ * Splits a sheet's rows, and compares the file with the group. Only that comparison shows which rows are new, so both
+ * steps are repeated if a new row took the sharers of an entry with its date and description.
+ */
+async function splitAndPlan(
+  context: WriteContext,
+  parsed: ParsedExport,
+  options: GroupImportOptions & SplitOptions,
+): Promise<Result<PlannedImport, GroupImportProblem>> {
+  const { group } = context;
+  const split = await splitSheet(context, parsed, options);
+  if (!split.ok) return failure({ code: "file", problem: split.error });
+  const { file, people, inheritingRows, unreadSharers } = split.value;
+  const columns = { group: group.id, members: people };
+  const rows = toFileRows(file.entries, columns);
+  if (!rows.ok) return failure({ code: "file", problem: { code: "rows", rows: rows.error } });
+  const added = people.filter(({ id }) => findMember(group.members, id) === undefined);
+  const members = [...group.members, ...added.map((each) => ({ ...each, isRemoved: false }))];
+  const plan = await planImport(file, rows.value, { ...options, context, columns });
+  const writesNothing = plan.ok && plan.value.events.length === 0;
+  if (unreadSharers !== undefined && !writesNothing)
+    return failure({ code: "file", problem: unreadSharers });
+  if (!plan.ok) return failure({ code: "undecided", changes: plan.error, members });
+  const namesakes = plan.value.addedRows.filter((row) => inheritingRows?.has(row));
+  if (namesakes.length === 0) return success({ split: split.value, members, plan: plan.value });
+  const newRows = new Set([...options.newRows, ...namesakes]);
+  return splitAndPlan(context, parsed, { ...options, newRows });
 }
 
 /**

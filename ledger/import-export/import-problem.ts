@@ -83,8 +83,17 @@ export type BillProblem =
   /** The row belongs to none of Cospend's tables. */
   | { readonly code: "section" };
 
+/** Columns of a plain sheet that have no role, but list members in their cells or name them in their headers. */
+export type UnreadSharers = { readonly row: number } & (
+  | { readonly code: "member_lists"; readonly column: string; readonly example: string }
+  | { readonly code: "member_headers"; readonly columns: readonly string[] }
+);
+
 /** A reason that the imported balances may differ from the app's, which the file alone cannot settle. */
 export type ImportNote =
+  | UnreadSharers
+  /** The row was added, although it resembles the entry with this number, which came from an unrelated file. */
+  | { readonly code: "similar_entry"; readonly row: number; readonly number: number }
   | { readonly code: "assumed_weights"; readonly names: readonly string[] }
   | { readonly code: "not_converted" }
   | { readonly code: "ignored_columns"; readonly headers: readonly string[] }
@@ -98,6 +107,7 @@ export type ImportNote =
 
 /** The reasons that the columns of a plain sheet cannot be read. */
 export type ColumnProblem = { readonly row: number } & (
+  | UnreadSharers
   | {
       readonly code: "no_such_column";
       readonly column: string;

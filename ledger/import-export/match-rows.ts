@@ -43,6 +43,31 @@ export function matchSimilarRows(
   return matches;
 }
 
+/**
+ * Pairs rows with the imported entries of their date and description, if the payer or else the cost agrees too. A
+ * changed row thereby finds its entry before a new row with the same description can take it.
+ */
+export function matchNamesakes(
+  rows: readonly FileRow[],
+  stored: readonly StoredEntry[],
+): ReadonlyMap<FileRow, RowMatch> {
+  const { matches, unmatched, runPass } = createMatcher(
+    rows,
+    stored.filter(({ isImported }) => isImported),
+  );
+  for (const field of ["payers", "cost"] as const) {
+    const getKey = (content?: EntryContent) =>
+      `${content?.day} ${content?.subject} ${content?.[field]}`;
+    const index = createEntryIndex((entry) => unmatched.has(entry));
+    for (const entry of unmatched) index.add(getKey(entry.versions[0]), entry);
+    runPass(({ content }) => {
+      const entry = index.findFirst(getKey(content));
+      return entry && { kind: "changed", stored: entry, isMatchedById: false };
+    });
+  }
+  return matches;
+}
+
 type Matcher = ReturnType<typeof createMatcher>;
 
 /** Creates the state of a matching. `runPass` offers each row that has no match yet to `find`. */

@@ -31,7 +31,8 @@ export type ImportPlan = {
   readonly events: readonly Event[];
   /** Maps each event id to the row that produced the event. */
   readonly rowByEventId: ReadonlyMap<string, number>;
-  readonly added: number;
+  /** The numbers of the rows that become new entries. */
+  readonly addedRows: readonly number[];
   readonly alreadyImported: number;
   /** The first and last date of the rows that match an entry, or no dates if all rows are new. */
   readonly repeatedDays: string[];
@@ -77,7 +78,8 @@ export async function planImport(
   if (!resolved.ok) return resolved;
   const { matches, corrected, isExpected, olderEntries, unmatched: otherEntries } = resolved.value;
   const writer = createEventWriter(file, planning);
-  await writer.prepare(rows.filter((row) => !matches.has(row)));
+  const newRows = rows.filter((row) => !matches.has(row));
+  await writer.prepare(newRows);
   const recordedContents: EntryContent[] = [];
   for (const row of rows) recordedContents.push(await writer.write(row, matches.get(row)));
   const fractionalCurrencies = file.sums
@@ -111,14 +113,14 @@ export async function planImport(
   return success({
     events: writer.events,
     rowByEventId: writer.rowByEventId,
-    added: rows.length - matches.size,
+    addedRows: newRows.map(({ row }) => row),
     alreadyImported: matches.size - corrected.length,
     repeatedDays: [...matchedDays.slice(0, 1), ...matchedDays.slice(-1)],
     corrected: corrected.map((each) => ({
       ...each,
       after: writer.mergedByRow.get(each.row) ?? each.after,
     })),
-    notes: writer.notes,
+    notes: [...resolved.value.notes, ...writer.notes],
     overriddenRows: findOverridden(matches),
     missing,
     olderEntries,

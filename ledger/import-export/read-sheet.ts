@@ -5,8 +5,10 @@ import { billsToExport } from "./bills.ts";
 import type { ImportNote, ImportProblem, RowProblem } from "./import-problem.ts";
 import type { ImportHints, ParsedExport } from "./read-splitwise.ts";
 import { findSheetColumns, mayOmitPayer, type SheetColumn } from "./sheet-columns.ts";
-import { createMentionTest, hasRepaymentWord } from "./sheet-repayments.ts";
+import { createMentionTest } from "./sheet-names.ts";
+import { hasRepaymentWord } from "./sheet-repayments.ts";
 import { parseSheetRows, type SheetRow, toNameKey } from "./sheet-rows.ts";
+import { listUnknownColumns, type UnknownColumn } from "./unread-sharers.ts";
 
 // A plain sheet lists expenses with their payers. Here a row that names no sharers is split equally among the people
 // of the sheet. An import into a group splits it again with `splitSheet`.
@@ -38,7 +40,8 @@ export function readSheet(
   if (bills.filter(({ total }) => total < 0n).length * 2 > bills.length)
     return failure({ code: "negative_sheet" });
   if (spellings.size > payersMax) return failure({ code: "many_payers", max: payersMax });
-  const ignored = checkIgnoredColumns(table, columns.value, spellings);
+  const unknownColumns = listUnknownColumns(table, columns.value);
+  const ignored = checkIgnoredColumns(table, unknownColumns, spellings);
   if (!ignored.ok) return ignored;
   const omitted = checkOmittedPayers(bills, sharersColumn);
   if (!omitted.ok) return omitted;
@@ -57,7 +60,7 @@ export function readSheet(
     ...findPossibleRepayments(rows, spellings),
     ...parsed.value.notes,
   ];
-  const sheet = { bills, hasSharersColumn: sharersColumn !== undefined };
+  const sheet = { bills, hasSharersColumn: sharersColumn !== undefined, unknownColumns };
   return success({ ...file.value, isComplete: false, sheet, notes });
 }
 
@@ -111,11 +114,11 @@ function toPart(name: string) {
 /** Names the unknown columns. One that has a person's name probably holds their shares, so it rejects the sheet. */
 function checkIgnoredColumns(
   { row }: ParsedTable,
-  columns: readonly SheetColumn[],
+  columns: readonly UnknownColumn[],
   spellings: Spellings,
 ): Result<readonly ImportNote[], ImportProblem> {
-  const headers = columns.flatMap(({ header, role }, index) =>
-    role === undefined ? [header || `column ${index + 1}`] : [],
+  const headers = columns.flatMap(({ header, number, values }) =>
+    values.length > 0 ? [header || `column ${number}`] : [],
   );
   const column = headers.find((header) => spellings.has(toNameKey(header)));
   if (column !== undefined) return failure({ code: "person_column", row, column });

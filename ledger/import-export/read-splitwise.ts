@@ -22,6 +22,7 @@ import { normalizeLabel, totalLabels } from "./splitwise-labels.ts";
 import type { ColumnLayout } from "./splitwise-layout.ts";
 import { findLayout, unescapeCell } from "./splitwise-layout.ts";
 import { createPaymentClassifier } from "./splitwise-payments.ts";
+import type { UnknownColumn } from "./unread-sharers.ts";
 
 /** Options with which the user resolves ambiguities in a file. */
 export type ImportHints = {
@@ -51,7 +52,11 @@ export type ParsedExport = {
   /** Rows of totals that cannot be read. They move no money, so they do not prevent the import. */
   readonly unreadableTotals: readonly RowProblem[];
   /** The rows of a plain sheet. A bill has no sharers if the sheet does not name them. */
-  readonly sheet?: { readonly bills: readonly Bill[]; readonly hasSharersColumn: boolean };
+  readonly sheet?: {
+    readonly bills: readonly Bill[];
+    readonly hasSharersColumn: boolean;
+    readonly unknownColumns: readonly UnknownColumn[];
+  };
   readonly notes?: readonly ImportNote[];
 };
 

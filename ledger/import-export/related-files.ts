@@ -13,6 +13,11 @@ export type FileRelations = {
   readonly isProtected: (stored: StoredEntry) => boolean;
   /** Returns whether any file that may share a row with this one added or repeated the entry. */
   readonly wasListed: (stored: StoredEntry) => boolean;
+  /**
+   * Returns whether a row that resembles the entry may correct it. A row that resembles the entry of an unrelated file
+   * is a recurring expense, such as the next month's rent.
+   */
+  readonly isCorrectable: (stored: StoredEntry) => boolean;
 };
 
 type Comparison = {
@@ -27,10 +32,18 @@ type Comparison = {
 export function relateFiles(days: readonly string[], comparison: Comparison): FileRelations {
   const [firstDay = "", lastDay = ""] = [days[0], days.at(-1)];
   const matched = [...comparison.matches.values()].map(({ stored }) => stored);
-  const edited = findEditedEntries(comparison);
-  const similar = readImportedFiles(comparison).filter(
-    ({ lists }) => matched.some(lists) || edited.some(lists),
-  );
+  const files = readImportedFiles(comparison);
+  const edited = findEditedEntries(comparison, ({ subject, amountKeys }) => [
+    subject,
+    ...amountKeys,
+  ]);
+  const similar = files.filter(({ lists }) => matched.some(lists) || edited.some(lists));
+  const sameCost = findEditedEntries(comparison, ({ cost, currency }) => [`${cost} ${currency}`]);
+  // A file of one row has no other row that a later version could share.
+  const correctable = [
+    ...similar,
+    ...files.filter(({ hasOneRow, lists }) => hasOneRow || sameCost.some(lists)),
+  ];
   // Where two periods meet, different rows can look like an edit. Two periods do not start on the same day.
   const related = similar.filter(
     ({ lists, firstAddedDay }) => firstAddedDay === firstDay || matched.some(lists),
@@ -42,13 +55,17 @@ export function relateFiles(days: readonly string[], comparison: Comparison): Fi
       !commands.has(getFirstCommand(stored)) &&
       (getFileDay(stored) < firstDay || getFileDay(stored) > lastDay),
     wasListed: (stored) => similar.some(({ lists }) => lists(stored)),
+    isCorrectable: (stored) => !stored.isImported || correctable.some(({ lists }) => lists(stored)),
   };
 }
 
-/** Returns the entries for which an unmatched row has the same date, and the same title or amounts. */
-function findEditedEntries({ stored, rows, matches }: Comparison): readonly StoredEntry[] {
-  const getKeys = ({ day, subject, amountKeys }: EntryContent) =>
-    [subject, ...amountKeys].map((key) => `${day} ${key}`);
+/** Returns the entries for which an unmatched row has the same date, and one of the same fields. */
+function findEditedEntries(
+  { stored, rows, matches }: Comparison,
+  getFields: (content: EntryContent) => readonly string[],
+): readonly StoredEntry[] {
+  const getKeys = (content: EntryContent) =>
+    getFields(content).map((field) => `${content.day} ${field}`);
   const keys = new Set(rows.flatMap((row) => (matches.has(row) ? [] : getKeys(row.content))));
   return stored.filter(({ versions }) => versions.flatMap(getKeys).some((key) => keys.has(key)));
 }
@@ -57,6 +74,7 @@ type ImportedFile = {
   /** The command that imported the file. */
   readonly command: string;
   readonly firstAddedDay: string;
+  readonly hasOneRow: boolean;
   /** Returns whether the file had a row for an entry. */
   readonly lists: (stored: StoredEntry) => boolean;
 };
@@ -77,7 +95,9 @@ function readImportedFiles({ history, stored }: Comparison): readonly ImportedFi
     const lists = (each: StoredEntry) =>
       getFirstCommand(each) === command ||
       ((each.thread[0]?.number ?? 0) < firstNumber && isRepeated(getFileDay(each)));
-    return { command, firstAddedDay, lists };
+    const repeatsRows =
+      repeatedDays === undefined ? isRepeated(firstDay ?? "") : repeatedDays.length > 0;
+    return { command, firstAddedDay, hasOneRow: added.length === 1 && !repeatsRows, lists };
   });
 }
 

@@ -2,7 +2,8 @@ import { failure, type Result, success } from "@receipts/formats/result.ts";
 import type { GroupHistory } from "../operations/history.ts";
 import type { EntryContent, NetAmount } from "./entry-content.ts";
 import type { FileColumns, FileRow } from "./file-rows.ts";
-import { matchKnownRows, matchSimilarRows, type RowMatch } from "./match-rows.ts";
+import type { ImportNote } from "./import-problem.ts";
+import { matchKnownRows, matchNamesakes, matchSimilarRows, type RowMatch } from "./match-rows.ts";
 import { classifyOlderEntries, getFileDay, getNets, type OlderEntries } from "./older-entries.ts";
 import type { ParsedExport } from "./read-splitwise.ts";
 import { type FileRelations, relateFiles } from "./related-files.ts";
@@ -49,6 +50,7 @@ export type ResolvedRows = {
   readonly laterEntries: readonly StoredEntry[];
   /** The entries that the file lacks, but that came from a file that shares no row with it. */
   readonly unrelatedEntries: readonly StoredEntry[];
+  readonly notes: readonly ImportNote[];
 };
 
 /** Decides which entry each row is. Fails with the changes that still need a decision. */
@@ -70,10 +72,21 @@ export function resolveRows(
     isCovered: (each) =>
       byDate.isCovered(each) && !(context.dropMissing && files.isProtected(each)),
   };
+  if (file.sheet !== undefined)
+    for (const pair of matchNamesakes(getNewRows(), getUnmatched())) matches.set(...pair);
+  const lookalikes = new Map<FileRow, StoredEntry>();
+  const matchAmong = (entries: readonly StoredEntry[], scope: FileCoverage) => {
+    const { own = [], foreign = [] } = Object.groupBy(entries, (each) =>
+      files.isCorrectable(each) ? "own" : "foreign",
+    );
+    for (const pair of matchSimilarRows(getNewRows(), own, scope)) matches.set(...pair);
+    for (const [row, { stored }] of matchSimilarRows(getNewRows(), foreign, scope))
+      lookalikes.set(row, stored);
+  };
   const candidates = getUnmatched().filter(
     (each) => !(hasTotals(file) && (isOlder(each) || files.isProtected(each))),
   );
-  for (const pair of matchSimilarRows(getNewRows(), candidates, coverage)) matches.set(...pair);
+  matchAmong(candidates, coverage);
   const firstRound = resolveChanges(file, matches, { ...context, ...coverage, ...files });
   if (!firstRound.ok) return firstRound;
   const kept = getUnmatched().filter((each) => !byDate.isExpected(each));
@@ -92,8 +105,7 @@ export function resolveRows(
   const redated = [...absent].filter((each) =>
     files.isProtected(each) ? isSoleEntry : isOlder(each),
   );
-  const redating = { isExpected: isAbsent, isCovered: isAbsent };
-  for (const pair of matchSimilarRows(getNewRows(), redated, redating)) matches.set(...pair);
+  matchAmong(redated, { isExpected: isAbsent, isCovered: isAbsent });
   const corrected = resolveChanges(file, matches, { ...context, ...files, isExpected });
   if (!corrected.ok) return corrected;
   const unmatched = getUnmatched();
@@ -108,6 +120,9 @@ export function resolveRows(
     olderEntries: spared.filter(isReportedAsOlder),
     laterEntries: unmatched.filter(isLater),
     unrelatedEntries: spared.filter((each) => !isReportedAsOlder(each)),
+    notes: [...lookalikes]
+      .filter(([row, stored]) => !matches.has(row) && !(context.dropMissing && isExpected(stored)))
+      .map(([{ row }, { number }]) => ({ code: "similar_entry", row, number })),
   });
 }
 

@@ -103,11 +103,7 @@ export function findSheetColumns(
   );
   if (repeated !== undefined)
     return failure({ code: "repeated_role", row, column: repeated.header });
-  return success(
-    columns.map((each, index) =>
-      each.role === undefined && !isFilled(index) ? { ...each, role: "ignore" } : each,
-    ),
-  );
+  return success(columns);
 }
 
 /** A column whose role the user has declared takes that role from a column with a known header. */

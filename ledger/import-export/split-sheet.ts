@@ -3,34 +3,37 @@ import { getActiveMembers } from "../operations/groups.ts";
 import type { GroupHistory } from "../operations/history.ts";
 import { readMembershipGaps } from "../operations/membership.ts";
 import type { WriteContext } from "../operations/record-entry.ts";
-import { isExpense } from "../operations/revise.ts";
 import { describeLateArrivals } from "../operations/validation.ts";
 import type { Bill } from "./bill.ts";
 import { billsToExport } from "./bills.ts";
-import { getEntryContent, isSameContent } from "./entry-content.ts";
-import type { ImportNote, ImportProblem } from "./import-problem.ts";
-import { getSharers } from "./keep-edits.ts";
+import { type EarlierImport, pairEarlierImports } from "./earlier-imports.ts";
+import type { ImportNote, ImportProblem, UnreadSharers } from "./import-problem.ts";
 import type { Person } from "./match-people.ts";
 import type { ParsedExport } from "./read-splitwise.ts";
-import { containsName, createMentionTest } from "./sheet-repayments.ts";
-import { normalizeLabel } from "./splitwise-labels.ts";
+import { containsName, createMentionTest } from "./sheet-names.ts";
 import { createLateMemberTest, type StoredEntry } from "./stored-entries.ts";
+import { findUnreadSharers } from "./unread-sharers.ts";
 
 /** A file with the member for each of its people. */
-type MatchedFile = {
+export type MatchedFile = {
   readonly file: ParsedExport;
   readonly people: Person[];
   readonly warnings: readonly string[];
   /** The notes that the file's reader could not give without knowing the group. */
   readonly notes: readonly ImportNote[];
+  /** The rows that took their sharers from an earlier import. */
+  readonly inheritingRows?: ReadonlySet<number>;
+  readonly unreadSharers?: UnreadSharers | undefined;
 };
 
-type SplitOptions = {
+export type SplitOptions = {
   /** The member for each of the file's people. */
   readonly people: Person[];
   readonly history: GroupHistory;
   readonly stored: readonly StoredEntry[];
   readonly aliases: ReadonlyMap<string, string>;
+  /** The rows that are known to become new entries, whatever they resemble. */
+  readonly newRows: ReadonlySet<number>;
 };
 
 /**
@@ -40,7 +43,7 @@ type SplitOptions = {
 export async function splitSheet(
   { session, group }: WriteContext,
   file: ParsedExport,
-  { people, history, stored, aliases }: SplitOptions,
+  { people, history, stored, aliases, newRows }: SplitOptions,
 ): Promise<Result<MatchedFile, ImportProblem>> {
   const { sheet } = file;
   if (sheet === undefined) return success({ file, people, warnings: [], notes: [] });
@@ -56,14 +59,14 @@ export async function splitSheet(
   if (members.length < 2) return failure({ code: "single_payer" });
   const ids = members.map(({ id }) => id);
   const gaps = await readMembershipGaps(session, group.id, ids);
-  const earlierImports = indexEarlierImports(stored);
   const isLate = createLateMemberTest(history);
   const lateArrivals = new Set<string>();
-  const getDefaultSharers = (bill: Bill) => {
+  const inheritingRows = new Set<number>();
+  const getDefaultSharers = (bill: Bill, earlier: EarlierImport | undefined) => {
     const active = getActiveMembers({ ...group, members }, bill.day);
     const activeIds = active.map(({ id }) => id);
-    const earlier = earlierImports.get(getRowKey(bill));
-    if (earlier !== undefined) {
+    if (earlier !== undefined && !newRows.has(bill.row)) {
+      inheritingRows.add(bill.row);
       // The row's cell may have been cleared since, which brings back the members whom it had left out.
       const restored = sheet.hasSharersColumn
         ? activeIds.filter(
@@ -80,15 +83,22 @@ export async function splitSheet(
   const toPart = (id = "") => ({ name: id, weight: 1n });
   const toParts = (parts: Bill["payers"]) =>
     parts.map(({ name }) => toPart(personByName.get(name)?.id));
-  const bills = sheet.bills.map((bill) => ({
+  const stated = sheet.bills.map((bill) => ({
     ...bill,
     payers: toParts(bill.payers),
-    sharers: bill.sharers.length > 0 ? toParts(bill.sharers) : getDefaultSharers(bill).map(toPart),
+    sharers: toParts(bill.sharers),
   }));
+  const earlierImports = pairEarlierImports(stated, stored);
+  const bills = stated.map((bill) =>
+    bill.sharers.length > 0
+      ? bill
+      : { ...bill, sharers: getDefaultSharers(bill, earlierImports.get(bill)).map(toPart) },
+  );
   const split = billsToExport(bills.map(success), ids);
   if (!split.ok) return split;
   // A sheet states no balances that a rounding entry would have to match.
   const sums = split.value.sums.map((each) => ({ ...each, fractionalRows: [] }));
+  const namesInFile = [...personByName].map(([name, person]) => ({ id: person?.id ?? name, name }));
   return success({
     file: { ...file, people: members.map(({ name }) => name), entries: split.value.entries, sums },
     people: members.map(({ id, name }) => ({ id, name })),
@@ -97,6 +107,8 @@ export async function splitSheet(
         `${arrival}, but shares earlier rows: to leave them out, use \`evenly edit ENTRY --for NAMES\``,
     ),
     notes: findFurtherRepayments(file, members, personByName),
+    inheritingRows,
+    unreadSharers: findUnreadSharers(sheet, [...members, ...namesInFile]),
   });
 }
 
@@ -127,27 +139,4 @@ function findFurtherRepayments(
     .filter(({ row, sharers }) => sharers.length === 0 && !noted.has(row))
     .filter((bill) => mentionsOther(bill, personByName.get(bill.payers[0]?.name ?? "")?.name ?? ""))
     .map(({ row }) => ({ code: "possible_repayment", row }));
-}
-
-/** Returns each imported expense with the members among whom it was split when it was last imported, by `getRowKey`. */
-function indexEarlierImports(stored: readonly StoredEntry[]) {
-  const index = new Map<
-    string,
-    { readonly entry: StoredEntry; readonly sharers: readonly string[] }
-  >();
-  for (const entry of stored) {
-    const [imported] = entry.versions;
-    if (!entry.isImported || imported === undefined) continue;
-    const expense = entry.thread
-      .map(({ event }) => event)
-      .filter(isExpense)
-      .find((event) => isSameContent(getEntryContent(event), imported));
-    if (expense !== undefined)
-      index.set(getRowKey(imported), { entry, sharers: getSharers(expense) });
-  }
-  return index;
-}
-
-function getRowKey({ day, title }: { readonly day: string; readonly title: string }): string {
-  return `${day} ${normalizeLabel(title)}`;
 }

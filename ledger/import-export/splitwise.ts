@@ -9,6 +9,7 @@ import type { ImportProblem, RowProblem } from "./import-problem.ts";
 import type { ParsedExport } from "./read-splitwise.ts";
 import { buildRoundingEntries } from "./rounding.ts";
 import type { ImportEntry } from "./splitwise-entry.ts";
+import { findUnreadSharers } from "./unread-sharers.ts";
 
 /**
  * The events of a converted export. `rounding` describes the extra entries that cancel out the errors from rounding
@@ -32,6 +33,8 @@ export function exportToEvents(
   const createIdAt = (day: string) => createUuidv7Generator(() => Date.parse(day), randomBits)();
   const startDay = firstDay ?? "2000-01-01";
   const members = people.map((name) => ({ id: createIdAt(startDay), name }));
+  const unreadSharers = file.sheet && findUnreadSharers(file.sheet, members);
+  if (unreadSharers !== undefined) return failure(unreadSharers);
   const group = createIdAt(startDay);
   const problems: RowProblem[] = [];
   const convert = (entry: ImportEntry): readonly Event[] => {

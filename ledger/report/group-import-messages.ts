@@ -66,9 +66,9 @@ export function formatImportSummary(
   imported: ImportResult,
   dropMissing: boolean,
 ): readonly string[] {
-  const { group, isNewGroup, joiningNames, added, alreadyImported, corrected } = imported;
+  const { group, isNewGroup, joiningNames, addedRows, alreadyImported, corrected } = imported;
   const counts = [
-    formatCount(added, "new entry", "new entries"),
+    formatCount(addedRows.length, "new entry", "new entries"),
     ...(corrected.length > 0 ? [`${corrected.length} corrected`] : []),
     `${alreadyImported} already imported`,
   ];
@@ -77,7 +77,7 @@ export function formatImportSummary(
   const status = dropMissing ? "reversed" : "still counted; pass --drop-missing to reverse it";
   return [
     `${group.name}: ${counts.join(", ")}`,
-    ...(sheet !== undefined && added > 0
+    ...(sheet !== undefined && addedRows.length > 0
       ? [
           `new ${isPlain ? "entries" : "expenses without sharers"} are split equally among the members of ${group.name}`,
         ]

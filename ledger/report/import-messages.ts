@@ -84,6 +84,12 @@ function formatColumnProblem(problem: ColumnProblem): string {
       return `the column ${quoteInput(problem.column)} has the same role as an earlier one: remove one, or pass ${formatColumnFlag(problem.column, "ignore")}`;
     case "person_column":
       return `the column ${quoteInput(problem.column)} is a person's, but a sheet cannot state shares: list the names in one column "Split between", or pass ${formatColumnFlag(problem.column, "ignore")}`;
+    case "member_lists":
+      return problem.column === ""
+        ? `a column without a header lists members, as in ${quoteInput(problem.example)}: give it the header "Split between" if they share the row, or "Notes"`
+        : `the column ${quoteInput(problem.column)} lists members, as in ${quoteInput(problem.example)}: pass ${formatColumnFlag(problem.column, "sharers")} if they share the row, or ${formatColumnFlag(problem.column, "ignore")}`;
+    case "member_headers":
+      return `the columns ${formatNames(problem.columns)} name members, but a sheet cannot have a column per sharer: list the names in one column "Split between", or pass ${problem.columns.map((column) => formatColumnFlag(column, "ignore")).join(" ")}`;
     case "payer_unlisted":
       return `${quoteInput(problem.column)} never lists the payer: pass ${formatColumnFlag(problem.column, "other-sharers")} if payers share their rows too, or ${formatColumnFlag(problem.column, "sharers")} if they do not`;
   }
@@ -124,6 +130,11 @@ function formatNote(note: ImportNote): string {
       return `ignored ${formatNames(note.headers)}. If a column names sharers or the receiver of a repayment, pass --column "HEADER=sharers" or --column "HEADER=receiver"`;
     case "payer_unlisted":
       return `row ${note.row}: warning: the payer is not listed under ${quoteInput(note.column)}, and so has no share. Add the name, or confirm with ${formatColumnFlag(note.column, "sharers")}`;
+    case "member_lists":
+    case "member_headers":
+      return `warning: ${formatColumnProblem(note)}`;
+    case "similar_entry":
+      return `row ${note.row}: warning: this row was added, although it resembles entry ${note.number}, which came from an unrelated file. If it replaces that entry, run \`evenly delete ${note.number}\``;
     case "replaced_edit":
       return `row ${note.row}: warning: the change in this row replaced an edit that was made in evenly: check the entry with \`evenly log\``;
     case "scaled_edit":

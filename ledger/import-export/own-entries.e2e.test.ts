@@ -1,0 +1,83 @@
+import { describe, expect, test } from "vitest";
+import { useSharedLedgers } from "../testing/shared-ledgers.testing.ts";
+import { createTestShell } from "../testing/shell.ts";
+
+const ledgers = useSharedLedgers();
+const update = "--changed update";
+
+/** Creates a group of Ann and Bea, and imports a sheet for each list of rows. */
+async function createFlat(...sheets: readonly (readonly string[])[]) {
+  const shell = createTestShell(await ledgers.fresh());
+  await shell.write("group add Flat Ann Bea");
+  const importRows = (rows: readonly string[], flags = "") =>
+    shell.run(`import a.csv --own --group Flat --currency EUR ${flags}`, {
+      csv: ["Date,Description,Amount,Payer", ...rows.map((row) => `2026-${row}`)].join("\n"),
+    });
+  for (const rows of sheets) expect(await importRows(rows)).toMatchObject({ status: 0 });
+  return { ...shell, importRows };
+}
+
+describe("a new row with the date and description of an entry from before Cy joined", () => {
+  const taxi = (amount: number, payer: string) => `12-01,Taxi,${amount},${payer}`;
+  const old = taxi(60, "Ann");
+
+  // biome-ignore format: one case per line
+  test.each([
+    ["above the old row", [taxi(90, "Cy"), old], "", ["Bea -60", "Cy 60"]],
+    ["below the old row", [old, taxi(90, "Cy")], "", ["Bea -60", "Cy 60"]],
+    ["of the same payer", [taxi(90, "Ann"), old], "", ["Ann 90", "Bea -60", "Cy -30"]],
+    ["a copy of the old row", [old, old], "", ["Ann 70", "Bea -50", "Cy -20"]],
+    ["in a file of its own", [taxi(90, "Cy")], "--changed add", ["Bea -60", "Cy 60"]],
+    ["above the old row, whose amount changed", [taxi(90, "Cy"), taxi(80, "Ann")], update, ["Ann 10", "Bea -70", "Cy 60"]],
+    ["above the old row, whose payer changed", [taxi(90, "Cy"), taxi(60, "Bea")], update, ["Ann -60", "Cy 60"]],
+  ])("is split among all three if it is %s, and is recognized afterwards", async (_, rows, flags, expected) => {
+    const { importRows, write, balances } = await createFlat([old]);
+    await write("group add Flat Cy");
+    expect(await importRows(rows, flags)).toMatchObject({ status: 0 });
+    expect(await balances()).toEqual(expected.map((balance) => `${balance}.00 EUR`));
+    await write("group add Flat Di");
+    expect((await importRows(rows.toReversed())).out).toContain(`0 new entries, ${rows.length} already imported`);
+  });
+});
+
+describe("a row that resembles January's rent", () => {
+  const [soap, rent] = ["01-10,Soap,4,Bea", "01-31,Rent,900,Ann"];
+  const [nextRent, bulbs] = ["02-02,Rent,900,Ann", "02-14,Bulbs,6,Bea"];
+
+  // biome-ignore format: one case per line
+  test.each([
+    ["February's sheet", [[soap, rent]], [nextRent, bulbs], update, 895],
+    ["February's sheet without an option", [[soap, rent]], [nextRent, bulbs], "", 895],
+    ["February's sheet with --drop-missing", [[soap, rent]], [nextRent, bulbs], `${update} --drop-missing`, 895],
+    ["the first row of February's sheet", [[soap, rent]], [nextRent], update, 898],
+    ["February's sheet, after January's grew by that row", [[soap], [soap, rent]], [nextRent, bulbs], update, 895],
+    ["a later version of February's sheet", [[soap, rent], [bulbs]], [nextRent, bulbs], update, 895],
+  ])("is added with a warning from %s", async (...[, sheets, rows, flags, annBalance]) => {
+    const { importRows, balances } = await createFlat(...sheets);
+    expect(await importRows(rows, flags)).toMatchObject({
+      status: 0,
+      err: expect.stringMatching(/row 2: warning: .* resembles entry 2, .*`evenly delete 2`/),
+    });
+    expect(await importRows(rows, flags)).toMatchObject({ status: 0, err: "" });
+    expect(await balances()).toContain(`Ann ${annBalance}.00 EUR`);
+  });
+
+  // biome-ignore format: one case per line
+  test.each([
+    ["the files share a row", [soap, rent], [soap, nextRent], 448],
+    ["another row has an entry's date and title", [soap, rent], ["01-10,Soap,8,Bea", nextRent], 446],
+    ["another row has an entry's date and amount", [soap, rent], ["01-10,Shampoo,4,Ann", nextRent], 452],
+    ["it was the only row of its file", [rent], [nextRent, bulbs], 447],
+  ])("corrects the rent if %s", async (_, january, rows, annBalance) => {
+    const { importRows, balances } = await createFlat(january);
+    expect(await importRows(rows, update)).toMatchObject({ status: 0, err: "" });
+    expect(await balances()).toContain(`Ann ${annBalance}.00 EUR`);
+  });
+
+  test("corrects the rent if it was added by hand", async () => {
+    const { importRows, write, balances } = await createFlat();
+    await write("add Rent 900 EUR --paid Ann --date 2026-01-31");
+    await importRows([nextRent, bulbs], update);
+    expect(await balances()).toContain("Ann 447.00 EUR");
+  });
+});
