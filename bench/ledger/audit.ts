@@ -25,6 +25,17 @@ const postingsPerJournal = 3;
 const uuidSql = (prefix: string, numberSql: string) =>
   `('01990000-0000-7000-${prefix}-' || lpad(to_hex(${numberSql}), 12, '0'))::uuid`;
 
+/** Returns a SQL expression for the event behind a journal of the group `g`. The expense has the event's id. */
+const eventSql = (idSql: string): string => `jsonb_build_object(
+  'type', 'expense.created', 'id', ${idSql}, 'at', '2026-10-03T09:12:00.000Z', 'group', ${uuidSql("9000", "g")},
+  'expense', ${idSql}, 'version', 1, 'date', '2026-10-03', 'title', 'Tea',
+  'total', jsonb_build_object('currency', 'EUR', 'minor', '600'),
+  'paidBy', jsonb_build_array(jsonb_build_object('member', ${uuidSql("a000", "g")}, 'minor', '600')),
+  'split', jsonb_build_object(
+    'mode', 'equal', 'among', jsonb_build_array(${uuidSql("b000", "g")}, ${uuidSql("c000", "g")})
+  )
+)`;
+
 /**
  * Returns SQL that inserts one journal with this sequence number into every group. The rows match what a normal append
  * would write, including the digests, and each journal's postings are adjacent. It writes to the tables directly,
@@ -62,7 +73,8 @@ const insertJournalsSql = (sequence: number): string => `
   from generate_series(1, ${groupCount}) as g, generate_series(1, ${postingsPerJournal}) as line
   order by g, line;
   insert into outbox (event_id, group_id, event_type, payload)
-  select ${uuidSql("8000", `${(sequence - 1) * groupCount} + g`)}, ${uuidSql("9000", "g")}, 'expense.created', '{}'
+  select ${uuidSql("8000", `${(sequence - 1) * groupCount} + g`)}, ${uuidSql("9000", "g")}, 'expense.created',
+    ${eventSql(uuidSql("8000", `${(sequence - 1) * groupCount} + g`))}
   from generate_series(1, ${groupCount}) as g`;
 
 const withoutTriggers = (sql: string): string => `

@@ -38,6 +38,9 @@ export function tamperedAmountsConformance(ledgers: TestLedgers): void {
             { group: GROUP, member: BEA, currency: "JPY", projected: -167n, computed: -667n },
           ],
           brokenChains: [{ group: GROUP, journal: id("f1"), problem: "payload" }],
+          mismatchedJournals: [
+            { group: GROUP, journal: id("f1"), event: id("e5"), problem: "invalid_event" },
+          ],
         });
       });
 
@@ -60,6 +63,10 @@ export function tamperedAmountsConformance(ledgers: TestLedgers): void {
             { group: GROUP, journal: id("f2"), currency: "EUR", sum: -1n },
           ],
           brokenChains: [{ group: GROUP, journal: id("f1"), problem: "payload" }],
+          mismatchedJournals: [
+            { group: GROUP, journal: id("f1"), event: id("e5"), problem: "invalid_event" },
+            { group: GROUP, journal: id("f2"), event: id("e5"), problem: "invalid_event" },
+          ],
           misstampedBalances: [
             {
               group: GROUP,
@@ -127,6 +134,9 @@ export function tamperedAmountsConformance(ledgers: TestLedgers): void {
         );
         expect(getNonEmptyFindings(await verifyLedger(ledger))).toEqual({
           brokenChains: [{ group: GROUP, journal: changedJournal, problem: "payload" }],
+          mismatchedJournals: [
+            { group: GROUP, journal: changedJournal, event: id("e2"), problem: "postings" },
+          ],
         });
       });
 

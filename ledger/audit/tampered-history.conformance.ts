@@ -39,6 +39,9 @@ export function tamperedHistoryConformance(ledgers: TestLedgers): void {
           ],
           unsealedJournals: [{ group: GROUP, journal: changedJournal, declared: 4, found: 3 }],
           brokenChains: [{ group: GROUP, journal: changedJournal, problem: "payload" }],
+          mismatchedJournals: [
+            { group: GROUP, journal: changedJournal, event: id("e2"), problem: "postings" },
+          ],
         });
       });
 
@@ -55,6 +58,9 @@ export function tamperedHistoryConformance(ledgers: TestLedgers): void {
         expect(getNonEmptyFindings(await verifyLedger(ledger))).toEqual({
           unsealedJournals: [{ group: GROUP, journal: emptiedJournal, declared: 4, found: 0 }],
           brokenChains: [{ group: GROUP, journal: emptiedJournal, problem: "payload" }],
+          mismatchedJournals: [
+            { group: GROUP, journal: emptiedJournal, event: id("e3"), problem: "postings" },
+          ],
         });
       });
 
@@ -112,6 +118,9 @@ export function tamperedHistoryConformance(ledgers: TestLedgers): void {
             { group: GROUP, expense: `expense:${id("1")}`, problem: "gap", versions: [1, 3] },
           ],
           brokenChains: [{ group: GROUP, journal: v2Journal, problem: "chain" }],
+          mismatchedJournals: [
+            { group: GROUP, journal: v2Journal, event: id("e2"), problem: "header" },
+          ],
         });
       });
 
@@ -130,6 +139,9 @@ export function tamperedHistoryConformance(ledgers: TestLedgers): void {
             { group: GROUP, expense: `expense:${id("2")}`, problem: "gap", versions: [1, 1] },
           ],
           brokenChains: [{ group: GROUP, journal: v2Journal, problem: "chain" }],
+          mismatchedJournals: [
+            { group: GROUP, journal: v2Journal, event: id("e2"), problem: "header" },
+          ],
         });
       });
 

@@ -5,6 +5,7 @@ import { getBigInt, getBigIntOrNull, getOnlyRow, getText, getTextOrNull } from "
 import { findLostHeads } from "./heads.ts";
 import { buildSumsQuery, DEEP_CHECK_SETTINGS, WHOLE_LEDGER_SETTINGS } from "./projection.ts";
 import { findBrokenChains } from "./verify-chain.ts";
+import { findMismatchedJournals } from "./verify-events.ts";
 import { findExponentMismatches, findWeakGuards } from "./verify-guards.ts";
 import {
   findFutureEvents,
@@ -25,11 +26,11 @@ export type VerifyStep = "journals" | "balances" | "stamps" | "history" | "chain
 type ProgressCallback = (step: VerifyStep) => void;
 
 /**
- * Checks the balances and hash chains against the postings, and checks the append-only triggers and privileges. All
- * checks use one snapshot, so a concurrent append cannot make a balance look wrong. Every sum is per currency: +500 in
- * one currency and −500 in another do not cancel out. The server sends back only the problems that it finds, so memory
- * use does not grow with the ledger. `heads` are hash chain heads that were read earlier and stored elsewhere; the
- * ledger must still contain them.
+ * Checks the balances and hash chains against the postings, the journals against their events, and the append-only
+ * triggers and privileges. All checks use one snapshot, so a concurrent append cannot make a balance look wrong. Every
+ * sum is per currency: +500 in one currency and −500 in another do not cancel out. Events are read in batches, and the
+ * other checks run on the server, so memory use does not grow with the ledger. `heads` are hash chain heads that were
+ * read earlier and stored elsewhere; the ledger must still contain them.
  */
 export function verifyLedger(
   database: Database,
@@ -82,6 +83,7 @@ async function runDeepChecks(session: Session, progress: ProgressCallback): Prom
     faultyVersions: await findInvalidVersions(session),
     misstampedBalances: wrongLastJournals,
   };
+  const mismatches = await findMismatchedJournals(session);
   progress("chains");
   const brokenChains = await findBrokenChains(session);
   progress("guards");
@@ -89,6 +91,7 @@ async function runDeepChecks(session: Session, progress: ProgressCallback): Prom
     ...history,
     brokenChains,
     eventlessJournals: await findJournalsWithoutEvent(session),
+    ...mismatches,
     futureEvents: await findFutureEvents(session),
     exponentFaults: await findExponentMismatches(session),
     weakGuards: await findWeakGuards(session),

@@ -108,7 +108,8 @@ export function toAppendResult({ draft, journal, replayed }: EventJournal): Appe
   return { journal, key: draft.key, replayed };
 }
 
-function planJournals(event: Event): JournalPlan {
+/** Returns the journals that an event reverses and creates. */
+export function planJournals(event: Event): JournalPlan {
   switch (event.type) {
     case "expense.created":
       return { create: planExpense(event) };

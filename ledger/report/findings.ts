@@ -1,4 +1,4 @@
-import type { Verification } from "@receipts/formats/ledger/verification.ts";
+import type { MismatchedJournal, Verification } from "@receipts/formats/ledger/verification.ts";
 import type { NameLookup } from "../reads/names.ts";
 import { formatMoney } from "./problem-messages.ts";
 
@@ -121,6 +121,10 @@ function listHistoryFindings(
       it.journal,
       `journal ${it.journal} refers to event ${it.event}, which is not in the outbox`,
     ]),
+    ...toFindings("mismatchedJournals", "events", deep.mismatchedJournals ?? [], (it) => [
+      it.journal,
+      formatMismatch(it),
+    ]),
     ...toFindings("futureEvents", "outbox", deep.futureEvents, (it) => [
       it.event,
       `event ${it.event} has a transaction id that this database has not reached`,
@@ -134,6 +138,17 @@ function listHistoryFindings(
       `${it.guard}: ${it.problem}`,
     ]),
   ];
+}
+
+function formatMismatch({ journal, event, problem }: MismatchedJournal): string {
+  switch (problem) {
+    case "postings":
+      return `the postings of journal ${journal} differ from its event ${event}`;
+    case "header":
+      return `the date, kind, key or group of journal ${journal} differs from its event ${event}`;
+    case "invalid_event":
+      return `journal ${journal} cannot be compared with its event ${event}, which is unreadable or gives no postings`;
+  }
 }
 
 /**

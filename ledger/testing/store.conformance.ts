@@ -5,6 +5,7 @@ import { rebuildPropertyConformance } from "../audit/rebuild-property.conformanc
 import { tamperedAmountsConformance } from "../audit/tampered-amounts.conformance.ts";
 import { tamperedHistoryConformance } from "../audit/tampered-history.conformance.ts";
 import { verifyConformance } from "../audit/verify.conformance.ts";
+import { verifyEventsConformance } from "../audit/verify-events.conformance.ts";
 import { weakGuardsConformance } from "../audit/weak-guards.conformance.ts";
 import { applyConformance } from "../delivery/apply.conformance.ts";
 import { batchingConformance } from "../delivery/batching.conformance.ts";
@@ -54,6 +55,7 @@ export function storeConformance(
     batchingConformance(ledgers);
     tamperedAmountsConformance(ledgers);
     tamperedHistoryConformance(ledgers);
+    verifyEventsConformance(ledgers);
     weakGuardsConformance(ledgers);
     rebuildConformance(ledgers);
     rebuildPropertyConformance(ledgers);

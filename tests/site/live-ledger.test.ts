@@ -256,7 +256,7 @@ describe("the live ledger", () => {
       expect(await press("Verify against the anchor")).toContain("No problems found");
       await press("Move money between two shares");
       expect(await press("Verify without the anchor")).toContain("break the hash chain");
-      await press("Recompute the hash chain");
+      await press("Rewrite the event and the hash chain");
       expect(await press("Verify without the anchor")).toContain("No problems found");
       expect(await press("Verify against the anchor")).toMatch(
         new RegExp(`Failed checks: 1.*anchored as ${digest}, now [0-9a-f]{64}`),

@@ -45,6 +45,17 @@ const parkedEventSchema = z.strictObject({
 });
 
 /**
+ * A journal that differs from its event in its `postings`, or in its `header`: the group, kind, date and idempotency
+ * key. With `invalid_event`, the two cannot be compared, because the event is unreadable or gives no postings.
+ */
+const mismatchedJournalSchema = z.strictObject({
+  group: idSchema,
+  journal: idSchema,
+  event: idSchema,
+  problem: z.enum(["postings", "header", "invalid_event"]),
+});
+
+/**
  * Violations of the lower-level invariants that the four main checks (journal sums, group sums, balances and parked
  * events) rely on.
  */
@@ -102,6 +113,8 @@ const deepFindingsSchema = z.strictObject({
   eventlessJournals: z.array(
     z.strictObject({ group: idSchema, journal: idSchema, event: idSchema }),
   ),
+  /** Present only if it is not empty, so that the schema of earlier releases accepts a clean report. */
+  mismatchedJournals: z.array(mismatchedJournalSchema).exactOptional(),
   /**
    * Outbox rows with a transaction id that this database has not reached, which means that it was restored from
    * another database.
@@ -146,6 +159,7 @@ export const verificationSchema = z.strictObject({
 
 export type Anchor = z.output<typeof anchorSchema>;
 export type DeepFindings = z.output<typeof deepFindingsSchema>;
+export type MismatchedJournal = z.output<typeof mismatchedJournalSchema>;
 export type Verification = z.output<typeof verificationSchema>;
 
 /** Returns the number of problems that a verification found. */

@@ -90,13 +90,13 @@ const messages: ForgeryMessages = {
       message: "The update works, but the journal no longer sums to zero.",
     },
     {
-      next: "Recompute the hash chain",
-      message: "The sums are right now, but the stored digest still describes the old amounts.",
+      next: "Forge the event and digests",
+      message: "The sums are right now, but the digest and the bill’s recorded event don’t match.",
     },
     {
       next: "Settle up with Mika",
       verdict: { mark: "bad", text: "Verification passes." },
-      message: "Nothing in this database shows that you were here.",
+      message: "Every table now agrees with your version of the bill.",
     },
     {
       next: "See how to change a bill honestly ↓",

@@ -100,13 +100,13 @@ const messages = {
       title: "The owner moves money inside a journal",
       action: "Forge and verify",
       prediction:
-        "The owner disables the triggers, edits two postings and the balances, and re-enables the triggers. Every sum is correct, but the hash chain breaks, and the verifier reports the journal.",
+        "The owner disables the triggers, edits two postings and the balances, and re-enables the triggers. Every sum is correct, but the journal no longer matches its digest or its event, and the verifier reports both.",
     },
     remains: {
       title: "A rebuild can’t repair history",
       action: "Rebuild again",
       prediction:
-        "The rebuild changes nothing, and the finding remains. Postings can’t be derived from anything else.",
+        "The rebuild changes nothing, and the findings remain. It recomputes only balances, never postings.",
     },
   } satisfies Record<TourStepName, Readonly<Record<"title" | "action" | "prediction", string>>>,
 
@@ -211,14 +211,16 @@ const messages = {
   forgery: {
     title: "Forge the whole hash chain",
     intro:
-      "Press the buttons in order. A recomputed chain passes verification, unless someone saved its earlier head outside the database. That copy is called an anchor.",
+      "Press the buttons in order. A forgery with a matching event and a recomputed chain passes verification, unless someone saved the chain’s earlier head outside the database. That copy is called an anchor.",
     saveAnchor: "Save the head as an anchor",
     anchorSaved: (sequence: number) =>
       `Until you reload, this page keeps the digest of journal ${sequence} outside the database:`,
     move: "Move money between two shares",
-    moved: "Two postings and their balances were changed. The digests are still the old ones.",
-    recompute: "Recompute the hash chain",
-    recomputed: "Every digest was recomputed from the current postings.",
+    moved:
+      "Two postings and their balances were changed. The event and the digests are still the old ones.",
+    recompute: "Rewrite the event and the hash chain",
+    recomputed:
+      "The event now has the forged shares, and every digest was recomputed from the current postings.",
     verify: "Verify without the anchor",
     verifyWithAnchor: "Verify against the anchor",
     notChecked: "not checked",

@@ -6,6 +6,7 @@ import { wrapDatabase } from "evenly/worker.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { Database } from "../../../ledger/store/database.ts";
 import {
+  concealForgerySql,
   corruptionNames,
   corruptions,
   tamperingNames,
@@ -42,6 +43,13 @@ test.each(corruptionNames)(
     expect((await ledger.verify()).status === 0).toBe(isFixedByRebuild);
   },
 );
+
+test("moved shares pass verification once the event and the hash chain are rewritten", async () => {
+  const ledger = await createTripLedger();
+  for (const sql of [corruptions.moved.sql, concealForgerySql])
+    expect(await ledger.tamper(sql)).toMatchObject({ ok: true });
+  expect((await ledger.verify()).status).toBe(0);
+});
 
 test("the database rejects every tampering statement, and the ledger still passes verification", async () => {
   const ledger = await createTripLedger();

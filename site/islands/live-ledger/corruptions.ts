@@ -91,7 +91,13 @@ where (group_id, member_id, currency) = (
       `update postings set amount_minor = amount_minor * 2
 where line = 1 and journal_id = (${newestExpenseSql});`,
     ),
-    failingChecks: ["unbalancedJournals", "unbalancedGroups", "driftedBalances", "brokenChains"],
+    failingChecks: [
+      "unbalancedJournals",
+      "unbalancedGroups",
+      "driftedBalances",
+      "brokenChains",
+      "mismatchedJournals",
+    ],
     isFixedByRebuild: false,
   },
   posting: {
@@ -105,6 +111,7 @@ where line = 1 and journal_id = (${newestExpenseSql});`,
       "driftedBalances",
       "unsealedJournals",
       "brokenChains",
+      "mismatchedJournals",
     ],
     isFixedByRebuild: false,
   },
@@ -152,7 +159,7 @@ update balances as b set amount_minor = b.amount_minor + m.by
 from moved as m
 where (b.group_id, b.member_id, b.currency) = (m.group_id, m.member_id, m.currency);`,
     ),
-    failingChecks: ["brokenChains"],
+    failingChecks: ["brokenChains", "mismatchedJournals"],
     isFixedByRebuild: false,
   },
   chain: {
@@ -175,11 +182,8 @@ where (b.group_id, b.member_id, b.currency) = (m.group_id, m.member_id, m.curren
   },
 };
 
-/** Recomputes both digests of every journal with the ledger's own formulas, which leaves a consistent chain. */
-export const recomputeChainSql = withoutAppendOnlyGuard(
-  "journals",
-  `update journals as j
-set payload_digest = sha256(convert_to(
+/** The digest of the current contents of the journal `j`. */
+const payloadDigestSql = `sha256(convert_to(
   concat_ws('|', j.kind, j.group_id, j.event_date, coalesce(j.reverses::text, '-')) || coalesce((
     select string_agg(
       E'\\n' || member_id || ' ' || posting_kind || ' ' || currency || ' ' || amount_minor, '' order by line
@@ -187,7 +191,25 @@ set payload_digest = sha256(convert_to(
     from postings as p where p.journal_id = j.journal_id
   ), ''),
   'UTF8'
-));
+))`;
+
+/** Writes the shares of each altered expense into its event, as exact amounts. */
+const rewriteEventsSql = withoutAppendOnlyGuard(
+  "outbox",
+  `update outbox as o
+set payload = o.payload || jsonb_build_object('split', jsonb_build_object('mode', 'exact', 'amounts', (
+  select jsonb_agg(jsonb_build_object('member', member_id, 'minor', (-amount_minor)::text) order by line)
+  from postings as p where p.journal_id = j.journal_id and posting_kind = 'EXPENSE_SHARE'
+)))
+from journals as j
+where j.event_id = o.event_id and j.kind = 'EXPENSE' and j.payload_digest <> ${payloadDigestSql};`,
+);
+
+/** Recomputes both digests of every journal with the ledger's own formulas, which leaves a consistent chain. */
+const recomputeChainSql = withoutAppendOnlyGuard(
+  "journals",
+  `update journals as j
+set payload_digest = ${payloadDigestSql};
 do $$
 declare j record; previous bytea;
 begin
@@ -199,6 +221,9 @@ begin
   end loop;
 end $$;`,
 );
+
+/** Hides moved shares from the verifier. The events come first, because the old digests identify the altered journals. */
+export const concealForgerySql = `${rewriteEventsSql}\n${recomputeChainSql}`;
 
 export const tamperingNames = [
   "update",

@@ -1,13 +1,13 @@
 import type { ChainHead } from "@receipts/formats/ledger/heads.ts";
 import { element, line, verdictLine } from "../widget/elements.ts";
-import { corruptions, recomputeChainSql } from "./corruptions.ts";
+import { concealForgerySql, corruptions } from "./corruptions.ts";
 import { createCollapsibleSection, createQuotedMessage } from "./layout.ts";
 import { messages } from "./messages.ts";
 import { createActionArea, type LedgerState } from "./state.ts";
 import { createSqlBox, renderStatementResult } from "./statement-result.ts";
 import { verifyLedger } from "./verification.ts";
 
-/** Creates the buttons that forge a journal, recompute the hash chain, and expose the forgery with an anchor. */
+/** Creates the buttons that forge a journal, its event and the hash chain, and expose the forgery with an anchor. */
 export function createForgerySection(page: LedgerState): HTMLElement {
   const { result, createActionButton } = createActionArea(page);
   const { forgery } = messages;
@@ -32,7 +32,7 @@ export function createForgerySection(page: LedgerState): HTMLElement {
   const buttons = [
     createActionButton(forgery.saveAnchor, saveAnchor),
     createActionButton(forgery.move, runAsOwner(corruptions.moved.sql, forgery.moved)),
-    createActionButton(forgery.recompute, runAsOwner(recomputeChainSql, forgery.recomputed)),
+    createActionButton(forgery.recompute, runAsOwner(concealForgerySql, forgery.recomputed)),
     createActionButton(forgery.verify, async () => (await verifyLedger(page)).lines),
     createActionButton(forgery.verifyWithAnchor, verifyWithAnchor),
   ];

@@ -1,6 +1,6 @@
 -- Someone with the owner's password moves 1,000 yen from Mika to Jonas inside a committed journal,
 -- with the trigger disabled. The journal still sums to zero, and the balances are updated to match.
--- Only the digests still describe the original postings.
+-- The digests and the event still describe the original postings.
 alter table postings disable trigger postings_append_only;
 
 create temporary table forged on commit drop as
