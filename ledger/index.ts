@@ -240,7 +240,8 @@ export function settleUp(
 }
 
 /**
- * Checks the balances and hash chains against the postings, and that the append-only triggers and privileges are intact.
+ * Checks the balances and hash chains against the postings, the journals against their events, and that the
+ * append-only triggers and privileges are intact.
  *
  *     const verified = await verify(ledger);
  *     if (verified.ok) for (const { message } of verified.value.findings) console.error(message);

@@ -32,7 +32,8 @@ type LinesResult = Result<readonly JournalLine[], PostingProblem>;
 
 /**
  * Builds an event's journal lines in a deterministic order, and checks that they sum to zero. This check needs no
- * transaction; the database repeats it later.
+ * transaction; the database repeats it later. Verification calls this for stored events, so an event that any release
+ * accepted must keep giving the same lines.
  */
 export function buildPostings(event: PostingEvent): LinesResult {
   const lines = buildLines(event);
