@@ -192,7 +192,9 @@ function checkObserved(requested: Run, observation: Observation): void {
   }
   if (observation.exitCode !== requested.exitCode) {
     const output = `${observation.stderr}${observation.stdout}`.trim();
-    const note = requested.recorded?.network ? `\n${variablesNote}` : "";
+    const note = requested.recorded?.network
+      ? `\n${variablesNote} Nor can it rely on the settings in your home directory, such as ~/.netrc.`
+      : "";
     throw new CannotRecordError(
       `exited with code ${observation.exitCode}, expected ${requested.exitCode}${output === "" ? "." : `:\n${output}`}\nFix the command, or pass --exit ${observation.exitCode} to expect this code.${note}`,
     );

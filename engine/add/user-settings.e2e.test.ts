@@ -48,6 +48,7 @@ test.each([
 test.each([
   ["cat ~/.toolrc ~/data/.a", "a change: ~/data/.a. "],
   ["cat ~/.cache/../go/src/a", "a change: ~/go/src/a. "],
+  ["cat ~/.toolrc; ls ~", "reads outside the project"],
   ["ls ~/data", "a change: ~/data. "],
   ["cat .git/HEAD | wc -l", "git's history"],
 ])("add refuses to record `%s`", async (script, message) => {
@@ -60,4 +61,11 @@ test("a download that reads a cache by its absolute path is refused, until it is
   const command = ["cat", inRoot("../home/.cache/tool/a")];
   await expect(added("data", command, download)).rejects.toThrow("would be published: ~/.cache");
   await added("data", command, { ...download, dependency: ["~/.cache/tool"] });
+});
+
+test("a download that fails without the settings does not get them when it is repeated without the tracer", async () => {
+  newHome();
+  await expect(added("data", "cat ~/.toolrc", download)).rejects.toThrow(
+    /exited with code 1.*settings/s,
+  );
 });

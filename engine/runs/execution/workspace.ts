@@ -258,9 +258,10 @@ function prepareHome(workspace: Workspace): void {
 }
 
 /** Shows the user's home directory. A file that the command writes directly into it stays in the scratch directory. */
-function mirrorHome(home: string, { run, settings, tools }: Workspace): void {
+function mirrorHome(home: string, { run, tools }: Workspace): void {
   // The observation of a download is its kept execution. Only a trace can tell the user which settings it missed.
-  const hidesSettings = run.recorded?.network && usesTracer(settings);
+  // A failed command is repeated without the tracer, and must not get them then.
+  const hidesSettings = run.recorded?.network && findWorkingTracer() !== undefined;
   for (const name of fs.existsSync(os.homedir()) ? fs.readdirSync(os.homedir()) : []) {
     const [source, target] = [path.join(os.homedir(), name), path.join(home, name)];
     if (hidesSettings && name.startsWith(".") && !tools.some((file) => isWithin(file, source)))

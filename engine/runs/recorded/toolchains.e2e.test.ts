@@ -31,6 +31,15 @@ const benchmarks: Benchmark[] = [
     says: "~/.npmrc",
   },
   {
+    script: "make bench",
+    files: {
+      Makefile: "-include $(HOME)/.config.mk\nbench:\n\t@echo 12\n",
+      "../home/.config.mk": "V = 1\n",
+    },
+    tools: ["make"],
+    says: "~/.config.mk",
+  },
+  {
     script: "cargo run",
     files: {
       "Cargo.toml": '[package]\nname = "bench"\nversion = "0.1.0"\n',
