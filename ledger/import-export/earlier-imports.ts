@@ -2,7 +2,7 @@ import { getCurrencyExponent } from "../money/currency.ts";
 import { isExpense } from "../operations/revise.ts";
 import type { Bill } from "./bill.ts";
 import { billDigits } from "./bills.ts";
-import { getEntryContent, isSameContent } from "./entry-content.ts";
+import { getEntryContent, isSameContent, normalizeTitle } from "./entry-content.ts";
 import { getSharers } from "./keep-edits.ts";
 import { normalizeLabel } from "./splitwise-labels.ts";
 import type { StoredEntry } from "./stored-entries.ts";
@@ -10,11 +10,23 @@ import type { StoredEntry } from "./stored-entries.ts";
 /** An imported expense, with the members among whom it was split when it was last imported. */
 export type EarlierImport = { readonly entry: StoredEntry; readonly sharers: readonly string[] };
 
-type Fields = Readonly<Record<"dayAndTitle" | "payer" | "total" | "sharers", string>>;
+type Fields = {
+  /** The date, and the description in lower case. */
+  readonly dayAndTitle: string;
+  readonly spelling: string;
+  readonly payer: string;
+  readonly total: string;
+  readonly sharers: string;
+  readonly isForEveryone: boolean;
+};
+
+/** Returns whether an expense was split as a row without sharers would have been. */
+type EveryoneTest = (earlier: EarlierImport, day: string) => boolean;
 
 /** The fields that tell apart the rows with one date and description, from the closest agreement to none. */
 const passes: readonly (readonly (keyof Fields)[])[] = [
-  ["payer", "total", "sharers"],
+  ["payer", "total", "spelling", "sharers"],
+  ["payer", "total", "spelling", "isForEveryone"],
   ["payer", "total"],
   ["payer"],
   ["total"],
@@ -28,9 +40,12 @@ const passes: readonly (readonly (keyof Fields)[])[] = [
 export function pairEarlierImports(
   bills: readonly Bill[],
   stored: readonly StoredEntry[],
+  isForEveryone: EveryoneTest,
 ): ReadonlyMap<Bill, EarlierImport> {
   const pairs = new Map<Bill, EarlierImport>();
-  const unpaired = new Set(stored.flatMap((entry) => readEarlierImport(entry) ?? []));
+  const unpaired = new Set(
+    stored.flatMap((entry) => readEarlierImport(entry, isForEveryone) ?? []),
+  );
   if (unpaired.size === 0) return pairs;
   const rows = bills
     .filter(({ isPayment, total }) => !isPayment && total !== 0n)
@@ -51,6 +66,7 @@ export function pairEarlierImports(
 
 function readEarlierImport(
   entry: StoredEntry,
+  isForEveryone: EveryoneTest,
 ): (EarlierImport & { readonly fields: Fields }) | undefined {
   const [imported] = entry.versions;
   if (!entry.isImported || imported === undefined) return undefined;
@@ -64,9 +80,11 @@ function readEarlierImport(
   const total = cost * 10n ** (billDigits - (getCurrencyExponent(currency) ?? 0n));
   const fields = {
     dayAndTitle: `${day} ${normalizeLabel(title)}`,
+    spelling: title,
     payer: payers,
     total: `${total} ${currency}`,
     sharers: sharers.join(),
+    isForEveryone: isForEveryone({ entry, sharers }, day),
   };
   return { entry, sharers, fields };
 }
@@ -75,8 +93,10 @@ function getBillFields({ day, title, payers, total, currency, sharers }: Bill): 
   const joinIds = (parts: Bill["payers"]) => `${parts.map(({ name }) => name).sort()}`;
   return {
     dayAndTitle: `${day} ${normalizeLabel(title)}`,
+    spelling: normalizeTitle(title),
     payer: joinIds(payers),
     total: `${total} ${currency}`,
     sharers: joinIds(sharers),
+    isForEveryone: sharers.length === 0,
   };
 }

@@ -56,11 +56,15 @@ export function getEntryContent(event: PostingEvent): EntryContent {
     split.mode === "shares" ? split.shares.map((it) => `${it.member} ${it.weight}`) : [];
   return {
     ...common,
-    title: title.normalize("NFC").replaceAll(/\s+/g, " ").trim(),
+    title: normalizeTitle(title),
     subject: normalizeLabel(title),
     payers: `${paidBy.map(({ member }) => member).sort()}`,
     amountKeys: weights.length === 0 ? [netKey] : [`${total} ${paid} by ${weights.sort()}`, netKey],
   };
+}
+
+export function normalizeTitle(title: string): string {
+  return title.normalize("NFC").replaceAll(/\s+/g, " ").trim();
 }
 
 /** Returns lookup keys. Two entries with equal content have at least one key in common. */

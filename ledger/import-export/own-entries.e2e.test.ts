@@ -27,6 +27,7 @@ describe("a new row with the date and description of an entry from before Cy joi
     ["below the old row", [old, taxi(90, "Cy")], "", ["Bea -60", "Cy 60"]],
     ["of the same payer", [taxi(90, "Ann"), old], "", ["Ann 90", "Bea -60", "Cy -30"]],
     ["a copy of the old row", [old, old], "", ["Ann 70", "Bea -50", "Cy -20"]],
+    ["a copy in lower case", [old, "12-01,taxi,60,Ann"], "", ["Ann 70", "Bea -50", "Cy -20"]],
     ["in a file of its own", [taxi(90, "Cy")], "--changed add", ["Bea -60", "Cy 60"]],
     ["above the old row, whose amount changed", [taxi(90, "Cy"), taxi(80, "Ann")], update, ["Ann 10", "Bea -70", "Cy 60"]],
     ["above the old row, whose payer changed", [taxi(90, "Cy"), taxi(60, "Bea")], update, ["Ann -60", "Cy 60"]],
@@ -38,6 +39,16 @@ describe("a new row with the date and description of an entry from before Cy joi
     await write("group add Flat Di");
     expect((await importRows(rows.toReversed())).out).toContain(`0 new entries, ${rows.length} already imported`);
   });
+});
+
+test("a row without sharers is recognized beside an older entry that differs only in its sharers", async () => {
+  const { run } = await createFlat();
+  const csv = "Date,Description,Amount,Payer,For\n2026-12-01,Taxi,60 EUR,Ann,";
+  const command = "import a.csv --own --group Flat --changed add";
+  await run(command, { csv: `${csv}Bea` });
+  await run("group add Flat Cy --yes");
+  expect((await run(command, { csv })).out).toContain("1 new entry");
+  expect((await run(command, { csv })).out).toContain("0 new entries");
 });
 
 describe("a row that resembles January's rent", () => {

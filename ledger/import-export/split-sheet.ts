@@ -62,22 +62,20 @@ export async function splitSheet(
   const isLate = createLateMemberTest(history);
   const lateArrivals = new Set<string>();
   const inheritingRows = new Set<number>();
+  // A row's cell may have been cleared since its import, which brings back the members whom it had left out.
+  const findRestored = ({ entry, sharers }: EarlierImport, day: string) =>
+    getActiveMembers({ ...group, members: sheet.hasSharersColumn ? existing : [] }, day)
+      .map(({ id }) => id)
+      .filter((id) => !isLate(id, entry) && !sharers.includes(id));
   const getDefaultSharers = (bill: Bill, earlier: EarlierImport | undefined) => {
-    const active = getActiveMembers({ ...group, members }, bill.day);
-    const activeIds = active.map(({ id }) => id);
     if (earlier !== undefined && !newRows.has(bill.row)) {
       inheritingRows.add(bill.row);
-      // The row's cell may have been cleared since, which brings back the members whom it had left out.
-      const restored = sheet.hasSharersColumn
-        ? activeIds.filter(
-            (id) => !isLate(id, earlier.entry) && joining.every((each) => each.id !== id),
-          )
-        : [];
-      return [...new Set([...earlier.sharers, ...restored])];
+      return [...earlier.sharers, ...findRestored(earlier, bill.day)];
     }
+    const active = getActiveMembers({ ...group, members }, bill.day);
     for (const arrival of describeLateArrivals({ ...group, members: active }, gaps, bill.day))
       lateArrivals.add(arrival);
-    return activeIds;
+    return active.map(({ id }) => id);
   };
   // Two members can have the same name, so the bills refer to them by id.
   const toPart = (id = "") => ({ name: id, weight: 1n });
@@ -88,7 +86,11 @@ export async function splitSheet(
     payers: toParts(bill.payers),
     sharers: toParts(bill.sharers),
   }));
-  const earlierImports = pairEarlierImports(stated, stored);
+  const earlierImports = pairEarlierImports(
+    stated,
+    stored,
+    (earlier, day) => findRestored(earlier, day).length === 0,
+  );
   const bills = stated.map((bill) =>
     bill.sharers.length > 0
       ? bill
