@@ -16,7 +16,7 @@ export function findRefusedFiles(mounted: readonly string[], outcome: Outcome): 
   if (accesses !== undefined) {
     return mounted.filter((name) => {
       const uses = accesses.project.get(name)?.uses;
-      return uses?.has("update") || uses?.has("change");
+      return uses?.has("update") || uses?.has("change") || (hasFailed && uses?.has("blocked"));
     });
   }
   const isNamed = (name: string) =>

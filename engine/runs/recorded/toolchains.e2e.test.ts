@@ -12,6 +12,7 @@ import {
   rerunReport,
   runNamed,
 } from "../discovery/project.testing.ts";
+import { inMemoryBytesMax } from "../inputs/content.ts";
 
 const settings = {
   "../home/.npmrc": "offline=true\nupdate-notifier=false\n",
@@ -107,4 +108,11 @@ test.each([
   chmodSync(inRoot("bin/node"), 0o755);
   const { tools = [] } = await added("bench", script, { recorded: true });
   expect(listNames(tools).includes("node")).toBe(isNamed);
+});
+
+test("a command that replaces a large old build is still traced", async () => {
+  newRepository({ main: "a".repeat(inMemoryBytesMax + 1) });
+  const script = "rm -f main && cp /bin/true main && ./main";
+  expect(await addOutput("bench", script, { recorded: true })).not.toContain("was not traced");
+  expect(runNamed("bench")).toMatchObject({ materials: [], temporary: ["main"] });
 });
