@@ -61,7 +61,7 @@ test.for(runners)(
 );
 
 test.for(runners)(
-  "under %s, the Node adapter scans the requests of Fastify's inject",
+  "under %s, the Node adapter scans the requests of Fastify's inject, and names the routes that only a test defines",
   ([, command]) => {
     const { status, stdout, stderr } = scan(
       "fastify-app.cjs",
@@ -72,6 +72,7 @@ test.for(runners)(
     expect(scanSchema.parse(JSON.parse(stdout)), stderr).toMatchObject({
       commandFailed: false,
       wroteBetweenRequests: false,
+      notes: [expect.stringMatching(/not raced.*: POST \/api\/echo, POST \/echo\.$/)],
       races: [{ requests: [{ route: "POST /inject" }, { number: 1 }], verdict: "broken" }],
     });
   },

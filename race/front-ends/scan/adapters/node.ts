@@ -13,12 +13,13 @@ export const nodeAdapter: Adapter = {
   open: async ({ host, database }) => {
     const log = join(host, `${database}.adapter`);
     await writeFile(log, "", { mode: 0o600 });
-    const preload = `--require ${JSON.stringify(getAdapterFile("node.cjs"))}`;
+    const toEnv = (file: string, nodeOptions = process.env["NODE_OPTIONS"] ?? "") => ({
+      NODE_OPTIONS: `--require ${JSON.stringify(getAdapterFile(file))} ${nodeOptions}`,
+      YICHUS_ADAPTER_LOG: log,
+    });
     return {
-      env: {
-        NODE_OPTIONS: `${preload} ${process.env["NODE_OPTIONS"] ?? ""}`,
-        YICHUS_ADAPTER_LOG: log,
-      },
+      env: toEnv("node.cjs"),
+      getServerEnv: (values) => toEnv("node-routes.cjs", values.get("NODE_OPTIONS")),
       finish: async () => {
         const text = await readFile(log, "utf8");
         await rm(log);
@@ -28,13 +29,16 @@ export const nodeAdapter: Adapter = {
   },
 };
 
-/** Parses the lines `mock FILE` and `bypass METHOD PATH` that `node.cjs` writes. */
+/** Parses the lines `mock FILE`, `unserved METHOD ROUTE` and `bypass METHOD PATH` that `node.cjs` writes. */
 function parseLog(text: string): AdapterReport {
   const read = (kind: string) =>
     text.split("\n").flatMap((line) => (line.startsWith(kind) ? line.slice(kind.length) : []));
   const format = (values: readonly string[]) => [...new Set(values)].sort().join(", ");
   const [mocks, bypasses] = [read("mock "), read("bypass ").map((label) => toShownRoute(label))];
+  const unserved = read("unserved ");
   const notes = [
+    unserved.length > 0 &&
+      `These routes were not raced, because a test defines them and the scanned server does not: ${format(unserved)}.`,
     mocks.length > 0 &&
       `Requests to the mock servers created in these files were not scanned: ${format(mocks)}.`,
     bypasses.length > 0 &&

@@ -11,3 +11,15 @@ test("inject gets the scanned server's response", async () => {
   assert.equal(response.json().isScanned, true);
   assert.equal(response.cookies.map(({ name }) => name).join(), "a,b");
 });
+
+test("a route that only this test defines answers here", async () => {
+  const echo = async ({ body }) => body;
+  const extended = build().register(async (app) => app.post("/echo", echo), { prefix: "/api" });
+  for (const app of [require("fastify")().post("/echo", echo), extended])
+    assert.equal((await app.inject().post("/echo").body({ n: 1 })).json().n, 1);
+});
+
+test("the root of a prefix reaches the scanned server, with or without a slash", async () => {
+  for (const url of ["/status", "/status/"])
+    assert.equal((await build().inject(url)).json().isScanned, true);
+});

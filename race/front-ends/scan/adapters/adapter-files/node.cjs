@@ -1,9 +1,9 @@
 // Preloaded into every Node process of the scan command. The application's servers in that process pass their requests
-// on to $YICHUS_URL, and so does Fastify's `inject`. Mock servers answer as usual.
+// on to $YICHUS_URL, and so does Fastify's `inject`. Mock servers, and routes that only a test defines, answer as usual.
 const { AsyncLocalStorage } = require("node:async_hooks");
 const { subscribe } = require("node:diagnostics_channel");
 const { EventEmitter } = require("node:events");
-const { appendFileSync } = require("node:fs");
+const { appendFileSync, readFileSync } = require("node:fs");
 // Libraries such as nock replace `request` later.
 const { Server, request: sendRequest } = require("node:http");
 const { Socket } = require("node:net");
@@ -59,11 +59,24 @@ function dispatch(...args) {
 }
 
 /** The first hook of every Fastify instance. A request without a real socket comes from `inject`. */
-function forwardInjected({ raw: request }, reply, done) {
+function forwardInjected({ raw: request, routeOptions }, reply, done) {
   if (request.socket instanceof Duplex) return done();
+  const route = routeOptions?.url && `${request.method} ${routeOptions.url}`;
+  if (route && isUnserved(route)) {
+    appendFileSync(YICHUS_ADAPTER_LOG, `unserved ${route}\n`);
+    return done();
+  }
   reply.hijack();
   // `originalUrl` is from before `rewriteUrl`, which the scanned server applies itself.
   return forward(request, reply.raw, request.originalUrl);
+}
+
+/** Returns whether the scanned server has logged its routes (see `node-routes.cjs`), and lacks this one. */
+function isUnserved(route) {
+  // Fastify logs only one of `/users` and `/users/` for the root of a prefix.
+  const normalize = (text) => text.replace(/:\w+/g, ":").replace(/\/$/, "");
+  const served = readFileSync(YICHUS_ADAPTER_LOG, "utf8").match(/(?<=^served ).+/gm);
+  return served !== null && !served.map(normalize).includes(normalize(route));
 }
 
 function forward(request, response, path = request.url) {
