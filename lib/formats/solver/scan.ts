@@ -21,6 +21,8 @@ const scannedRaceSchema = z.strictObject({
   requests: z.readonly(z.tuple([racedRequestSchema, racedRequestSchema])),
   /** Present if the routes share a table, and the second request was given the ids of the first. */
   pairedByTable: z.optional(z.literal(true)),
+  /** Present if the pair was chosen only because pairs precede the repeats of a route. Up to 0.7.0, no such race ran. */
+  extra: z.optional(z.literal(true)),
   verdict: z.enum(["broken", "differs", "bounded", "good", "undecided"]),
   /** The worst failure: wrong data or a failed rule, a server error, or another status. */
   failure: z.nullable(z.enum(["data", "error", "response"])),

@@ -30,8 +30,12 @@ export function compareScans(
     const select = (races: readonly ScanEntry[]) =>
       omitRepeats(races.filter((race) => toKey(race) === key)).toSorted(compareSeverity);
     const [expected, raced] = [select(earlier.races), select(current.races)];
-    const added =
-      earlier.counts.routePairs === undefined ? listAddedRaces(expected, raced, earlier) : [];
+    const extras = listNewExtras(expected, raced);
+    const chosen = raced.filter((race) => !extras.includes(race));
+    const added = [
+      ...extras,
+      ...(earlier.counts.routePairs === undefined ? listAddedRaces(expected, chosen, earlier) : []),
+    ];
     const found = raced.filter((race) => !added.includes(race));
     const renamed = [...new Set(expected.map(toSavedKey))].filter((saved) => saved !== key);
     const differences = [
@@ -49,6 +53,14 @@ export function compareScans(
 }
 
 type Races = readonly ScanEntry[];
+
+/** Lists the extra races that the expected scan lacks, as one of 0.7.0 does, unless they have found a new bug. */
+function listNewExtras(expected: Races, raced: Races): Races {
+  if (raced.length <= expected.length || expected.some(({ extra }) => extra)) return [];
+  const isKnown = (race: ScanEntry) =>
+    expected.some((other) => !compareRace(other, race, false).some(({ fails }) => fails));
+  return raced.filter((race) => race.extra && (race.verdict !== "broken" || isKnown(race)));
+}
 
 /**
  * Lists the races that a version before 0.7.0 did not run, apart from broken ones: those of different requests, and those
@@ -124,7 +136,9 @@ export function lacksRace(earlier: Scan, pair: RacedPair, races: readonly RacedP
   const count = (list: readonly RacedPair[]) =>
     list.filter((race) => toKey(race) === toKey(pair)).length;
   // The pairs by table come last, so a recorded pair must not take the place of one.
-  const expected = earlier.races.filter((race) => pair.pairedByTable || !race.pairedByTable);
+  const expected = earlier.races.filter(
+    (race) => !race.extra && (pair.pairedByTable || !race.pairedByTable),
+  );
   return count(races) < count(omitRepeats(expected));
 }
 
@@ -170,8 +184,9 @@ function compareRaces(
   const differences = found.flatMap((race, index) => compareRace(expected[index], race, isStrict));
   if (open > expectedOpen)
     return [...differences, { message: `not decided. ${acceptHint}`, fails: true }];
-  const requiredCount = isMerged ? Math.min(expected.length, 1) : expected.length;
-  if (found.length < requiredCount || current.length === 0) {
+  const isRequired = ({ extra }: ScanEntry) => !extra;
+  const requiredCount = Math.min(expected.filter(isRequired).length, isMerged ? 1 : Infinity);
+  if (found.length < requiredCount || (current.length === 0 && earlier.some(isRequired))) {
     const message = `an expected race was not run. Check that the scan command still sends its requests. ${acceptHint}`;
     return [...differences, { message, fails: true }];
   }

@@ -3,7 +3,7 @@ import type { ScannedRequest } from "./choose-races.ts";
 import { type RaceAllOptions, raceAll } from "./race-all.ts";
 import type { RequestPair } from "./race-requests.ts";
 import { createRaceCountdown } from "./remaining-races.ts";
-import { isFinding, type ScannedRace, type ScanVerdict } from "./scan-result.ts";
+import { formatNumbers, isFinding, type ScannedRace, type ScanVerdict } from "./scan-result.ts";
 
 const toChanges = (...rows: string[]) =>
   new Map(rows.map((row) => [row, { table: 0, current: [row], columnsKey: row }]));
@@ -65,7 +65,7 @@ async function choose(
 test.for<[string, Record<number, ScanVerdict>, string]>([
   ["aaaaa", {}, "1 5"],
   ["ababab", {}, "1 2 5 6"],
-  ["aaAwrb", {}, "1 4 6 2 2+3 4+5"],
+  ["aaAwrb", {}, "1 4 6 4+5 2 2+3"],
   ["aaaA", {}, "1 3 3+4"],
   ["aaabAaa", {}, "1 4 3+5 3 7"],
   ["aAaAaAa", {}, "1 1+2 7"],
@@ -155,4 +155,45 @@ test("the estimate counts a pair by table even if a recorded pair of its routes 
     { table: "t", attempts: [requests] },
   ]);
   expect([countRemaining(requests), countRemaining(requests, true)]).toEqual([2, 1]);
+});
+
+/** Races routes `a` and `b`, which share only a table. Each request is of its own kind, and #3 and #4 repeat the routes. */
+async function raceByTable(first: number, verdicts: Record<string, ScanVerdict> = {}) {
+  const requests = [..."abab"].map((route, index) => ({
+    ...{ number: index + 1, kind: `${index}`, route, shownRoute: route, path: route, status: 200 },
+    ...{ headers: [], body: "", hasWritten: true, changes: toChanges(`${index}`) },
+    ...{ references: [], indirectTables: [], statements: [], before: {} },
+  })) as unknown as ScannedRequest[];
+  const tablePairs = [
+    { table: "t", attempts: [[requests[first - 1], requests[1]] as RequestPair] },
+  ] as const;
+  const countRemaining = await createRaceCountdown(requests, tablePairs);
+  const started: string[] = [];
+  const pairCounts: number[] = [];
+  const { races } = await raceAll(
+    requests,
+    async (pair, task) => {
+      const name = formatNumbers(pair);
+      started.push(`${name} (${countRemaining(pair, typeof task !== "string")})`);
+      return { requests: pair, verdict: verdicts[name] ?? "good" } as unknown as ScannedRace;
+    },
+    { tablePairs, onProgress: ({ counts }) => pairCounts.push(counts.routePairs) },
+  );
+  const extras = races.flatMap((race) => (race.isExtra ? formatNumbers(race.requests) : []));
+  return { started: started.join(" "), pairCounts, extras };
+}
+
+test.for([1, 3])(
+  "a pair by table with #%i is raced once and reported before any route is repeated",
+  async (first) => {
+    expect(await raceByTable(first)).toEqual({
+      started: `#1 (5) #2 (4) #${first}+#2 (3) #3 (2) #4 (1)`,
+      pairCounts: [0, 0, 0, 1, 1, 1],
+      extras: [],
+    });
+  },
+);
+
+test("an early pair is extra if its request then has no decided race of its own", async () => {
+  expect((await raceByTable(3, { "#3": "undecided" })).extras).toEqual(["#3+#2"]);
 });

@@ -5,6 +5,7 @@ import {
   findFirstWrites,
   findPartners,
   findRejectionCauses,
+  isAcceptedWrite,
   isSameRequest,
   lookaheadMax,
   partnersMax,
@@ -12,6 +13,13 @@ import {
   triedPartnersMax,
   type WeighChange,
 } from "./choose-races.ts";
+import {
+  createRaceLog,
+  type PairTask,
+  type RaceJob,
+  type RaceLog,
+  type RunRace,
+} from "./race-log.ts";
 import type { RequestPair } from "./race-requests.ts";
 import {
   createTablePairTally,
@@ -40,23 +48,6 @@ import {
   getUntriedNote,
 } from "./unraced-notes.ts";
 
-/** What to do with a pair: call a function of `bring-session.ts` or `race-rejected.ts`, or race it on one row of a table. */
-export type PairTask =
-  | "racePair"
-  | "raceIfAccepted"
-  | "confirmRejection"
-  | Pick<TablePair, "table">;
-
-/**
- * Returns `undefined` if the task gives no race, as when the second request does not work before the first. Returns the
- * `earlier` race of the pair if the task would repeat it.
- */
-type RunRace = (
-  pair: RequestPair,
-  task: PairTask,
-  earlier?: ScannedRace,
-) => Promise<ScannedRace | undefined>;
-
 export type RaceSummary = Pick<ScanResult, "races" | "leftOut" | "notes"> & {
   readonly counts: Omit<ScanCounts, "recorded">;
 };
@@ -74,10 +65,9 @@ type KnownVerdict = ScanVerdict | "accepted";
 
 /** What a scan has done so far. */
 type Tally = {
-  readonly run: RunRace;
+  readonly run: RaceLog["run"];
   readonly weigh: WeighChange;
   readonly toPairKey: (...pair: RequestPair) => string;
-  readonly report: () => void;
   readonly kinds: Map<string, KindProgress>;
   /** The keys of the pairs that were tried. */
   readonly tried: Set<string>;
@@ -112,28 +102,46 @@ type KindProgress = {
 const attemptsMax = 3;
 
 /**
- * Races each route once, so that an interrupted scan has the widest coverage.
- * Then races each kind of request that wrote against itself, from its first and its last states, and against its partners.
- * Races each kind of rejected request against the write that caused the rejection. Finally races the routes that
- * share only a table. The notes say what was not raced.
+ * Races each route once, then the pairs of different routes, and then the rest, so that an interrupted scan has the widest
+ * coverage. The choice of pairs depends on the rest, so it is made twice: first with assumed verdicts for the races within one
+ * route, and then with their real ones. The notes say what was not raced.
  */
 export async function raceAll(
   requests: readonly ScannedRequest[],
   run: RunRace,
-  { onProgress, isMissing, tablePairs = [] }: RaceAllOptions = {},
+  options: RaceAllOptions = {},
 ): Promise<RaceSummary> {
-  const counts = { raced: 0, readOnly: 0 };
-  const kinds = new Map<string, KindProgress>();
-  const tally: Tally = {
+  const report = () => options.onProgress?.(summarize(requests, tally, log.races));
+  const log: RaceLog = createRaceLog(run, report);
+  const tally: Tally = createTally(requests, log.run);
+  report();
+  for (const request of findFirstWrites(requests))
+    await raceAgainstItself(request, false, getProgress(request, tally), tally);
+  const pairsOnly = {
+    ...createTally(requests, async (job) =>
+      isOnOneRoute(job.pair) ? assumeRace(job, tally.races) : log.run(job),
+    ),
+    kinds: structuredClone(tally.kinds),
+    races: [...tally.races],
+  };
+  await raceAfterFirstWrites(requests, pairsOnly, options);
+  await raceAfterFirstWrites(requests, tally, options);
+  const races = log.races.map((each) =>
+    tally.races.includes(each) ? each : { ...each, isExtra: true },
+  );
+  return summarize(requests, tally, races);
+}
+
+function createTally(requests: readonly ScannedRequest[], run: Tally["run"]): Tally {
+  return {
     run,
     weigh: createWeigher(requests),
     toPairKey: createPairKeys(requests),
-    report: () => onProgress?.(summarize(requests, tally)),
-    kinds,
+    kinds: new Map(),
     races: [],
     leftOut: [],
     repeats: new Set(),
-    counts,
+    counts: { raced: 0, readOnly: 0 },
     rejections: new Set(),
     unexplained: [],
     skipped: [],
@@ -142,10 +150,37 @@ export async function raceAll(
     dropped: new Map(),
     tablePairs: createTablePairTally(),
   };
-  tally.report();
+}
+
+/** The route of a rejected request may still contain an id. */
+function isOnOneRoute([first, second]: RequestPair): boolean {
+  return (
+    first.shownRoute === second.shownRoute ||
+    (!isAcceptedWrite(second) && fitsRoute(second.route, first.route))
+  );
+}
+
+/** Assumes that a race within one route ends like the first race of that route. */
+function assumeRace(
+  { pair }: RaceJob,
+  firstRaces: readonly ScannedRace[],
+): ScannedRace | undefined {
+  const first = firstRaces.find(({ requests }) => requests[0].route === pair[0].route);
+  return first && { ...first, requests: pair };
+}
+
+/**
+ * Races each kind of request that wrote against itself, from its first and its last states, and against its partners.
+ * Races each kind of rejected request against the write that caused the rejection. Finally races the routes that
+ * share only a table.
+ */
+async function raceAfterFirstWrites(
+  requests: readonly ScannedRequest[],
+  tally: Tally,
+  { isMissing, tablePairs = [] }: RaceAllOptions,
+): Promise<void> {
+  const { counts, kinds } = tally;
   const firstWrites = findFirstWrites(requests);
-  for (const request of firstWrites)
-    await raceAgainstItself(request, false, getProgress(request, tally), tally);
   const lastOfKind = new Map(requests.map((request) => [request.kind, request]));
   for (const [index, request] of requests.entries()) {
     await raceRejected(request, findRejectionCauses(request, requests.slice(0, index)), tally);
@@ -168,7 +203,6 @@ export async function raceAll(
     canRace: ({ hasWritten, kind }) => !hasWritten || Boolean(kinds.get(kind)?.verdicts.size),
     race: (pair, table) => race(tally, pair, undefined, { table }),
   });
-  return summarize(requests, tally);
 }
 
 function getProgress({ kind }: ScannedRequest, { kinds }: Tally): KindProgress {
@@ -182,8 +216,12 @@ function getProgress({ kind }: ScannedRequest, { kinds }: Tally): KindProgress {
   return progress;
 }
 
-function summarize(requests: readonly ScannedRequest[], tally: Tally): RaceSummary {
-  const { races, leftOut, repeats, tried, excluded, counts } = tally;
+function summarize(
+  requests: readonly ScannedRequest[],
+  tally: Tally,
+  races: readonly ScannedRace[],
+): RaceSummary {
+  const { leftOut, repeats, tried, excluded, counts } = tally;
   const racedRoutes = listRoutePairs(races);
   const omitRaced = (pairs: readonly RequestPair[]) =>
     pairs.filter((pair) => !racedRoutes.has(formatRoutePair(pair) ?? ""));
@@ -317,19 +355,17 @@ async function racePartner(pair: RequestPair, tally: Tally): Promise<boolean> {
 
 /** Runs a race and records it. `known` holds the verdicts that would repeat an earlier finding, and gets this one. */
 async function race(
-  { run, races, report }: Tally,
+  { run, races }: Tally,
   pair: RequestPair,
   known?: Set<KnownVerdict>,
   task: PairTask = "racePair",
 ): Promise<ScannedRace | undefined> {
   const earlier = findRace(races, pair);
-  const result = await run(pair, task, earlier);
+  const isDuplicate = (result: ScannedRace) => known?.has(toKnownVerdict(result));
+  const result = await run({ pair, task, earlier, isDuplicate });
   if (result === undefined) return undefined;
-  const isDuplicate = known?.has(toKnownVerdict(result));
   if (result.verdict !== "undecided") known?.add(toKnownVerdict(result));
-  if (result === earlier) return result;
-  races.push({ ...result, isDuplicate });
-  report();
+  if (result !== earlier) races.push(result);
   return result;
 }
 

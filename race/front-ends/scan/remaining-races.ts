@@ -1,7 +1,7 @@
-import type { ScannedRequest } from "./choose-races.ts";
+import { findFirstWrites, type ScannedRequest } from "./choose-races.ts";
 import { raceAll } from "./race-all.ts";
 import type { RequestPair } from "./race-requests.ts";
-import { formatNumbers, type ScannedRace } from "./scan-result.ts";
+import { formatNumbers, formatRoutePair, type ScannedRace } from "./scan-result.ts";
 import type { TablePair } from "./table-pairs.ts";
 
 /**
@@ -34,10 +34,11 @@ export async function createRaceCountdown(
   };
   // A recorded pair that is raced replaces a pair by table, but those of separate tests are all skipped.
   const byTable = (await plan(false)).filter(([first, second]) => first.number !== second.number);
-  const planned = [
-    ...(await plan(true)).map((pair) => toKey(pair, false)),
-    ...byTable.map((pair) => toKey(pair, true)),
-  ];
+  const recorded = await plan(true);
+  const repeatsStart = findFirstWrites(requests).size + recorded.filter(formatRoutePair).length;
+  const planned = recorded
+    .map((pair) => toKey(pair, false))
+    .toSpliced(repeatsStart, 0, ...byTable.map((pair) => toKey(pair, true)));
   let position = 0;
   return (pair, isByTable = false) => {
     position = Math.max(position, planned.indexOf(toKey(pair, isByTable), position));

@@ -39,7 +39,16 @@ export function formatRoutes([first, second]: ScanEntry["requests"]): string {
 }
 
 function toEntry(
-  { requests: [first, second], verdict, reason, runs, result, notes, isPairedByTable }: ScannedRace,
+  {
+    requests: [first, second],
+    verdict,
+    reason,
+    runs,
+    result,
+    notes,
+    isPairedByTable,
+    isExtra,
+  }: ScannedRace,
   all: readonly RacedRequest[],
   toText: (text: string) => string,
 ): ScanEntry {
@@ -51,6 +60,7 @@ function toEntry(
   return {
     requests: [toEntryRequest(first, all), toEntryRequest(second, all)],
     ...(isPairedByTable && { pairedByTable: true }),
+    ...(isExtra && { extra: true }),
     verdict,
     failure: kind === "accepted" ? "response" : (kind ?? null),
     acceptedTwice: kind === "accepted",

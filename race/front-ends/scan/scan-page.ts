@@ -52,7 +52,7 @@ ${renderRaceSections(race, isStrict, options, `${id}-`)}`;
     title: `${document.interrupted ? "an interrupted" : "a"} scan of ${formatCount(document.counts.recorded, "request")}`,
     source: "--scan",
     body: `<dl class="summary">
-${lines.join("")}${renderEntry("Left out", leftOut.map(escapeHtmlContent))}${renderEntry("Counts", renderCounts(scan).trim().split("\n"))}${renderEntry("Notes", notes.map(escapeHtmlContent))}</dl>
+${lines.join("")}${renderEntry("Left out", leftOut.map(escapeHtmlContent))}${renderEntry("Counts", renderCounts(scan).trim().split("\n").map(escapeHtmlContent))}${renderEntry("Notes", notes.map(escapeHtmlContent))}</dl>
 ${sections.join("")}`,
   });
 }

@@ -65,6 +65,8 @@ export type ScannedRace = {
   readonly isDuplicate?: boolean | undefined;
   /** Whether the second request was given the ids of the first, and usually its login. */
   readonly isPairedByTable?: boolean;
+  /** Whether the pair was raced early, and the later races showed that the scan would not have chosen it. */
+  readonly isExtra?: boolean;
   /** Whether the servers were restarted for every interleaving, to clear a rate limit. */
   readonly needsRestart?: boolean;
 };

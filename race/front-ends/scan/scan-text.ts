@@ -22,6 +22,7 @@ import {
   type ScanResult,
   type ScanVerdict,
 } from "./scan-result.ts";
+import { listSingleUserRoutes } from "./single-user-routes.ts";
 import { formatByRoute, formatList } from "./unraced-notes.ts";
 
 export type ScanTextOptions = ReportOptions & {
@@ -222,6 +223,14 @@ function formatRoutePairs({
     : `${raced} ${formatCount(unracedRoutePairs, "pair")} on a shared table not raced.`;
 }
 
+function formatSingleUserRoutes({ races }: ScanResult): readonly string[] {
+  const routes = listSingleUserRoutes(races);
+  if (routes.length === 0) return [];
+  return [
+    `Different users were not raced on one row in ${formatCount(routes.length, "route")}: ${formatList(routes)}. To find a bug such as overbooking, send the request for one row with two logins.`,
+  ];
+}
+
 export function renderCounts(scan: ScanResult): string {
   const { races, leftOut, counts, commandFailure, wroteBetweenRequests } = scan;
   const { recorded, raced, repeated, readOnly, skippedPairs } = counts;
@@ -233,6 +242,7 @@ export function renderCounts(scan: ScanResult): string {
     `${formatCount(recorded, "request")} recorded: ${raced} raced, ${leftOut.length} left out, ${repeated} repeated an earlier one, ${readOnly} wrote nothing.`,
     `${formatCount(races.length, "race")}${races.length === 0 ? "" : ": "}${verdicts.join(", ")}.`,
     formatRoutePairs(scan),
+    ...formatSingleUserRoutes(scan),
     ...(leftOut.some(({ mayHaveWritten }) => mayHaveWritten)
       ? ["A request that may have written was not raced. With --strict, that fails the scan."]
       : []),

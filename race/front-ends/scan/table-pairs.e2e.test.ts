@@ -57,7 +57,15 @@ test("two routes that work in no common state are counted as not raced", async (
 test("a request is not paired with the one that created its row, and the last lines say that no pair was raced", async () => {
   const { out } = await scan("create");
   expect(out).toContain("\nNo pair of different routes was raced");
-  expect(out).not.toMatch(/skipped|not raced/);
+  expect(out).not.toMatch(/skipped|(?<!users were )not raced/);
+});
+
+test("with tests of separate users, a pair precedes the repeats, and the summary names the routes without two users", async () => {
+  const { out } = await scan("pay pay add");
+  expect(out).toMatch(/#3 POST \/items twice.*\n.*#1 .* and #3 .*\n.*#2 .* twice/);
+  expect(out).toContain(
+    "\nDifferent users were not raced on one row in 2 routes: POST /orders/:id/pay, POST /items.",
+  );
 });
 
 test("repeated deletes share one line and have no diagnosis, unless they fail a strict scan", async () => {
@@ -82,4 +90,10 @@ test("a race that uses up a rate limit in memory is repeated with restarts, and 
   expect(out).toMatch(/\nBROKEN +POST \/orders\/:id\/limited twice: wrong data/);
   const saved = readFileSync(join(save, "post-orders-id-limited-twice.json"), "utf8");
   expect(JSON.parse(saved).restart).toBe(true);
+});
+
+test("two users who claim one row are raced, although a key stops one user from claiming it twice", async () => {
+  const { out } = await scan("claim");
+  expect(out).toMatch(/^(good|bounded) +#1 .* twice.*\nBROKEN +#1 .* and #2 /m);
+  expect(out).not.toContain("Different users");
 });
