@@ -11,6 +11,8 @@ export type NoteCode =
   | "overwritten_time"
   /** The values of some columns vary between runs, so a difference in them would not be seen. */
   | "masked_columns"
+  /** An interleaving matches no serial order exactly, and passes only because the race is not strict. */
+  | "tolerated"
   /** A rule may have passed without checking anything. */
   | "untested";
 

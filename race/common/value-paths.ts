@@ -42,6 +42,19 @@ export function maskPaths(value: string, isVarying: (path: string) => boolean): 
   return print(root, "$");
 }
 
+/** Lists the path and the text of each leaf and each key in a value. A value that is neither JSON nor an array is one leaf. */
+export function listValueParts(value: string): readonly (readonly [string, string])[] {
+  const list = (node: ValueNode, path: string): readonly (readonly [string, string])[] => {
+    if (typeof node === "string") return [[path, node]];
+    if (isList(node)) return node.flatMap((item) => list(item, `${path}/[]`));
+    return [...node].flatMap(([key, member]) => [
+      ...list(key, `${path}/keys`),
+      ...list(member, `${path}/${key}`),
+    ]);
+  };
+  return list(parse(value) ?? value, "$");
+}
+
 function findDifferences(one: ValueNode, other: ValueNode, path: string): readonly string[] {
   if (typeof one === "string" || typeof other === "string") return one === other ? [] : [path];
   if (isList(one) || isList(other)) {

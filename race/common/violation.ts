@@ -41,6 +41,8 @@ export type Violation = {
   readonly hasConstantToken?: boolean;
   /** What to tell the user about it, if the rule tolerates it or knows a likely fix. */
   readonly notes?: readonly string[];
+  /** The results of the calls that have backed out, such as `ana returns undefined`. */
+  readonly losers?: readonly string[];
   /** Set if the interleaving ended differently when it was run again. */
   readonly doubt?: UndecidedReason;
 };
@@ -57,6 +59,8 @@ export type Difference = {
   readonly table?: string;
   readonly subject: string;
   readonly text: string;
+  /** Whether a choice among a few values, such as the names of servers, could cause it too. */
+  readonly mayBeChance?: boolean;
 };
 
 export type CheckedEnd = RaceEnd & { readonly violation?: Violation | undefined };

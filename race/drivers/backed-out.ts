@@ -1,4 +1,4 @@
-// Recognizes the loser of optimistic locking: a call that has left no trace, and has told its caller so.
+// Recognizes the loser of optimistic locking: a call that has left no trace, and whose result may tell its caller so.
 
 import { getSqlState } from "../database/sql-state.ts";
 import { getReturnFact, isComparable } from "../result/returned-values.ts";
@@ -74,7 +74,7 @@ function returnsRefusal(
 ): boolean {
   const serials = serialRuns.map((run) => run.executed);
   const readParts = (run: ExecutedInterleaving, index: number, serial = run) =>
-    getReturnFact(run, index, serial, maskedReturns).rows.map(([path, text]) => ({
+    getReturnFact(run, index, serial, { varying: maskedReturns }).rows.map(([path, text]) => ({
       path: String(path),
       text: String(text),
     }));
@@ -93,7 +93,7 @@ function returnsRefusal(
     ["f", "false"],
   ]);
   const laterTexts = laterValues.map((value) => spellings.get(String(value)) ?? String(value));
-  return getReturnFact(executed, call, executed, new Set()).rows.some((row) => {
+  return getReturnFact(executed, call, executed, { varying: new Set() }).rows.some((row) => {
     const [path, text] = [String(row[0]), String(row[1])];
     if (!isComparable(text) || isMasked(path) || laterTexts.includes(text)) return false;
     const others = allParts.filter((part) => part.path === path).map((part) => part.text);

@@ -4,6 +4,7 @@ import { getColumnKeys } from "../database/object-ids.ts";
 import { errorRule, type ResultRule, serialRule } from "../result/race-result.ts";
 import { getMaskedColumnsNote } from "../result/text/masked-columns.ts";
 import type { LevelOptions } from "../search/options.ts";
+import { getBackedOutNote } from "./backed-out-note.ts";
 import type { RaceBackend, RuleCheck } from "./backend.ts";
 import { createSerialCheck } from "./confirm.ts";
 import { getAllIgnoredNote } from "./coverage.ts";
@@ -67,8 +68,14 @@ function createDefaultCheck(options: CheckOptions): RuleCheck {
   );
   let hasStaleReads = false;
   const [toleratedNotes, hints] = [new Set<string>(), new Set<string>()];
+  const loserResults = new Set<string>();
+  const listTolerated = () =>
+    [...getBackedOutNote(loserResults), ...[...toleratedNotes].sort()].map(
+      (message): Note => ({ code: "tolerated", message }),
+    );
   /** Records the notes of a violation, and returns whether the race can still pass. */
-  const tolerates = ({ harm, doubt, notes: texts = [] }: Violation) => {
+  const tolerates = ({ harm, doubt, notes: texts = [], losers = [] }: Violation) => {
+    for (const text of losers) loserResults.add(text);
     for (const text of texts) (harm === "tolerated" ? toleratedNotes : hints).add(text);
     if (doubt || (harm !== "reads" && harm !== "tolerated")) return false;
     hasStaleReads ||= harm === "reads";
@@ -89,13 +96,15 @@ function createDefaultCheck(options: CheckOptions): RuleCheck {
     getFailureNotes: () => [
       ...(hasStaleReads && options.isStrict ? [staleReadsNote] : []),
       ...hints,
+      // A replay decides nothing, so it gets these notes even if it passes.
+      ...(dbState.mode.replay ? listTolerated() : []),
     ],
     getPassNotes: (level) => ({
       untested: getAllIgnoredNote(level, schema.tables, options.ignoredOids),
       inconclusive: [
         ...[...overwritten].sort().map(toOverwrittenNote),
         ...(hasStaleReads ? [staleReadsNote] : []),
-        ...[...toleratedNotes].sort(),
+        ...listTolerated(),
       ],
       unchecked: getMaskedColumnsNote(schema, options.varying, {
         unlisted: notes?.listsTimeColumns ? new Set() : unlisted,

@@ -27,6 +27,9 @@ type SerialObservations = {
   readonly doubtfulTables: Set<number>;
 };
 
+/** How many more times a difference must recur if chance could cause it. A stale save recurs every time. */
+const chanceRepeatCount = 4;
+
 /** Creates the check of the default rules. It confirms the first finding of each sort, and fills `observations`. */
 export function createSerialCheck(
   options: SerialOptions,
@@ -84,13 +87,16 @@ async function confirm(
   // Judging a run fills a baseline with the serial orders that the run needs.
   await judge(check, first, before);
   const second = await check.finish(await repeat());
+  if (found.violation.closest?.differences.some(({ mayBeChance }) => mayBeChance))
+    for (let count = 0; count < chanceRepeatCount; count++)
+      check.learnRepeat(second, await check.finish(await repeat()));
   // A token that is signed with the time looks like a constant until the next second.
   if (found.violation.hasConstantToken || found.violation.harm === "accepted")
     await sleep(roundingMs);
   await judge(check, second, after);
   check.baseline = after;
   learnBetween(check, before, after);
-  check.learnResponses(first, second);
+  check.learnRepeat(first, second);
   const recurring = await judge(check, second, after);
   if (isSameSort(found, recurring)) return recurring;
   learnBetween(check, earlier, after);

@@ -1,28 +1,11 @@
 import { randomBytes, randomUUID } from "node:crypto";
 import type pg from "pg";
-import { afterAll, expect, test } from "vitest";
-import { startServer } from "../database/start-server.ts";
+import { expect, test } from "vitest";
 import { step } from "../expect-no-race.ts";
-import { raceCalls } from "../front-ends/functions/race-calls.ts";
 import type { RaceOptions } from "../front-ends/functions/types.ts";
-import { renderRaceText } from "../result/text/text.ts";
-import { isPassingRace } from "../result/verdict.ts";
+import { type Call, createJudge } from "./judge.testing.ts";
 
-const server = await startServer();
-afterAll(() => server.stop());
-
-type Call = (pool: pg.Pool, name: string) => Promise<unknown>;
-
-/** Returns the report, after the word "passes" or "fails". */
-async function judge(schema: string, call: Call, options: Partial<RaceOptions> = {}) {
-  const { race } = await raceCalls(server.directory, {
-    schema,
-    calls: { ana: (pool) => call(pool, "ana"), ben: (pool) => call(pool, "ben") },
-    first: true,
-    ...options,
-  });
-  return `${isPassingRace(race, options.strict) ? "passes" : "fails"}: ${renderRaceText(race, 100)}`;
-}
+const judge = await createJudge();
 
 const fails = /^fails.*BROKEN/s;
 const byReads = /^fails.*gets another query result/s;
@@ -171,6 +154,24 @@ test.for<[string, Answer]>([
 ])("a loser that reports its conflict with %s passes with a note", async ([, answer]) => {
   expect(await judge(pages, tag(answer))).toMatch(backsOut);
 });
+
+test.for<[string, Answer]>([
+  ["returns undefined", (saved) => saved],
+  ["returns { charge: 'captured' }", (saved) => saved ?? { charge: "captured" }],
+  ["returns 'Saved undefined'", (saved) => `Saved ${saved?.tags}`],
+  ["returns { ok: true, rows: 0 }", (saved) => ({ ok: true, rows: saved ? 1 : 0 })],
+  ["throws Error: no such page", (saved) => saved ?? raise(new Error("no such page"))],
+])(
+  "a loser that %s is shown in a warning, and fails once conflicts are declared",
+  async ([result, answer]) => {
+    const report = await judge(pages, tag(answer));
+    expect(report).toMatch(/^passes.*WARNING.*expectedErrors, with strict: true/s);
+    expect(report).toContain(`not saved: ana ${result}; ben ${result}. `);
+    expect(await judge(pages, tag(answer), { expectedErrors: ["stale"], strict: true })).toMatch(
+      fails,
+    );
+  },
+);
 
 test.for<[string, Answer, Partial<RaceOptions>?]>([
   ["reports it in a strict race", sayConflict, { strict: true }],

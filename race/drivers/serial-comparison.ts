@@ -7,7 +7,8 @@ import { diffRows } from "../common/row-diff.ts";
 import type { Difference, SerialDifference } from "../common/violation.ts";
 import { findIdPatterns, nameEmbeddedIds } from "../result/embedded-ids.ts";
 import { type FactContext, getResponseFacts, getRowFacts, type RowFact } from "../result/facts.ts";
-import { getReturnFact, isInformative, readReturnedLeaves } from "../result/returned-values.ts";
+import { readReturnedLeaves } from "../result/returned-leaves.ts";
+import { getReturnFact, isInformative } from "../result/returned-values.ts";
 import { listTableDifferences } from "../result/serial-difference.ts";
 import { findPolledResponses } from "../scheduler/polling.ts";
 import { isMasked } from "../scheduler/varying.ts";
@@ -17,6 +18,8 @@ import { listLostAppends } from "./lost-appends.ts";
 import { jitterMs, listShiftedColumns } from "./masked-times.ts";
 import { getReferenceFacts } from "./random-ids.ts";
 import { getRedirectTarget } from "./redirect-target.ts";
+import { listRestoredValues } from "./restored-values.ts";
+import { isShownByFields } from "./returned-instances.ts";
 import type { SerialOptions } from "./serial-options.ts";
 import {
   type Baseline,
@@ -35,6 +38,8 @@ export type Comparison = SerialOptions &
     readonly readingCalls?: readonly number[];
     /** Whether a call that returns nothing is judged by its writes if its query results differ. */
     readonly comparesWrites?: boolean;
+    /** Whether an instance of a class is judged by its public fields, if they show the data of the call that returns it. */
+    readonly comparesFields?: boolean;
   };
 
 const returnCharactersMax = 60;
@@ -53,6 +58,9 @@ export function isEqual(
       getReads(serial, index, serial, comparison),
     );
   const writingCalls = comparison.comparesWrites ? callIndexes.filter(hasOtherReads) : [];
+  const fieldCalls = (comparison.comparesFields ? callIndexes : []).filter((index) =>
+    [finished, serial].every((run) => isShownByFields(run, index, comparison.dbState)),
+  );
   const getFacts = (run: FinishedRun) => {
     const tableFacts = getTableFacts(run, finished, serial, comparison);
     const tables = schema.tables.map((table, index) => ({
@@ -64,17 +72,20 @@ export function isEqual(
     const returned = (comparison.comparesReturns ? callIndexes : []).map((index) => ({
       fact: { text: `call ${index}`, ids: [] },
       // A path is no place, because it can contain a random key, or an index in a list that is sorted by one.
-      values: readReturnedLeaves(run.executed.ended[index]).map(({ text }) => ({
-        place: "",
-        text,
-      })),
+      values: readReturnedLeaves(run.executed.ended[index], fieldCalls.includes(index)).map(
+        ({ text }) => ({
+          place: "",
+          text,
+        }),
+      ),
     }));
     return [
       ...tableFacts.flat(),
       ...callIndexes.flatMap((index) =>
         getCallFacts(run, index, serial, {
           ...comparison,
-          comparesWrites: writingCalls.includes(index),
+          comparesWrites: writingCalls.includes(index) && !fieldCalls.includes(index),
+          comparesFields: fieldCalls.includes(index),
         }),
       ),
       ...getReferenceFacts(tables, returned, run.executed.steps, comparison),
@@ -159,8 +170,9 @@ export function toResponseSubject(callName: string): string {
 function listMaskedDifferences(
   finished: FinishedRun,
   serial: SerialRun,
-  { dbState, masked, erratic, ignoredOids }: Comparison,
+  comparison: Comparison,
 ): readonly Difference[] {
+  const { dbState, masked, erratic, ignoredOids } = comparison;
   const times = listShiftedColumns(
     [finished, serial],
     dbState.schema.tables,
@@ -173,7 +185,9 @@ function listMaskedDifferences(
     dbState.schema.tables,
     (key, { oid }) => masked.columns.has(key) && !ignoredOids.has(oid),
   );
-  return [...times, ...appends];
+  const { committed } = finished.executed;
+  const states = { final: finished.tables, serial: serial.tables, committed };
+  return [...times, ...appends, ...listRestoredValues(states, comparison)];
 }
 
 /** Returns whether a function returns the same in every serial order, so that its value may hide a stale read. */
@@ -254,7 +268,7 @@ function getCallFacts(
   serial: SerialRun,
   comparison: Comparison,
 ): readonly Fact[] {
-  const { readReply, comparesReturns, readingCalls } = comparison;
+  const { readReply, comparesReturns, comparesFields, readingCalls } = comparison;
   if (readReply !== undefined) {
     const reply = readReply(run.executed.ended[index]);
     const target = getRedirectTarget(run, index, comparison);
@@ -262,7 +276,10 @@ function getCallFacts(
   }
   if (!comparesReturns) return getReads(run, index, serial, comparison);
   const returned = getReturned(run, index, serial, comparison);
-  if (isInformative(returned, run.executed, index) && !readingCalls?.includes(index))
+  if (
+    isInformative(returned, run.executed, index, comparesFields) &&
+    !readingCalls?.includes(index)
+  )
     return [returned];
   const writes = comparison.comparesWrites ? getWrites(run, index, serial, comparison) : undefined;
   return [returned, ...(writes ?? getReads(run, index, serial, comparison))];
@@ -282,10 +299,13 @@ function getReturned(
   run: FinishedRun,
   index: number,
   serial: SerialRun,
-  { maskedReturns }: Comparison,
+  { maskedReturns, comparesFields }: Comparison,
 ): RowFact {
   const read = ({ executed }: FinishedRun) =>
-    getReturnFact(executed, index, serial.executed, maskedReturns);
+    getReturnFact(executed, index, serial.executed, {
+      varying: maskedReturns,
+      withFields: comparesFields,
+    });
   return createFactNamer(run, serial, (source) => [read(source)])(read(run));
 }
 

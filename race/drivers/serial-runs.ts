@@ -6,11 +6,8 @@ import { subtractRows } from "../common/row-diff.ts";
 import { createIdNamerReader, type IdNamer } from "../database/generated-ids.ts";
 import { noIdRanges } from "../database/id-ranges.ts";
 import { type ShiftedSequence, shiftSequences } from "../database/shifted-ids.ts";
-import {
-  learnVaryingReturns,
-  readReturnedLeaves,
-  type VaryingReturns,
-} from "../result/returned-values.ts";
+import { readReturnedLeaves } from "../result/returned-leaves.ts";
+import { learnVaryingReturns, type VaryingReturns } from "../result/returned-values.ts";
 import type { RaceDatabaseState, TableSnapshot } from "../scheduler/database-state.ts";
 import type { CallOutcome, RaceCall } from "../scheduler/participant.ts";
 import {
@@ -22,6 +19,7 @@ import { compareRuns, isMasked, type VaryingValues } from "../scheduler/varying.
 import { listShiftedColumns, roundingMs } from "./masked-times.ts";
 import { listRandomChoices } from "./random-ids.ts";
 import type { Reply } from "./reply.ts";
+import { listChancePlaces } from "./restored-values.ts";
 
 export type SerialRunOptions = Pick<InterleavingOptions, "level" | "connectionsMax" | "before"> & {
   readonly dbState: RaceDatabaseState;
@@ -65,12 +63,12 @@ export type SerialRunner = {
    */
   readonly masked: VaryingValues;
   readonly maskedReturns: VaryingReturns;
-  /** The masked columns whose times, or references to initial rows, differ between two runs of one serial order. */
+  /** The masked columns, or places in them, whose times or uses of initial values differ between two runs of one order. */
   readonly erratic: ReadonlySet<string>;
   /** Masks the values that differ between two runs of one serial order. */
   readonly learn: (one: FinishedRun, other: FinishedRun) => void;
-  /** Masks the parts of responses that differ between two runs of any one interleaving. */
-  readonly learnResponses: (one: FinishedRun, other: FinishedRun) => void;
+  /** Masks the parts of responses, and the kept values of the setup, that differ between two runs of any one interleaving. */
+  readonly learnRepeat: (one: FinishedRun, other: FinishedRun) => void;
   /** Reads the final state of the interleaving that has just ended. */
   readonly finish: (executed: ExecutedInterleaving) => Promise<FinishedRun>;
   readonly createBaseline: () => Baseline;
@@ -102,7 +100,9 @@ export function createSerialRunner(
   const learnWords = (one: FinishedRun, other: FinishedRun) => {
     for (const key of listWordKeys(one, other)) maskedReturns.add(key);
   };
-  const learnResponses: SerialRunner["learnResponses"] = (one, other) => {
+  const learnRepeat: SerialRunner["learnRepeat"] = (one, other) => {
+    for (const place of listChancePlaces([one.tables, other.tables], { ...options, masked }))
+      erratic.add(place);
     learnWords(one, other);
     for (const call of options.calls.keys()) {
       const differences = listStructureDifferences(
@@ -113,10 +113,12 @@ export function createSerialRunner(
     }
   };
   const learn: SerialRunner["learn"] = (one, other) => {
-    learnResponses(one, other);
     for (const varying of [masked, options.varying])
       compareRuns(one.executed.steps, other.executed.steps, varying, schema.tables);
-    if (options.comparesReturns) learnVaryingReturns(one.executed, other.executed, maskedReturns);
+    learnRepeat(one, other);
+    if (options.comparesReturns)
+      for (const withFields of [false, true])
+        learnVaryingReturns(one.executed, other.executed, maskedReturns, withFields);
     const isCompared = (key: string) => isMasked(masked.columns, key);
     for (const { key } of listShiftedColumns([one, other], schema.tables, isCompared, roundingMs))
       erratic.add(key);
@@ -157,7 +159,7 @@ export function createSerialRunner(
     };
     return { run, cache };
   };
-  return { masked, maskedReturns, erratic, learn, learnResponses, finish, createBaseline };
+  return { masked, maskedReturns, erratic, learn, learnRepeat, finish, createBaseline };
 }
 
 /** Returns the key in `maskedReturns` of a path in a call's response. */

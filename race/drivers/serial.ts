@@ -4,6 +4,7 @@ import { errorRule, type ResultRule, serialRule } from "../result/race-result.ts
 import type { CallOutcome } from "../scheduler/participant.ts";
 import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
 import { hasBackedOut } from "./backed-out.ts";
+import { formatLoser } from "./backed-out-note.ts";
 import {
   getGraphqlCause,
   hasGraphqlServerError,
@@ -13,6 +14,7 @@ import {
 } from "./call-failures.ts";
 import { readCallWrites } from "./call-writes.ts";
 import { findDoubleAcceptance } from "./double-acceptance.ts";
+import { isShownByFields } from "./returned-instances.ts";
 import {
   type Comparison,
   describeDifference,
@@ -26,24 +28,32 @@ import { createSerialRunner, type FinishedRun, type SerialRun } from "./serial-r
 /** A built-in rule, and how an interleaving breaks it. */
 export type SerialFinding = ResultRule & { readonly violation: Violation };
 
-const backedOutNote =
-  "In some interleavings, a call backs out: its guarded write matches no row, it keeps no write, and it returns or throws what it does in no serial order. Its caller must retry or report the conflict. With strict: true, this fails the test.";
+const judgedByFieldsNote =
+  "In some interleavings, a call's query results match no serial order, so the class instance that it returns was compared by its public fields. Private fields and getters were not compared: return a plain object to include them. With strict: true, this fails the test.";
 
 const judgedByWritesNote =
   "In some interleavings, a call's writes and return value match a serial order, but its query results match none. If it acts on them outside the database, return its decision. With strict: true, this fails the test.";
+
+/** The comparisons that can replace that of query results, the narrowest first. */
+const fallbacks = [
+  { comparesWrites: true, comparesFields: false, notes: [judgedByWritesNote] },
+  { comparesWrites: false, comparesFields: true, notes: [judgedByFieldsNote] },
+  { comparesWrites: true, comparesFields: true, notes: [judgedByWritesNote, judgedByFieldsNote] },
+];
 
 const returningHint =
   "A call updates a row and then reads it in another statement, so it can get a value that the other call wrote, such as the same ticket number. Read the value with update ... returning.";
 
 /**
  * Applies the default rules. Unless the race is strict, a function that backs out counts like a serialization failure,
- * and one that returns nothing is judged by its writes. Both are tried only after the plain comparison has failed.
+ * one that returns nothing is judged by its writes, and one that returns an instance by its public fields. These are
+ * tried only after the plain comparison has failed.
  */
 export async function judgeRun(
   finished: FinishedRun,
   comparison: Comparison,
 ): Promise<SerialFinding | undefined> {
-  const { baseline, comparesReturns, isStrict } = comparison;
+  const { baseline, calls, dbState, comparesReturns, isStrict } = comparison;
   const { executed } = finished;
   const included = listIncludedCalls(executed);
   const finding = await compareCalls(finished, included, comparison);
@@ -53,18 +63,24 @@ export async function judgeRun(
   const serialRuns = await baseline.run(included);
   const losers = included.filter((index) => hasBackedOut(executed, index, serialRuns, comparison));
   const others = included.filter((index) => !losers.includes(index));
-  const tolerate = (...notes: readonly string[]): SerialFinding => ({
+  const tolerate = (notes: readonly string[]): SerialFinding => ({
     ...serialRule,
-    violation: { harm: "tolerated", closest: finding.violation.closest, notes },
+    violation: {
+      harm: "tolerated",
+      closest: finding.violation.closest,
+      notes,
+      losers: losers.map((index) => formatLoser(calls[index]?.name, executed.ended[index])),
+    },
   });
   // A conflict has a winner.
   if (others.length === 0) return finding;
-  const loserNotes = losers.length > 0 ? [backedOutNote] : [];
-  if (losers.length > 0 && !(await compareCalls(finished, others, comparison)))
-    return tolerate(...loserNotes);
-  const byWrites = await compareCalls(finished, others, { ...comparison, comparesWrites: true });
-  if (byWrites === undefined || byWrites.violation.harm === "reads")
-    return tolerate(...loserNotes, judgedByWritesNote);
+  if (losers.length > 0 && !(await compareCalls(finished, others, comparison))) return tolerate([]);
+  const hasFields = others.some((index) => isShownByFields(finished, index, dbState));
+  for (const { notes, ...fallback } of fallbacks) {
+    if (fallback.comparesFields && !hasFields) continue;
+    const remaining = await compareCalls(finished, others, { ...comparison, ...fallback });
+    if (remaining === undefined || remaining.violation.harm === "reads") return tolerate(notes);
+  }
   return withHints(finding, executed, comparison);
 }
 

@@ -3,7 +3,7 @@
 import { formatParameter } from "../database/session.ts";
 import { newIdMarker } from "../result/embedded-ids.ts";
 import { type FactContext, type RowFact, toResponseFact } from "../result/facts.ts";
-import { readReturnedLeaves } from "../result/returned-values.ts";
+import { readReturnedLeaves } from "../result/returned-leaves.ts";
 import type { RaceDatabaseState } from "../scheduler/database-state.ts";
 import { changesTable, type SentStatement } from "../scheduler/executed-step.ts";
 import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";

@@ -2,7 +2,7 @@ import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import { createNotifier } from "../common/notifier.ts";
 import { RaceProblem } from "../common/problem.ts";
 import { resumeProcess } from "../database/pause-process.ts";
-import type { RaceDatabaseState } from "./database-state.ts";
+import type { RaceDatabaseState, TableSnapshot } from "./database-state.ts";
 import { createLockTimeoutError, NeedsTemplateError } from "./execute.ts";
 import { type ExecutedStep, listEnabled } from "./executed-step.ts";
 import { createFairScheduler, toSentStatement } from "./fairness.ts";
@@ -25,6 +25,8 @@ export type ExecutedInterleaving = {
   /** For each participant: whether it can take the first step. */
   readonly enabled: readonly boolean[];
   readonly steps: readonly ExecutedStep[];
+  /** The committed tables after each step that may have changed them. Some were read in an earlier run of that step. */
+  readonly committed: readonly TableSnapshot[];
   /** How each participant ended; `undefined` if it is blocked forever. */
   readonly ended: readonly (CallOutcome | undefined)[];
   /** A message for each participant that is blocked forever. */
@@ -117,7 +119,11 @@ async function attemptInterleaving(
       participant.requests.length > 0 ? undefined : participant.ended,
     );
     const stuckMessages = ended.includes(undefined) ? await explainStuck(interleaving, slots) : [];
-    return { enabled, steps, ended, stuckMessages, wasPoolFull: slots.wasFull };
+    const committed = steps.flatMap(({ observation }, index) => {
+      const change = (observation ?? options.observedSteps?.[index]?.observation)?.committed;
+      return change === undefined ? [] : [change.after];
+    });
+    return { enabled, steps, committed, ended, stuckMessages, wasPoolFull: slots.wasFull };
   } finally {
     interleaving.sendOptions = { ...interleaving.sendOptions, isOver: true };
     for (const wake of slots.queue.splice(0)) wake();

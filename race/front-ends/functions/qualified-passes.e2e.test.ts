@@ -60,6 +60,11 @@ test.for<readonly [string, Partial<RaceOptions>, RegExp]>([
     { rule, expectedErrors: ["stale"] },
     /^passed$/,
   ]),
+  [
+    "passes a strict race if it is expected",
+    { expectedErrors: [ConflictError], strict: true },
+    /^passed$/,
+  ],
   ["passes without a rule if a pattern matches", { expectedErrors: [/stale/g] }, /^passed$/],
   [
     "fails if it is expected but the rule is broken",
@@ -84,6 +89,23 @@ test.for<readonly [string, Partial<RaceOptions>, RegExp]>([
   ],
 ])("an exception that reports a conflict %s", async ([, options, expected]) => {
   expect(await getReport(options)).toMatch(expected);
+});
+
+const loserWarning = /^passed .*WARNING.*throws Error: stale document/s;
+
+test("the replay of an interleaving in which a call backs out has the warning", async () => {
+  const replay = /replay: "(.+)"/.exec(await getReport({ strict: true }))?.[1] ?? "";
+  expect(await getReport({ replay })).toMatch(loserWarning);
+});
+
+test("a call that backs out only if its parallel queries run in reverse has the warning", async () => {
+  const save: Call = async (pool) => {
+    const order: number[] = [];
+    await Promise.all([1, 2].map((n) => pool.query(`select ${n}`).then(() => order.push(n))));
+    if (order[0] === 2) return createSave()(pool);
+    return pool.query("update documents set version = version + 1").then(() => true);
+  };
+  expect(await getReport({ calls: forBothCalls(save) })).toMatch(loserWarning);
 });
 
 const setVersion = (version: number) => (pool: pg.Pool) =>

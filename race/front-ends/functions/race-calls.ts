@@ -89,6 +89,7 @@ async function raceInDatabase(
     const explore: CallTransport["explore"] = (level) => raceLevel(dbState, calls, level);
     return runRacePass({ dbState, calls, before, explore, connectionsMax: max }, request);
   };
+  const otherPassNotes: string[] = [];
   const runBothPasses = async () => {
     const { replay } = dbState.mode;
     if (replay !== undefined) {
@@ -105,7 +106,10 @@ async function raceInDatabase(
     const isPartial = reversed.race.levels.some(
       (level) => hasPartialOverlap(level) || getPasses(level).some(isBoundedPass),
     );
-    return { ...(isPartial ? reversed : forward), runs };
+    const [reported, other] = isPartial ? [reversed, forward] : [forward, reversed];
+    const known = listToleratedNotes(reported.race);
+    otherPassNotes.push(...listToleratedNotes(other.race).filter((note) => !known.includes(note)));
+    return { ...reported, runs };
   };
   const [settled] = await Promise.allSettled([runBothPasses()]);
   activity.stop();
@@ -114,8 +118,17 @@ async function raceInDatabase(
   if (settled.status === "rejected") throw settled.reason;
   return {
     ...settled.value,
-    unexploredNotes: getUnexploredNotes(observations, waitDetector.blockedCallNames),
+    unexploredNotes: [
+      ...otherPassNotes,
+      ...getUnexploredNotes(observations, waitDetector.blockedCallNames),
+    ],
   };
+}
+
+function listToleratedNotes({ levels }: CallsRaceResult["race"]): readonly string[] {
+  return levels
+    .flatMap(({ codedNotes = [] }) => codedNotes)
+    .flatMap(({ code, message }) => (code === "tolerated" ? message : []));
 }
 
 /** Leaves room under the default `max_connections` of 100. Further connections of a replay are opened on demand. */

@@ -48,8 +48,8 @@ export type RaceOptions = {
   )[];
   /**
    * Also fails the test when a call ends in a database error, such as a deadlock, or when overlapping writes were not
-   * fully checked. Without a rule, also when a call backs out after a conflict, or when it returns nothing or always
-   * the same, and its reads match no serial order. Default: false.
+   * fully checked. Without a rule, also when a call backs out without one of `expectedErrors`, or when it returns nothing,
+   * a class instance or always the same, and its reads match no serial order. Default: false.
    */
   readonly strict?: boolean;
   /** The size of the pool. Default: 10, as in `pg`. */
