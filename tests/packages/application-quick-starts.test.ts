@@ -40,7 +40,7 @@ test.skipIf(!psql.isInstalled())(
 );
 
 test.for([
-  ["expect-no-race", ["Example"]],
+  ["expect-no-race", ["Example", "Return values"]],
   ["sql-files", ["Example"]],
   ["results", ["Diagnosis", "Verified fixes"]],
   ["search", ["Bounded checks"]],
