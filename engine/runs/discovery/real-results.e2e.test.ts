@@ -150,7 +150,8 @@ describe.for(machines)("with $name", (machine) => {
         `${connect}; c.execute('insert into t values (1)'); c.commit(); os._exit(0)`,
       ]);
       const before = runInProject("cksum shop.db*");
-      expect(await rerunReport()).toMatch(/^bad.*input shop.db-wal is new.*1 → 2/s);
+      expect(await rerunReport()).toMatch(/^bad.*input shop.db-wal is new.*output stdout changed/s);
+      expect(runInProject("cat .receipts/artifacts/demo/a/stdout.txt").trim()).toBe("2");
       await acceptAll();
       expect([runNamed("demo/a").modifiedInputs, runInProject("cksum shop.db*")]).toEqual([
         ["shop.db"],
