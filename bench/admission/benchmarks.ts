@@ -2,6 +2,8 @@ import type { BenchmarkDefinition } from "../harness/definition.ts";
 import { batchBenchmark } from "./batch.ts";
 import { millionBenchmark } from "./million.ts";
 import { postgresBenchmarks } from "./postgres.ts";
+import { loopBenchmarks } from "./postgres-loop.ts";
+import { troubleBenchmarks } from "./postgres-trouble.ts";
 import { searchBenchmark } from "./search.ts";
 
 /** The admission benchmarks, which measure everything from parsing a batch to serializing the result. */
@@ -10,4 +12,6 @@ export const benchmarks: readonly BenchmarkDefinition[] = [
   searchBenchmark,
   millionBenchmark,
   ...postgresBenchmarks,
+  ...loopBenchmarks,
+  ...troubleBenchmarks,
 ];

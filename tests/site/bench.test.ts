@@ -61,7 +61,7 @@ describe.each(["en", "ja"] as const)("the benchmarks page in %s", (language) => 
       ([, points = ""]) => points.split(" ").filter((_, index) => index % 2 === 1),
     );
     const ratios = figures.flatMap(({ id, unit, outcome }) =>
-      /^admission\/(?!postgres-(?:counter|shared)-)/.test(id) &&
+      /^admission\/(?!postgres-(?:counter|shared|loop|deferred|failing|locked)-)/.test(id) &&
       unit === "per second" &&
       outcome.status === "measured"
         ? [outcome.ratio.median]

@@ -1,0 +1,240 @@
+import { setTimeout } from "node:timers/promises";
+import pg from "pg";
+import type {
+  BenchmarkDefinition,
+  BilingualText,
+  FigurePlan,
+  Measurements,
+  Sample,
+} from "../harness/definition.ts";
+import { poolSizeMax } from "./durable-server.ts";
+import {
+  type Clients,
+  counterSettings,
+  deltaSql,
+  formatBaselineSql,
+  formatSharedLimit,
+  type Settings,
+  sharedSettings,
+  withTables,
+} from "./postgres-setup.ts";
+import {
+  createTransferGenerator,
+  repeatRounds,
+  runTrial,
+  sendStatement,
+  type Transfer,
+  type Trial,
+} from "./postgres-trial.ts";
+
+type Workload = Settings & {
+  readonly name: string;
+  readonly title: BilingualText;
+  readonly baselineSql: string;
+  readonly setupSql?: string;
+  readonly runTroubled: (traffic: Traffic) => Promise<Trial>;
+  /** The quantity that is compared with a trial without trouble. */
+  readonly goal: keyof Trial;
+};
+
+type Traffic = {
+  readonly pool: pg.Pool;
+  readonly inFlight: number;
+  /** Sends the next transfer with these changes, and rejects unless it has the expected outcome. */
+  readonly send: (expected: string, changes?: Partial<Transfer["input"]>) => Promise<void>;
+};
+
+const inFlightCounts = [100, 1000];
+
+/** Longer than the interval at which an admitter retries blocked operations, in milliseconds. */
+const lockMs = 1500;
+
+/** Fewer than the baseline's connections, so that it can still serve the other transfers. */
+const blockedCount = 10;
+
+const spareAccountsSql = ["", "plain_"]
+  .map(
+    (prefix) => `insert into ${prefix}accounts values ('payer', 1000000), ('shop', 0);
+insert into ${prefix}counters values ('payer'), ('shop');`,
+  )
+  .join("\n");
+
+const workloads: readonly Workload[] = [
+  {
+    ...sharedSettings,
+    name: "deferred",
+    title: { en: "a shared limit defers 2%", ja: "共有の限度で 2% を見送り" },
+    baselineSql: `
+with locked as (select * from plain_accounts where account in ($1, $2) order by account for update),
+recorded as (insert into plain_applied select $4 from locked a
+  where account = $1 and balance - $3::bigint >= ${formatSharedLimit("plain_accounts", "a")} returning id)
+update plain_accounts a set balance = a.balance + ${deltaSql} from locked, recorded where a.account = locked.account`,
+    runTroubled: (traffic) =>
+      runWithEvery(traffic, 50, () => traffic.send("deferred", { amount: 100_000_000 })),
+    goal: "perSecond",
+  },
+  {
+    ...counterSettings,
+    name: "failing",
+    title: { en: "a counter's constraint rejects 5%", ja: "カウンターの制約で 5% が失敗" },
+    baselineSql: formatBaselineSql(counterSettings),
+    setupSql: `${spareAccountsSql}
+alter table counters add check (account <> 'shop' or n = 0);
+alter table plain_counters add check (account <> 'shop' or n = 0)`,
+    runTroubled: (traffic) =>
+      runWithEvery(traffic, 20, () => traffic.send("failed", { target: "shop" })),
+    goal: "perSecond",
+  },
+  {
+    ...counterSettings,
+    name: "locked",
+    title: { en: "an unrelated counter is locked", ja: "無関係なカウンターがロック中" },
+    baselineSql: formatBaselineSql(counterSettings),
+    setupSql: spareAccountsSql,
+    runTroubled: runWithLockedRow,
+    goal: "p99Ms",
+  },
+];
+
+const quantities = {
+  perSecond: {
+    id: "rate",
+    en: "transfers",
+    ja: "振替",
+    unit: "per second",
+    better: "more",
+    target: { of: "ratio", limit: 0.5 },
+  },
+  p99Ms: {
+    id: "p99",
+    en: "p99 latency",
+    ja: "p99 レイテンシー",
+    unit: "ms",
+    better: "less",
+    target: { of: "excess", limit: 500 },
+  },
+} as const;
+
+const baselines = {
+  sql: {
+    en: `one hand-tuned SQL statement per transfer, ${poolSizeMax} connections`,
+    ja: `振替ごとに手で調整した SQL 1 文（接続 ${poolSizeMax}）`,
+  },
+  own: {
+    en: "`yichus/postgres` when no transfer is deferred, fails or is blocked",
+    ja: "見送り、失敗、ロック待ちがないときの `yichus/postgres`",
+  },
+};
+
+/** Measures `submit` while some transfers are deferred, fail or wait for a lock. */
+export const troubleBenchmarks: readonly BenchmarkDefinition[] = workloads.map((workload) => ({
+  name: `postgres-${workload.name}`,
+  slow: true,
+  roundsMax: 5,
+  figures: inFlightCounts.flatMap((inFlight) =>
+    listFigures(workload, inFlight).map(({ plan }) => plan),
+  ),
+  measure: (rounds) => withTables(workload, (clients) => measure(workload, clients, rounds)),
+}));
+
+function listFigures({ name, title, goal }: Workload, inFlight: number) {
+  const count = inFlight.toLocaleString("en-US");
+  const comparisons = [
+    ["perSecond", "sql"],
+    ["p99Ms", "sql"],
+    [goal, "own"],
+  ] as const;
+  return comparisons.map(([quantity, baseline]) => {
+    const { id, en, ja, unit, better, target } = quantities[quantity];
+    const isOwn = baseline === "own";
+    const plan: FigurePlan = {
+      id: `admission/postgres-${name}-${id}-${baseline}-${inFlight}`,
+      title: {
+        en: `\`yichus/postgres\`: ${isOwn ? "effect on " : ""}${en} when ${title.en}, ${count} in flight`,
+        ja: `\`yichus/postgres\`：${ja}${isOwn ? "への影響" : ""}（${title.ja}、同時 ${count} 件）`,
+      },
+      unit,
+      better,
+      reference: baselines[baseline],
+      target: isOwn ? target : null,
+    };
+    return { plan, quantity, baseline };
+  });
+}
+
+async function measure(
+  workload: Workload,
+  clients: Clients,
+  rounds: number,
+): Promise<Measurements> {
+  const { pool, admitter } = clients;
+  if (workload.setupSql !== undefined) await pool.query(workload.setupSql);
+  const submit = createSender(async (transfer) => (await admitter.submit(transfer)).verdict);
+  const query = createSender(async (transfer) => {
+    // `pool.query` would close the connection after an error.
+    const client = await pool.connect();
+    const { rowCount } = await sendStatement(client, workload.baselineSql, transfer).finally(() =>
+      client.release(),
+    );
+    return rowCount === 0 ? "deferred" : "admitted";
+  });
+  const figures: Record<string, readonly Sample[]> = {};
+  for (const inFlight of inFlightCounts) {
+    const trials = await repeatRounds(rounds, async () => {
+      const sql = await workload.runTroubled({ pool, inFlight, send: query });
+      // An admitter expects more trouble for a few batches, which must not slow the trial without any.
+      for (let batch = 0; batch < 10; batch += 1) await submit("admitted");
+      const own = await runTrial(() => submit("admitted"), inFlight);
+      return { sql, own, troubled: await workload.runTroubled({ pool, inFlight, send: submit }) };
+    });
+    for (const { plan, quantity, baseline } of listFigures(workload, inFlight))
+      figures[plan.id] = trials.map((each) => ({
+        value: each.troubled[quantity],
+        reference: each[baseline][quantity],
+      }));
+  }
+  return { figures };
+}
+
+function createSender(run: (transfer: Transfer) => Promise<string>): Traffic["send"] {
+  const nextTransfer = createTransferGenerator(0);
+  return async (expected, changes) => {
+    const transfer = nextTransfer();
+    Object.assign(transfer.input, changes);
+    const outcome = await run(transfer).catch((error: Error) => {
+      const { cause = error } = error;
+      if (cause instanceof pg.DatabaseError && cause.code === "23514") return "failed";
+      throw error;
+    });
+    if (outcome !== expected) throw new Error(`a transfer is ${outcome}, not ${expected}`);
+  };
+}
+
+/** Runs a trial in which one transfer in `period` is troubled. */
+function runWithEvery(
+  { send, inFlight }: Traffic,
+  period: number,
+  sendTroubled: () => Promise<void>,
+): Promise<Trial> {
+  let count = period / 2;
+  return runTrial(() => {
+    count += 1;
+    return count % period === 0 ? sendTroubled() : send("admitted");
+  }, inFlight);
+}
+
+/** Times ordinary transfers, while a few others arrive that need a locked counter. */
+async function runWithLockedRow({ pool, send, inFlight }: Traffic): Promise<Trial> {
+  const holder = new pg.Client(pool.options.connectionString);
+  await holder.connect();
+  await holder.query(
+    "begin; select from counters join plain_counters using (account) where account = 'shop' for update",
+  );
+  const blocked = Array.from({ length: blockedCount }, async (_, index) => {
+    await setTimeout((index * lockMs) / blockedCount);
+    await send("admitted", { source: "payer", target: "shop" });
+  });
+  const timed = runTrial(() => send("admitted"), inFlight, lockMs).finally(() => holder.end());
+  const [trial] = await Promise.all([timed, ...blocked]);
+  return trial;
+}
