@@ -21,6 +21,7 @@ export type {
   AdmittedOperation,
   Admitter,
   AdmitterOptions,
+  Deferral,
   SubmitOptions,
   TransactionClient,
   Verdict,
@@ -74,7 +75,7 @@ export async function openAdmitter(options: AdmitterOptions): Promise<Admitter> 
     isDryRun: false,
     failsOnIdConflict: false,
     lockWaitMs: lockWaitMsMax,
-    writesPerDefault: "operation",
+    isService: true,
   });
   const { enqueue, close } = createBatcher(target, { batchMax, queueMax });
   return {

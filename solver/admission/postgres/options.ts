@@ -16,6 +16,7 @@ export const admitterOptions: OptionTable<AdmitterOptions> = {
   versionColumn: (value = false) =>
     value === false || typeof value === "string" || "a string or false",
   write: (value) => value === undefined || typeof value === "function" || "a function",
+  details: (value = false) => typeof value === "boolean" || "a boolean",
   scale: createRangeCheck(0, 18),
   batchMax: createRangeCheck(1, 1_000_000),
   queueMax: createRangeCheck(1, 10_000_000),

@@ -117,6 +117,8 @@ export async function selectJson<Row>(
 
 /** Returns the text of an array, for a value that cannot be a parameter of its own. */
 export function toArrayLiteral(items: readonly string[]): string {
+  const encoded = encodeParameter(items);
+  if (typeof encoded === "string") return encoded;
   return `{${items.map((item) => `"${item.replaceAll(/["\\]/g, "\\$&")}"`).join()}}`;
 }
 

@@ -25,6 +25,8 @@ export type AdmitterOptions = {
   readonly versionColumn?: string | false | undefined;
   /** Makes your own writes in each batch's transaction, after the balances have changed. */
   readonly write?: WriteCallback | undefined;
+  /** Adds `balances` or `deferredBy` to verdicts. They can show other accounts' balances. Default: `false`. */
+  readonly details?: boolean | undefined;
   /** The maximum number of operations in one transaction. Default: 1,000. */
   readonly batchMax?: number | undefined;
   /** The maximum number of operations that may await a verdict. Default: 10,000. */
@@ -105,6 +107,19 @@ export type Verdict = {
   readonly verdict: "admitted" | "already applied" | "deferred" | "refused" | "inconclusive";
   /** Messages that explain why the operation was not applied, or warn that its writes left a limit false. */
   readonly reasons: readonly string[];
+  /** With `details`, if the verdict is `admitted`: the balance that this operation left on each of its keys. */
+  readonly balances?: Readonly<Record<string, string>>;
+  /** With `details`, if the verdict is `deferred`: the limits that the operation would break. */
+  readonly deferredBy?: readonly Deferral[];
+};
+
+/** A limit that deferred an operation. A Bosatsu property has no `key` and no `amount`. */
+export type Deferral = {
+  /** The name of the limit or the property. */
+  readonly limit: string;
+  readonly key?: string;
+  /** How far the balance would be beyond the limit, with the decimal places of `scale`. */
+  readonly amount?: string;
 };
 
 /** Collects submitted operations into batches, and commits each batch in one transaction. */

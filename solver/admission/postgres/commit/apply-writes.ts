@@ -8,6 +8,7 @@ import { addPaddedKeys } from "../table/padded-keys.ts";
 import * as sql from "../table/statements.ts";
 import type { BalanceTable } from "../table/table.ts";
 import { watchCallback } from "./callback-watch.ts";
+import { repeatedMatchMessage } from "./loop-writes.ts";
 import { RepeatedMatchError } from "./lost-legs.ts";
 import { createRows } from "./new-rows.ts";
 import { TransactionConflict } from "./retry.ts";
@@ -45,10 +46,11 @@ export async function startWrites(
     dependencies.runsUserCode ||
     dependencies.writePlan.observesBalances ||
     created.keys.length > 0;
-  const watch = watchCallback(transaction);
+  const watch = watchCallback(transaction, operations.length);
   const closing = [
+    ...watch.afterCallback,
     ...(isVerified ? verifyBalances(table, writes, keepRows) : []),
-    ...watch.after,
+    ...watch.afterTriggers,
     ...checks,
   ];
   const callback = userWrites?.callback;
@@ -80,6 +82,10 @@ function restartAfterRepeatedMatch(
   error: unknown,
   { operations }: StepWrites,
 ): void {
+  if (error instanceof QueryFailure && error.message === repeatedMatchMessage) {
+    needs.countsMatches = true;
+    throw new TransactionConflict(error.message);
+  }
   const isCardinalityViolation = error instanceof QueryFailure && error.sqlState === "21000";
   const isUndeclared = writePlan.writesPer === undefined && operations.length > 1;
   if (isUndeclared && (error instanceof RepeatedMatchError || isCardinalityViolation)) {

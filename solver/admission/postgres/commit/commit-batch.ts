@@ -1,18 +1,19 @@
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import { IdConflictError } from "../error.ts";
+import { AdmissionError, IdConflictError } from "../error.ts";
 import { formatSerialNotice } from "../inspect/serial-cause.ts";
 import type { QueryRows, QuerySession } from "../session.ts";
 import { rollBackAndAwaitStandbys } from "../table/statements.ts";
+import type { EncodedOperation } from "./admitted-operations.ts";
 import { formatRecordedInput, isSameInput } from "./applied-inputs.ts";
-import { type LockedRows, lockAndRead } from "./lock-and-read.ts";
+import { lockAndRead } from "./lock-and-read.ts";
 import type { BatchEntry } from "./model.ts";
 import { transact } from "./retry.ts";
-import { refreshSchema } from "./schema.ts";
+import { createReinspection, refreshSchema } from "./schema.ts";
 import { computeScope } from "./scope.ts";
-import { runSerially } from "./serial-steps.ts";
+import { type AdmitRun, runSerially } from "./serial-steps.ts";
 import { type DecidedStep, runTogether } from "./steps.ts";
 import type { CommitTarget } from "./target.ts";
-import type { BatchNeeds, Transaction } from "./transaction.ts";
+import type { BatchNeeds } from "./transaction.ts";
 import { waitForRows } from "./wait-for-rows.ts";
 
 export type CommitOutcome = {
@@ -20,20 +21,15 @@ export type CommitOutcome = {
   readonly alreadyApplied: ReadonlySet<BatchEntry>;
   /** The operations whose ids were applied earlier with different contents, each with an error message. */
   readonly idConflicts: ReadonlyMap<BatchEntry, string>;
-  /** One step with all other operations, or one for each if they were decided one at a time. Empty if `admitAll` admitted them. */
+  /** The operations that `admitRun` has admitted. */
+  readonly looped: readonly EncodedOperation[];
+  /** One step with all other operations, or one for each if they were decided one at a time. */
   readonly steps: readonly DecidedStep[];
   readonly isCommitted: boolean;
 };
 
-/** Tries to write operations that would be decided one at a time, and returns whether it has admitted them all. */
-export type AdmitAll = (
-  transaction: Transaction,
-  entries: readonly BatchEntry[],
-  locked: LockedRows,
-) => Promise<boolean>;
-
 type CommitOptions = {
-  readonly admitAll?: AdmitAll | undefined;
+  readonly admitRun?: AdmitRun | undefined;
   /** Makes all writes, including those of deferred triggers, and then rolls back. */
   readonly isTrial?: boolean;
   /** Called once the rows are locked. Returns those of the operations that are still wanted. */
@@ -56,26 +52,21 @@ export function commitBatch(
     selectEntries = () => entries,
     isInDoubt = false,
     onStep,
-    admitAll,
+    admitRun,
   }: CommitOptions = {},
 ): Promise<CommitOutcome> {
-  const { connection, model, inspection, isDryRun } = target;
+  const { connection, model, inspection } = target;
   const scope = computeScope(model.program, entries);
   const needs: BatchNeeds = {
     keys: new Set(scope.keys),
     savepoints: false,
+    countsMatches: false,
     serialCause: undefined,
     recheckedId: undefined,
   };
   const work = async (session: QuerySession, commit: () => Promise<void>) => {
     onStep?.(undefined);
-    const dependencies = await refreshSchema(session, target, [...needs.keys]);
-    const { locks, readsOtherRows, serialCause = needs.serialCause } = dependencies;
-    const isSerial = serialCause !== undefined && !isDryRun;
-    if (isSerial) target.noticeOnce("serial", formatSerialNotice(target.table, serialCause, false));
-    const locked = await waitForRows(session, target, needs.keys, (lockWaitMs) =>
-      lockAndRead(session, { ...target, lockWaitMs, locks, readsOtherRows }, entries, needs.keys),
-    );
+    const { dependencies, isSerial, locked } = await beginBatch(session, target, entries, needs);
     const { newEntries, ...known } = partitionByAppliedIds(target, selectEntries(), locked.records);
     const transaction = {
       session,
@@ -84,22 +75,21 @@ export function commitBatch(
       needs,
       isSerial,
       mustVerify: isTrial || isSerial,
+      resetModesSql: locked.resetModesSql,
     };
-    if (isSerial && (await admitAll?.(transaction, newEntries, locked))) {
-      await commit();
-      return { ...known, steps: [], isCommitted: true };
-    }
     const newScope =
       newEntries.length === entries.length ? scope : computeScope(model.program, newEntries);
-    const steps =
+    const { steps, looped } =
       isSerial && newEntries.length > 0
-        ? await runSerially(transaction, newEntries, locked, onStep)
-        : [await runTogether(transaction, newEntries, locked, newScope)];
-    const isCommitted = !isTrial && steps.some(({ isWritten }) => isWritten);
+        ? await runSerially(transaction, newEntries, locked, { onStep, admitRun })
+        : { steps: [await runTogether(transaction, newEntries, locked, newScope)], looped: [] };
+    const isCommitted = !isTrial && (looped.length > 0 || steps.some(({ isWritten }) => isWritten));
     await (isCommitted ? commit() : rollBack(session, target, known.alreadyApplied));
-    return { ...known, steps, isCommitted };
+    return { ...known, steps, looped, isCommitted };
   };
-  return transact(connection, work, isInDoubt).catch((error: unknown) => {
+  const reinspect = createReinspection(target);
+  const attempt: typeof work = (session, commit) => work(session, commit).catch(reinspect);
+  return transact(connection, attempt, isInDoubt).catch((error: unknown) => {
     inspection.hasFailed = true;
     throw error;
   });
@@ -114,6 +104,40 @@ export function announceWarnings({ noticeOnce }: CommitTarget, { steps }: Commit
         `Warning: operation ${quoteInput(newEntries[0]?.request.id ?? "")}: ${message}`,
       );
   }
+}
+
+/** Chooses how the operations are decided, begins the transaction and locks their rows. */
+async function beginBatch(
+  session: QuerySession,
+  target: CommitTarget,
+  entries: readonly BatchEntry[],
+  needs: BatchNeeds,
+) {
+  const dependencies = await refreshSchema(session, target, [...needs.keys]);
+  // A migration can bring this about after the batch was formed. The queue then splits it like any that fails.
+  if (dependencies.commitsEach && entries.length > 1)
+    throw new AdmissionError("operation", "These operations cannot share a transaction.");
+  const { locks, writePlan, readsOtherRows, serialCause = needs.serialCause } = dependencies;
+  const isSerial = serialCause !== undefined && !target.isDryRun;
+  if (isSerial) target.noticeOnce("serial", formatSerialNotice(target.table, serialCause, false));
+  const resetsModes =
+    entries.length > 1 && (isSerial || (writePlan.isRepeated && writePlan.hasDeferredTriggers));
+  const locked = await waitForRows(session, target, needs.keys, (lockWaitMs) =>
+    lockAndRead(
+      session,
+      {
+        ...target,
+        lockWaitMs,
+        locks,
+        readsOtherRows,
+        resetsModes,
+        skipsRules: isSerial && entries.length > 1,
+      },
+      entries,
+      needs.keys,
+    ),
+  );
+  return { dependencies, isSerial, locked };
 }
 
 /** `already applied` promises as much as a commit does, so it waits for the synchronous standbys too. */

@@ -1,4 +1,5 @@
 import { compile } from "../../../bosatsu/compile.ts";
+import { isLint } from "../../../bosatsu/tree/problem.ts";
 import { formatProblems } from "../../../program/diagnostics.ts";
 import { withUserPackages } from "../../decide-batch.ts";
 import type { InputFile } from "../../input-file.ts";
@@ -20,7 +21,13 @@ export function compileModel(
 ): TableModel {
   const compilation = compile(sources, { lints });
   const problems = formatProblems({ ...compilation, ok: true }, "").trimEnd();
-  if (compilation.failed) throw new AdmissionError("setup", problems);
+  if (compilation.failed) {
+    const hint = '\n\nLints count as errors. Fix them, or pass --warn (lints: "warn") to continue.';
+    throw new AdmissionError(
+      "setup",
+      compilation.problems.every(isLint) ? problems + hint : problems,
+    );
+  }
   if (problems !== "") warn(problems);
   try {
     return loadTableModel(withUserPackages(compilation, sources), isDeclared);

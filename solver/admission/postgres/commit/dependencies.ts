@@ -9,6 +9,7 @@ import {
   type Writer,
 } from "../inspect/changes.ts";
 import { findSerialCause, listReadColumns } from "../inspect/serial-cause.ts";
+import { readsOrdinal, unsetServiceNotice } from "../inspect/service-hazards.ts";
 import type { QuerySession } from "../session.ts";
 import { type AdmitterLocks, chooseReadLocks } from "../table/admitter-locks.ts";
 import {
@@ -16,6 +17,7 @@ import {
   type InspectedObjects,
   readCatalogVersion,
 } from "../table/catalog-version.ts";
+import { findUnnameableConstraint } from "../table/constraint-modes.ts";
 import type { IdsTable } from "../table/ids-table.ts";
 import { findFilteredTables, findReads, inspectInTransaction, type Reads } from "../table/reach.ts";
 import type { BalanceTable } from "../table/table.ts";
@@ -40,6 +42,8 @@ export type Dependencies = {
   /** Whether a write runs a trigger, a callback or a function that may change rows. */
   readonly runsUserCode: boolean;
   readonly writePlan: WritePlan;
+  /** Whether a service must give each operation a transaction of its own. */
+  readonly commitsEach: boolean;
   /** The oids of the tables that the rules read, if a callback could change them. */
   readonly watchedTables: readonly string[];
   readonly locks: AdmitterLocks;
@@ -58,9 +62,13 @@ type InspectedTarget = {
   readonly ids: IdsTable | undefined;
   readonly userWrites: UserWrites | undefined;
   readonly writesPer: WritesPer | undefined;
+  readonly isService: boolean;
   readonly mode: AdmissionMode;
   readonly lockWaitMs?: number | undefined;
 };
+
+/** What the user's SQL reads and changes, from which all else is derived. */
+type Findings = Awaited<ReturnType<typeof traceUserSql>>;
 
 /** Inspects the catalog. No transaction may be open. */
 export function inspectDependencies(
@@ -70,10 +78,31 @@ export function inspectDependencies(
   return inspectInTransaction(session, () => inspect(session, target), target.lockWaitMs);
 }
 
-async function inspect(
+async function inspect(session: QuerySession, target: InspectedTarget): Promise<Dependencies> {
+  const findings = await traceUserSql(session, target);
+  const { ownTables, reads, writes, changes, writePlan, hasCallback } = findings;
+  const separation = await chooseSeparation(session, target, findings);
+  const hasWritingCode =
+    hasCallback || changes.opaque !== undefined || changes.writers.length > writes.length;
+  return {
+    serialCause: findings.serialCause,
+    readsOtherRows: reads.opaque !== undefined || reads.relations.length > 0,
+    runsUserCode: hasWritingCode || changes.tables.some(({ triggers }) => triggers.length > 0),
+    writePlan,
+    commitsEach: separation.commitsEach,
+    watchedTables: findings.watchedTables,
+    locks: await chooseLocks(session, target, findings),
+    changesOtherTables: hasWritingCode || changes.tables.some((each) => each.foreignKey !== null),
+    blindInsert: writePlan.isRepeated ? undefined : findBlindInsert(writes, ownTables, changes),
+    warnings: [...separation.warnings, ...(await listWarnings(session, target, findings))],
+    catalog: await readCatalog(session, target, findings),
+  };
+}
+
+async function traceUserSql(
   session: QuerySession,
   { model, table, ids, userWrites, writesPer, mode }: InspectedTarget,
-): Promise<Dependencies> {
+) {
   const names = ids === undefined ? [table.sql] : [table.sql, ids.sql];
   const [oids = []] = await session({
     text: "select unnest($1::regclass[])::oid::text",
@@ -89,7 +118,14 @@ async function inspect(
     writes,
     writes.map(({ text }) => text).join("\n"),
   );
-  const writePlan = await chooseWritePlan(session, writes, { writesPer, mode, ownTables, changes });
+  const isExplicit = model.program.rules?.writesPer !== undefined;
+  const writePlan = await chooseWritePlan(session, writes, {
+    writesPer,
+    isExplicit,
+    mode,
+    ownTables,
+    changes,
+  });
   const hasCallback = userWrites?.callback !== undefined;
   const serialCause =
     findSerialCause({ ...table, oid }, reads, changes) ??
@@ -97,12 +133,86 @@ async function inspect(
     findCallbackCause(hasCallback, writePlan);
   const ruleTables = [...reads.relations, ...(listReadColumns(table).length > 0 ? [oid] : [])];
   const watchedTables = hasCallback ? await findSources(session, ruleTables) : [];
+  return {
+    names,
+    oid,
+    ownTables,
+    reads,
+    writes,
+    changes,
+    writePlan,
+    isExplicit,
+    hasCallback,
+    serialCause,
+    watchedTables,
+  };
+}
+
+/** Decides whether operations can share a transaction, and says how to let them. */
+async function chooseSeparation(
+  session: QuerySession,
+  { isService }: InspectedTarget,
+  { writes, changes, writePlan, isExplicit, serialCause, watchedTables }: Findings,
+): Promise<Pick<Dependencies, "commitsEach" | "warnings">> {
+  const resetsModes =
+    serialCause !== undefined || (writePlan.isRepeated && writePlan.hasDeferredTriggers);
+  const constraint = resetsModes
+    ? await findUnnameableConstraint(
+        session,
+        changes.tables.map(({ oid }) => oid),
+      )
+    : undefined;
+  const warnings = constraint === undefined ? [] : [formatConstraintWarning(constraint, isService)];
+  if (!isService) return { commitsEach: false, warnings };
+  const repeated = writes.filter((_, index) => !writePlan.isBatchable[index]);
+  if (!isExplicit && repeated.length + watchedTables.length > 0) warnings.push(unsetServiceNotice);
+  const hasAmbiguousOrdinal =
+    !isExplicit && repeated.some(({ sql, plan }) => readsOrdinal(sql, plan));
+  return { commitsEach: constraint !== undefined || hasAmbiguousOrdinal, warnings };
+}
+
+async function chooseLocks(
+  session: QuerySession,
+  { model }: InspectedTarget,
+  { oid, ownTables, reads, writes, changes, writePlan, serialCause, watchedTables }: Findings,
+): Promise<AdmitterLocks> {
   const readTables = await findReadTables(session, reads, writePlan);
   const { exclusive, shared } = chooseReadLocks(readTables, model.program.rules?.lock === "tables");
+  const takesTurns = serialCause !== undefined || watchedTables.length > 0 || writePlan.isRepeated;
+  const repeated = listRepeatedTables(writes, writePlan, changes);
+  return {
+    // Writes may keep a total in every row. Two transactions would then compute it from stale rows, or deadlock.
+    exclusive: takesTurns ? [...exclusive, oid, ...repeated.changed] : exclusive,
+    shared: [...shared, ...ownTables, ...listWritten(changes.writers), ...repeated.read],
+  };
+}
+
+async function listWarnings(
+  session: QuerySession,
+  { table }: InspectedTarget,
+  { reads, changes, writePlan }: Findings,
+): Promise<readonly string[]> {
+  return [
+    ...writePlan.warnings,
+    ...(await findFilteredTables(session, reads)).map(formatFilterWarning),
+    ...changes.writers.flatMap(
+      ({ label, sql }) => findBalanceWriteWarning(table, label, sql) ?? [],
+    ),
+  ];
+}
+
+/** Lists the objects that the findings rely on, with their current version. */
+async function readCatalog(
+  session: QuerySession,
+  { table }: InspectedTarget,
+  { names, reads, writes, changes, writePlan }: Findings,
+): Promise<Dependencies["catalog"]> {
   const relations = [
     ...[reads, ...writes].flatMap((each) => each.relations),
     ...changes.tables.map((each) => each.oid),
-    ...(writes.length === 0 ? [] : changes.functions.flatMap((each) => each.relations)),
+    ...(writes.length === 0 && !writePlan.isRepeated
+      ? []
+      : changes.functions.flatMap((each) => each.relations)),
   ];
   const reached = [...reads.functions, ...changes.functions];
   const code = [
@@ -114,32 +224,7 @@ async function inspect(
   const functions = [...new Set([...reached.map((each) => each.oid), ...resolved.functions])];
   const objects = { names, relations: [...new Set(relations)], functions, enums: resolved.enums };
   const [version] = await session(readCatalogVersion(objects));
-  const takesTurns = serialCause !== undefined || watchedTables.length > 0 || writePlan.isRepeated;
-  const repeated = listRepeatedTables(writes, writePlan, changes);
-  const hasWritingCode =
-    hasCallback || changes.opaque !== undefined || changes.writers.length > writes.length;
-  return {
-    serialCause,
-    readsOtherRows: reads.opaque !== undefined || reads.relations.length > 0,
-    runsUserCode: hasWritingCode || changes.tables.some(({ triggers }) => triggers.length > 0),
-    writePlan,
-    watchedTables,
-    locks: {
-      // Writes may keep a total in every row. Two transactions would then compute it from stale rows, or deadlock.
-      exclusive: takesTurns ? [...exclusive, oid, ...repeated.changed] : exclusive,
-      shared: [...shared, ...ownTables, ...listWritten(changes.writers), ...repeated.read],
-    },
-    changesOtherTables: hasWritingCode || changes.tables.some((each) => each.foreignKey !== null),
-    blindInsert: writePlan.isRepeated ? undefined : findBlindInsert(writes, ownTables, changes),
-    warnings: [
-      ...writePlan.warnings,
-      ...(await findFilteredTables(session, reads)).map(formatFilterWarning),
-      ...changes.writers.flatMap(
-        ({ label, sql }) => findBalanceWriteWarning(table, label, sql) ?? [],
-      ),
-    ],
-    catalog: { ...objects, version: version?.[0]?.[0] ?? "" },
-  };
+  return { ...objects, version: version?.[0]?.[0] ?? "" };
 }
 
 /** Returns the tables that the rules read, or all tables if the rules or the writes for each operation reach unknown ones. */
@@ -193,4 +278,11 @@ function findBlindInsert(
 
 function formatFilterWarning(name: string): string {
   return `Warning: row-level security may hide rows of ${name} from the rules, which would then admit too much. Give this role a policy for all of them, or read them in a "security definer" function.`;
+}
+
+function formatConstraintWarning(name: string, isService: boolean): string {
+  const effect = isService
+    ? "each operation takes a transaction of its own"
+    : "it may run only at the end of each operation";
+  return `Warning: the constraint ${name} cannot be kept immediate within a batch, so ${effect}. Give it a name that no initially deferred constraint in its schema has, and grant this role usage on that schema.`;
 }

@@ -2,6 +2,7 @@ import { AdmissionError, IdConflictError, LockTimeoutError, nameOperation } from
 import { bisect } from "./bisect.ts";
 import { type CommitOutcome, commitBatch } from "./commit-batch.ts";
 import type { BatchEntry } from "./model.ts";
+import { screenBatch } from "./screen-batch.ts";
 import type { CommitTarget } from "./target.ts";
 
 /**
@@ -55,7 +56,7 @@ export async function commitWithoutFaults(
       return { ...outcome, failures: new Map(inArrivalOrder) };
     } catch (error) {
       if (!isOperationFault(error) || remaining.length === 0) throw error;
-      await findFaults(search, suspects, error);
+      await screenForFaults(search, suspects, error);
       if (abortOnFailure)
         throw joinFailures(failures, "\nNothing was written, because of --abort-on-failure.");
     }
@@ -67,6 +68,23 @@ function isOperationFault(error: unknown): error is AdmissionError {
     error instanceof LockTimeoutError ||
     (error instanceof AdmissionError && error.code === "operation")
   );
+}
+
+/** Records the operations that fail both in their places and alone. If there are none, bisects. */
+async function screenForFaults(
+  search: Search,
+  entries: readonly BatchEntry[],
+  error: AdmissionError,
+): Promise<void> {
+  if (entries.length <= 2 || error.id !== undefined || search.target.isDryRun)
+    return findFaults(search, entries, error);
+  const suspects = await screenBatch(search.target, entries);
+  const countBefore = search.failures.size;
+  for (const entry of entries.filter(({ request }) => suspects.has(request.id))) {
+    const ownError = await runTrial(search, [entry]);
+    if (ownError !== undefined) recordFailure(search, entry, ownError);
+  }
+  if (search.failures.size === countBefore) await findFaults(search, entries, error);
 }
 
 /** Records at least one failure among operations that have failed together with `error`. */

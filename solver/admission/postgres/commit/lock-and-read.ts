@@ -1,5 +1,6 @@
 import type { QueryRows, QuerySession } from "../session.ts";
 import { formatLocks } from "../table/admitter-locks.ts";
+import { formatModeReset, readImmediateConstraints } from "../table/constraint-modes.ts";
 import { listSpellings } from "../table/padded-keys.ts";
 import * as sql from "../table/statements.ts";
 import type { Dependencies } from "./dependencies.ts";
@@ -10,9 +11,19 @@ import type { CommitTarget } from "./target.ts";
 
 export type LockedRows = {
   readonly rows: QueryRows;
+  /** Whether `rows` has the values of the rules. */
+  readonly hasRules: boolean;
   readonly records: QueryRows;
   /** The table's keys that differ from a missing key only by spaces. Undefined if no key can be created. */
   readonly spellings: readonly string[] | undefined;
+  readonly resetModesSql: string;
+};
+
+type ReadOptions = {
+  /** Whether the transaction will use `resetModesSql`. */
+  readonly resetsModes: boolean;
+  /** Selects only keys and balances, because each operation evaluates the rules in its turn. */
+  readonly skipsRules?: boolean;
 };
 
 /**
@@ -21,15 +32,16 @@ export type LockedRows = {
  */
 export async function lockAndRead(
   session: QuerySession,
-  target: CommitTarget & Pick<Dependencies, "locks" | "readsOtherRows">,
+  target: CommitTarget & Pick<Dependencies, "locks" | "readsOtherRows"> & ReadOptions,
   entries: readonly BatchEntry[],
   keys: ReadonlySet<string>,
 ): Promise<LockedRows> {
-  const { model, table, ids, paddedKeys, isDryRun, lockWaitMs, locks, readsOtherRows } = target;
+  const { model, table, ids, isDryRun, lockWaitMs, locks, readsOtherRows } = target;
   const storableKeys = [...keys].filter(table.canStore);
   const requestedIds = entries.map(({ request }) => request.id);
-  const rereads = !isDryRun && (readsOtherRows || table.rowExpressions.readsClock);
-  const lock = rereads ? sql.lockKeys : sql.lockRows;
+  const rereads =
+    !isDryRun && !target.skipsRules && (readsOtherRows || table.rowExpressions.readsClock);
+  const lock = rereads || target.skipsRules ? sql.lockKeys : sql.lockRows;
   const pendingRead = session(
     isDryRun
       ? sql.beginDryRun(previewsRows(target))
@@ -37,14 +49,32 @@ export async function lockAndRead(
     isDryRun ? sql.readRows(table, storableKeys) : lock(table, storableKeys),
     ...(rereads ? [sql.readRows(table, storableKeys)] : []),
     ...(ids === undefined ? [] : [sql.readIds(ids, requestedIds)]),
+    ...(target.resetsModes ? [readImmediateConstraints] : []),
   );
   // Serialize the inputs while waiting for the server.
   for (const entry of entries) getStoredInput(model, entry);
   const [, locked = [], ...later] = await pendingRead;
+  const resetModesSql = formatModeReset((target.resetsModes && later.pop()) || []);
   const [rows = [], records = []] = rereads ? later : [locked, ...later];
   if (rows.length !== locked.length)
     throw new TransactionConflict(`${table.sql} has rows that this role can read but not lock`);
-  if (rows.length >= storableKeys.length) return { rows, records, spellings: undefined };
+  return {
+    rows,
+    hasRules: !target.skipsRules,
+    records,
+    resetModesSql,
+    spellings: await checkMissingKeys(session, target, storableKeys, rows),
+  };
+}
+
+/** Restarts the transaction if a key without a locked row has a row by now. Returns the `spellings` of such keys. */
+async function checkMissingKeys(
+  session: QuerySession,
+  { table, paddedKeys }: CommitTarget,
+  storableKeys: readonly string[],
+  rows: QueryRows,
+): Promise<LockedRows["spellings"]> {
+  if (rows.length >= storableKeys.length) return undefined;
   const lockedKeys = new Set(rows.map(([key]) => key));
   const missing = storableKeys.filter((key) => !lockedKeys.has(key));
   const spellings = paddedKeys && listSpellings(paddedKeys, missing).filter(table.canStore);
@@ -54,5 +84,5 @@ export async function lockAndRead(
   const missingKeys = new Set(missing);
   if (foundKeys.some((key) => missingKeys.has(key)))
     throw new TransactionConflict(`${table.sql} has rows that this role can read but not lock`);
-  return { rows, records, spellings: spellings && foundKeys };
+  return spellings && foundKeys;
 }

@@ -1,6 +1,5 @@
 import type { ConnectionSetting } from "@receipts/postgres/parameters.ts";
 import { findAmountFieldsByOperation } from "../../layout/amounts.ts";
-import type { WritesPer } from "../../rules/rules.ts";
 import { createLazyConnection } from "../connection.ts";
 import { AdmissionError } from "../error.ts";
 import { formatSerialNotice, listReadColumns } from "../inspect/serial-cause.ts";
@@ -23,11 +22,10 @@ import type { CommitTarget } from "./target.ts";
 type TargetOptions = TableOptions &
   IdsOptions &
   DecisionSettings &
-  Pick<AdmitterOptions, "versionColumn" | "write" | "amountField"> &
+  Pick<AdmitterOptions, "versionColumn" | "write" | "amountField" | "details"> &
   Pick<CommitTarget, "failsOnIdConflict" | "lockWaitMs"> & {
     readonly database: string;
-    /** Applies if the rules have no `writesPer`. The command has none. */
-    readonly writesPerDefault?: WritesPer;
+    readonly isService?: boolean;
   };
 
 /** Connects to the database and checks the tables. The caller must disconnect the returned target's connection. */
@@ -70,14 +68,21 @@ export async function inspectTarget(
   for (const warning of await checkNamedKeys(session, table, model.program)) {
     options.onNotice(warning);
   }
-  const ids = await openIdsTable(session, table, options, listNetChangeObservers(facts));
-  const writesPer = rules?.writesPer ?? options.writesPerDefault;
+  const ids = await openIdsTable(
+    session,
+    table,
+    options,
+    listNetChangeObservers(facts, rules?.writesPer),
+  );
+  const { isService = false } = options;
+  const writesPer = rules?.writesPer ?? (isService ? "operation" : undefined);
   const dependencies = await inspectDependencies(session, {
     model,
     table,
     ids,
     userWrites,
     writesPer,
+    isService,
     mode,
   });
   for (const warning of dependencies.warnings) noticeOnce(warning, warning);
@@ -102,6 +107,7 @@ export async function inspectTarget(
     lockWaitMs,
     userWrites,
     writesPer,
+    isService,
     noticeOnce,
     options: schemaOptions,
     inspection: { dependencies: (await hasSameColumns(session, table)) ? dependencies : undefined },

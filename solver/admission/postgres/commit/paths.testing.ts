@@ -22,7 +22,7 @@ export const targetSettings = {
   replay: "all",
   isDryRun: false,
   failsOnIdConflict: false,
-  writesPerDefault: "operation",
+  isService: true,
   onNotice: () => undefined,
 } as const;
 
@@ -80,7 +80,7 @@ export async function openObservedTarget(database: string, options: ObservedOpti
       const isGuarded = statements[0]?.name === "guarded";
       if (isGuarded) paths.push("statement");
       if (statements[0]?.text.startsWith("begin")) paths.push("transaction");
-      if (statements[0]?.name === "loop values") paths.push("loop");
+      if (statements.at(-1)?.name === "loop report") paths.push("loop");
       return (isGuarded ? intercept(session) : session)(...statements);
     };
     if (!observers.has(session)) observers.set(session, observer);

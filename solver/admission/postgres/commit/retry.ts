@@ -132,6 +132,11 @@ export function isLockTimeout(error: unknown): boolean {
   return hasSqlState(error, /^55P03$/) && !isRaised(error);
 }
 
+/** Matches an unknown name or a wrong type. A missing privilege has the same class. */
+export function isNameOrTypeError(error: unknown): error is QueryFailure {
+  return hasSqlState(error, /^42(?!501)/) && !isRaised(error);
+}
+
 /** Matches the errors that would fail any operation. A trigger, a policy or a user's write can fail for just one. */
 function isServerOrSchemaError(error: unknown): boolean {
   if (!(error instanceof QueryFailure) || isRaised(error)) return false;

@@ -6,7 +6,7 @@ import { type BalanceTable, inspectTable } from "../table/table.ts";
 import { chooseVersionColumn } from "../table/version-column.ts";
 import { type Dependencies, inspectDependencies } from "./dependencies.ts";
 import type { TableModel } from "./model.ts";
-import { TransactionConflict } from "./retry.ts";
+import { isNameOrTypeError, TransactionConflict } from "./retry.ts";
 import type { CommitTarget } from "./target.ts";
 import { prepareUserWrites } from "./user-writes.ts";
 
@@ -63,6 +63,24 @@ export async function refreshSchema(
   for (const warning of current.warnings) target.noticeOnce(warning, warning);
   inspection.dependencies = current;
   return current;
+}
+
+/**
+ * Returns an error handler for one batch. The catalog's version omits other tables' column names, so after an error about
+ * a name or a type, it restarts the transaction once with a new inspection.
+ */
+export function createReinspection({ inspection }: CommitTarget): (error: unknown) => never {
+  let hasRestarted = false;
+  return (error) => {
+    if (!isNameOrTypeError(error) || error.message === inspection.unexplainedError) throw error;
+    if (hasRestarted) {
+      inspection.unexplainedError = error.message;
+      throw error;
+    }
+    hasRestarted = true;
+    inspection.dependencies = undefined;
+    throw new TransactionConflict(error.message);
+  };
 }
 
 /** Detects a migration between the inspection of the columns and the reading of the catalog's version. */

@@ -1,5 +1,9 @@
+import { add, type Int } from "../../../bosatsu/evaluate/int.ts";
+import { listLegs } from "../../program/legs.ts";
 import { type QueryRows, sendRequests } from "../session.ts";
+import { parseUsableBalances } from "../table/column-types.ts";
 import * as sql from "../table/statements.ts";
+import type { EncodedOperation } from "./admitted-operations.ts";
 import { startWrites } from "./apply-writes.ts";
 import { judgeLimits, waiveLaterLimits } from "./broken-limits.ts";
 import { type DecidedRows, decideRows, type RowSnapshot } from "./decide-rows.ts";
@@ -10,43 +14,107 @@ import { computeScope } from "./scope.ts";
 import { checkSpellings, type DecidedStep, prepareWrites, takeSnapshot } from "./steps.ts";
 import { listFinalChecks, type Transaction } from "./transaction.ts";
 
+/** What the operations so far have done. */
+export type SerialProgress = {
+  /** The expected balances of the rows that were locked at the start. */
+  readonly balances: Map<string, Int>;
+  /** The number of operations that are decided, and of those that are admitted. */
+  decidedCount: number;
+  earlierCount: number;
+  /** Whether the last operation may have left the constraints immediate, to run its deferred triggers. */
+  mustResetModes: boolean;
+};
+
+/** Writes the next operations for as long as they certainly fit, and returns those. It may always return none. */
+export type AdmitRun = (
+  transaction: Transaction,
+  entries: readonly BatchEntry[],
+  progress: Readonly<SerialProgress>,
+) => Promise<readonly EncodedOperation[]>;
+
+type SerialOptions = {
+  readonly onStep: ((entry: BatchEntry | undefined) => void) | undefined;
+  readonly admitRun: AdmitRun | undefined;
+};
+
 /** Decides each operation on the rows as the operations before it, with their writes and triggers, have left them. */
 export async function runSerially(
   transaction: Transaction,
   entries: readonly BatchEntry[],
   locked: LockedRows,
-  onStep: ((entry: BatchEntry | undefined) => void) | undefined,
-): Promise<readonly DecidedStep[]> {
-  const { session, target, needs } = transaction;
-  const { model, table } = target;
+  { onStep, admitRun }: SerialOptions,
+) {
+  const { session, target } = transaction;
+  const balances = parseUsableBalances(locked.rows, target.table.scale);
+  const progress = { balances, decidedCount: 0, earlierCount: 0, mustResetModes: false };
+  const runStep = createStepRunner(transaction, locked, progress);
+  const steps: DecidedStep[] = [];
+  const runs: (readonly EncodedOperation[])[] = [];
+  for (const [index, entry] of entries.entries()) {
+    if (index < progress.decidedCount) continue;
+    const run = (await admitRun?.(transaction, entries, progress)) ?? [];
+    runs.push(run);
+    for (const each of entries.slice(index, index + run.length))
+      advance(transaction, progress, each, true);
+    if (run.length > 0) continue;
+    onStep?.(entry);
+    const step = await runStep(entry);
+    steps.push(step);
+    advance(transaction, progress, entry, step.isWritten);
+  }
+  onStep?.(undefined);
+  await sendRequests(session, listFinalChecks(transaction));
+  return { steps, looped: runs.flat() };
+}
+
+function advance(
+  { target }: Transaction,
+  progress: SerialProgress,
+  { request }: BatchEntry,
+  isWritten: boolean,
+): void {
+  progress.decidedCount += 1;
+  progress.mustResetModes = isWritten;
+  if (!isWritten) return;
+  progress.earlierCount += 1;
+  for (const { key, delta } of listLegs(target.model.program, request)) {
+    const balance = progress.balances.get(key);
+    if (balance !== undefined) progress.balances.set(key, add(balance, delta));
+  }
+}
+
+/** Returns a function that reads the rows of the next operation, and runs it alone. */
+function createStepRunner(
+  transaction: Transaction,
+  locked: LockedRows,
+  progress: Readonly<SerialProgress>,
+) {
+  const {
+    session,
+    target: { model, table },
+    needs,
+    resetModesSql,
+  } = transaction;
   const lockedKeys = new Set(locked.rows.map(([key]) => key));
   const spellings = locked.spellings && [...locked.spellings];
-  const steps: DecidedStep[] = [];
-  let earlierCount = 0;
-  for (const entry of entries) {
-    onStep?.(entry);
+  return async (entry: BatchEntry): Promise<DecidedStep> => {
+    const { decidedCount, earlierCount, mustResetModes } = progress;
     const scope = computeScope(model.program, [entry]);
     const keys = [...scope.keys].filter(table.canStore);
     const missing = keys.filter((key) => !lockedKeys.has(key));
     const reads = [
-      // The previous step has made the constraints immediate, to run the deferred triggers.
-      ...(steps.at(-1)?.isWritten ? [{ text: "set constraints all deferred" }] : []),
+      ...(mustResetModes ? [{ text: resetModesSql }] : []),
       // Another transaction may have inserted these rows since.
       ...(missing.length > 0 ? [sql.lockRows(table, missing)] : []),
       sql.readRows(table, keys),
     ];
-    const isRead = steps.length === 0 && scope.keys.size === needs.keys.size;
+    const isRead = locked.hasRules && decidedCount === 0 && scope.keys.size === needs.keys.size;
     const rows = isRead ? locked.rows : ((await session(...reads)).at(-1) ?? []);
     const snapshot = await takeSnapshot(transaction, scope, rows);
     const step = await runAlone(transaction, entry, snapshot, { spellings, earlierCount });
-    steps.push(step);
-    if (!step.isWritten) continue;
-    earlierCount += 1;
-    spellings?.push(...missing);
-  }
-  onStep?.(undefined);
-  await sendRequests(session, listFinalChecks(transaction));
-  return steps;
+    if (step.isWritten) spellings?.push(...missing);
+    return step;
+  };
 }
 
 /** Makes the writes of an operation that could fit, and undoes them if they leave a limit false. */
@@ -65,7 +133,7 @@ async function runAlone(
   const hoped = isDoubtful
     ? decideOn({ selectedRows: waiveLaterLimits(target, snapshot.selectedRows) })
     : before;
-  const writes = prepareWrites(target, [entry], hoped, snapshot);
+  const writes = prepareWrites({ target }, [entry], hoped, snapshot);
   if (writes === undefined) return toStep(entry, before);
   const hasSavepoint = isDoubtful || needs.savepoints;
   if (hasSavepoint) await session({ text: "savepoint yichus_step" });

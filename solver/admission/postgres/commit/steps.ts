@@ -43,7 +43,8 @@ export async function runTogether(
   const decided = decideRows(target.model, newEntries, snapshot, target);
   checkSpellings(target, decided, snapshot, spellings);
   checkLaterLimits(transaction, decided);
-  const writes = prepareWrites(target, newEntries, decided, snapshot);
+  const isSplit = transaction.dependencies.writePlan.isRepeated;
+  const writes = prepareWrites({ target, isSplit }, newEntries, decided, snapshot);
   // SQL that was prepared before a migration could turn every operation away.
   if (writes === undefined && !target.isDryRun && target.table.rowExpressions.source !== "")
     await sendRequests(session, listFinalChecks(transaction));
@@ -64,7 +65,7 @@ export async function runTogether(
 
 /** Parses the rows that were read, and evaluates the rules on those that would be created. */
 export async function takeSnapshot(
-  { session, target }: Transaction,
+  { session, target }: Pick<Transaction, "session" | "target">,
   scope: BatchScope,
   rows: QueryRows,
 ): Promise<RowSnapshot> {
@@ -112,9 +113,9 @@ export function checkSpellings(
   if (spellings !== undefined) assertNoPaddedDuplicates(table, problem, rows, spellings);
 }
 
-/** Returns undefined if no operation is admitted, and in a dry run. */
+/** Returns undefined if no operation is admitted, and in a dry run. `isSplit` lists the operations even if the user has no writes. */
 export function prepareWrites(
-  target: CommitTarget,
+  { target, isSplit }: { readonly target: CommitTarget; readonly isSplit?: boolean },
   entries: readonly BatchEntry[],
   decided: DecidedRows,
   snapshot: RowSnapshot,
@@ -123,7 +124,7 @@ export function prepareWrites(
   const writeSet = isDryRun ? undefined : buildWriteSet(decided, entries, snapshot, target);
   if (writeSet === undefined || ids === undefined) return undefined;
   const writes = { ...writeSet, ids, before: snapshot.rows };
-  if (userWrites === undefined) return { ...writes, operations: [], split: () => [] };
+  if (userWrites === undefined && !isSplit) return { ...writes, operations: [], split: () => [] };
   const ordered = getWitnessOrder(decided.decision).flatMap((index) => entries[index] ?? []);
   const keys = decided.problem.keys.filter(({ sumOf }) => sumOf === undefined);
   const balances = new Map(keys.map(({ key, initial }) => [key, initial]));

@@ -16,7 +16,7 @@ import type { UserWrites } from "./user-writes.ts";
 export type CommitTarget = DecisionSettings & {
   readonly connection: DatabaseConnection;
   readonly model: TableModel;
-  readonly options: TableOptions & VersionOptions & Pick<AdmitterOptions, "write">;
+  readonly options: TableOptions & VersionOptions & Pick<AdmitterOptions, "write" | "details">;
   table: BalanceTable;
   /** The table of applied ids. Undefined only in a dry run before the table has been created. */
   readonly ids: IdsTable | undefined;
@@ -29,6 +29,8 @@ export type CommitTarget = DecisionSettings & {
   readonly paddedKeys: PaddedKeys | undefined;
   /** Replaces the connection's `lock_timeout`. */
   readonly lockWaitMs?: number | undefined;
+  /** Whether this is an admitter of `yichus/postgres`, rather than the command. */
+  readonly isService: boolean;
   readonly isDryRun: boolean;
   /** Whether the whole batch fails if one of its ids was already applied to a different operation or input. */
   readonly failsOnIdConflict: boolean;
@@ -39,5 +41,7 @@ export type CommitTarget = DecisionSettings & {
     dependencies: Dependencies | undefined;
     /** Whether the last batch failed, possibly because of a migration. */
     hasFailed?: boolean;
+    /** The last error about a name or a type that a new inspection did not explain. */
+    unexplainedError?: string;
   };
 };

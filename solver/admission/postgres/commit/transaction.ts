@@ -15,6 +15,8 @@ export type Transaction = {
   readonly isSerial: boolean;
   /** Whether to run the deferred triggers after each step, even if none are known. */
   readonly mustVerify: boolean;
+  /** Gives the constraints their initial modes, after an operation's deferred triggers have run. */
+  readonly resetModesSql: string;
 };
 
 /** What the earlier attempts at a batch have found that it needs. */
@@ -23,6 +25,8 @@ export type BatchNeeds = {
   readonly keys: Set<string>;
   /** Set once an operation had to be undone. Until then, one that seems to fit pays for no subtransaction. */
   savepoints: boolean;
+  /** Set once a loop has found a row with several matches. Each update is then sent and examined separately. */
+  countsMatches: boolean;
   /** Set if the clock, the callback or another writer has changed a rule's value, a new row starts beyond a limit or comes from a write, or an update has matched a row twice. */
   serialCause: string | undefined;
   /** The operation whose update has dropped a match in an earlier attempt. It fails if that happens again. */

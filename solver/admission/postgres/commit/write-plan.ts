@@ -14,7 +14,7 @@ import type { UserStatement } from "./user-writes.ts";
 export type WritePlan = WriteIsolation & {
   /** Undefined if the command's rules leave it out. Each statement then runs once, and a repeated match restarts the batch. */
   readonly writesPer: WritesPer | undefined;
-  /** Whether some statement runs once for each operation. */
+  /** Whether some statement, or a trigger on the balance table, runs once for each operation. */
   readonly isRepeated: boolean;
   /** Whether `server-loop.ts` can repeat the statements. Otherwise they are sent one by one. */
   readonly repeatsOnServer: boolean;
@@ -54,6 +54,8 @@ export async function planStatements(session: QuerySession, statements: readonly
 
 type PlanInputs = {
   readonly writesPer: WritesPer | undefined;
+  /** Whether the rules set `writesPer`. Otherwise it is a default. */
+  readonly isExplicit: boolean;
   readonly mode: AdmissionMode;
   /** The oids of the balance table and the ids table. */
   readonly ownTables: readonly string[];
@@ -63,10 +65,14 @@ type PlanInputs = {
 export async function chooseWritePlan(
   session: QuerySession,
   writes: readonly PlannedWrite[],
-  { writesPer: declared, mode, ownTables, changes }: PlanInputs,
+  { writesPer: declared, isExplicit, mode, ownTables, changes }: PlanInputs,
 ): Promise<WritePlan> {
+  const repeatsTriggers =
+    isExplicit &&
+    declared === "operation" &&
+    changes.tables.some(({ root, triggers }) => root === ownTables[0] && triggers.length > 0);
   const isolation =
-    writes.length === 0
+    writes.length === 0 && !repeatsTriggers
       ? { isBatchable: [], observesBalances: false, hasDeferredTriggers: false, isOpaque: false }
       : await findWriteIsolation(session, ownTables, writes, changes);
   const unproven = writes.filter((_, index) => !isolation.isBatchable[index]);
@@ -74,7 +80,7 @@ export async function chooseWritePlan(
   const isNumbering = writes.some(({ sql }) => numbersByOrdinal(sql));
   const prefersOperation = mode === "maximum" || isNumbering;
   const writesPer = hazard !== undefined && prefersOperation ? "operation" : declared;
-  const isRepeated = writesPer === "operation" && unproven.length > 0;
+  const isRepeated = writesPer === "operation" && (unproven.length > 0 || repeatsTriggers);
   const statements = unproven.map(({ statement: { format, returnsRows } }) => ({
     text: format(formatLoopParameter(1)),
     returnsRows,
@@ -82,6 +88,7 @@ export async function chooseWritePlan(
   const loop = { statements, parameterCount: 1, separator: undefined };
   return {
     ...isolation,
+    observesBalances: isolation.observesBalances || repeatsTriggers,
     writesPer,
     isRepeated,
     repeatsOnServer: isRepeated && (await canRunLoop(session, loop)),

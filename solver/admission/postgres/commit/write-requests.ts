@@ -1,13 +1,21 @@
 import { AdmissionError } from "../error.ts";
-import { type QueryRequest, toArrayLiteral } from "../session.ts";
+import type { QueryRequest } from "../session.ts";
 import type { IdsTable } from "../table/ids-table.ts";
 import * as sql from "../table/statements.ts";
 import type { BalanceTable } from "../table/table.ts";
 import type { EncodedOperation } from "./admitted-operations.ts";
 import { encodeLegs } from "./admitted-table.ts";
+import {
+  canGuardLegs,
+  changeRowsInLoop,
+  countMostLegs,
+  formatAlteredUpdate,
+  listLoopValues,
+  toLoopStatements,
+} from "./loop-writes.ts";
 import { bindLegCheck } from "./lost-legs.ts";
 import { createRows } from "./new-rows.ts";
-import { bindLoop, formatLoopParameter, type LoopStatement } from "./server-loop.ts";
+import { bindLoop } from "./server-loop.ts";
 import type { Transaction } from "./transaction.ts";
 import type { UserStatement } from "./user-writes.ts";
 import type { WriteSet } from "./write-set.ts";
@@ -16,16 +24,13 @@ import type { WriteSet } from "./write-set.ts";
 
 export type OrderedWrites = WriteSet & {
   readonly ids: IdsTable;
-  /** The admitted operations in order, if the user has writes. */
+  /** The admitted operations in order, if the user has writes or they are written one by one. */
   readonly operations: readonly EncodedOperation[];
   /** Returns the changes that each of `operations` makes. */
   readonly split: () => readonly WriteSet[];
   /** The number of operations that earlier steps have admitted. */
   readonly earlierCount: number;
 };
-
-/** Runs the deferred triggers of one operation before the next one begins. */
-const runDeferredSql = "set constraints all immediate; set constraints all deferred";
 
 /** Returns whether the balances change, and their rows are created, operation by operation. */
 export function movesEachBalance(
@@ -54,7 +59,7 @@ export function listWriteRequests(
     });
   return [
     ...(isSplit ? [] : [changeRows(target.table, writes.ids, writes)]),
-    ...(repeated.length === 0
+    ...(repeated.length === 0 && !isSplit
       ? []
       : repeatStatements(transaction, repeated, writes, isSplit ? writes.split() : undefined)),
     // A batchable insert comes last, because it may refer to a row that an operation creates.
@@ -64,16 +69,20 @@ export function listWriteRequests(
 
 /** Runs the statements for each operation, after its own changes if those are given. */
 function repeatStatements(
-  { target: { table }, dependencies: { writePlan }, needs }: Transaction,
+  { target: { table }, dependencies: { writePlan }, needs, resetModesSql }: Transaction,
   statements: readonly UserStatement[],
   { ids, operations }: OrderedWrites,
   writeSets: readonly WriteSet[] | undefined,
 ): readonly QueryRequest[] {
-  const legCount = operations.reduce((most, { legs }) => Math.max(most, legs.length), 0);
-  const separator = writePlan.hasDeferredTriggers ? runDeferredSql : undefined;
+  const legCount = countMostLegs(operations);
+  // The deferred triggers of one operation run before the next one begins.
+  const separator = writePlan.hasDeferredTriggers
+    ? `set constraints all immediate; ${resetModesSql}`
+    : undefined;
   // The results of these statements are examined here.
   const needsResults =
-    (legCount > 1 && statements.some(({ legCheck }) => legCheck !== undefined)) ||
+    needs.countsMatches ||
+    !canGuardLegs(statements, legCount) ||
     writeSets?.some(({ created }) => created.keys.length > 0);
   if (needsResults || !writePlan.repeatsOnServer) {
     // The same batch would collide with its own row again.
@@ -93,10 +102,7 @@ function repeatStatements(
     });
   }
   const values = operations.flatMap((each, index) => listLoopValues(each, writeSets?.[index]));
-  const looped = statements.map(({ format, returnsRows }) => ({
-    text: format(formatLoopParameter(1), legCount),
-    returnsRows,
-  }));
+  const looped = statements.flatMap((statement) => toLoopStatements(statement, 1, legCount));
   const loop = {
     statements: writeSets === undefined ? looped : [changeRowsInLoop(table, ids), ...looped],
     parameterCount: values.length / operations.length,
@@ -119,7 +125,7 @@ function bindStatement(
   return bindLegCheck(legCheck, { index, values, legCount, operationCount, isBatchIntended });
 }
 
-function changeRows(
+export function changeRows(
   table: BalanceTable,
   ids: IdsTable,
   { changes, applied }: WriteSet,
@@ -136,30 +142,4 @@ function changeRows(
         );
     },
   };
-}
-
-/** Returns the values of an iteration: the operation's legs, and then those that `changeRowsInLoop` reads. */
-export function listLoopValues(
-  operation: EncodedOperation,
-  writeSet: WriteSet | undefined,
-): readonly string[] {
-  const lists =
-    writeSet === undefined ? [] : sql.listWriteValues(writeSet.changes, writeSet.applied);
-  return [encodeLegs([operation], 0), ...lists.map(toArrayLiteral)];
-}
-
-export function changeRowsInLoop(table: BalanceTable, ids: IdsTable): LoopStatement {
-  const getParameter = (position: number) => formatLoopParameter(position + 1);
-  return {
-    text: sql.formatWrite(table, ids, getParameter),
-    returnsRows: true,
-    expected: {
-      value: `cardinality(${getParameter(sql.writeKeysPosition)}::text[])::text`,
-      message: formatAlteredUpdate(table),
-    },
-  };
-}
-
-function formatAlteredUpdate({ sql: name }: BalanceTable): string {
-  return `A trigger or policy on ${name} skipped or altered an update`;
 }

@@ -49,13 +49,14 @@ export function splitWriteSet(
   { scope, rows: existing }: Pick<RowSnapshot, "scope" | "rows">,
   target: CommitTarget,
 ): readonly WriteSet[] {
-  const balances = new Map(initialBalances);
-  const known = { scope, rows: new Set(existing.keys()) };
+  const balances = new Map<string, Int>();
+  const created = new Set<string>();
+  const known = { scope, rows: { has: (key: string) => existing.has(key) || created.has(key) } };
   return ordered.map((entry) => {
     const legs = listLegs(target.model.program, entry.request);
     const keys: KeyChange[] = [];
     for (const key of findRequiredKeys([entry], known)) {
-      const initial = balances.get(key);
+      const initial = balances.get(key) ?? initialBalances.get(key);
       if (initial === undefined) continue;
       const delta = legs.reduce<Int>(
         (sum, leg) => (leg.key === key ? add(sum, leg.delta) : sum),
@@ -65,7 +66,7 @@ export function splitWriteSet(
       balances.set(key, add(initial, delta));
     }
     const writeSet = toWriteSet(keys, [entry], known, target);
-    for (const key of writeSet.created.keys) known.rows.add(key);
+    for (const key of writeSet.created.keys) created.add(key);
     return writeSet;
   });
 }

@@ -16,6 +16,7 @@ create table totals (account text primary key, n int not null, found int not nul
 create table codes (code int primary key, owner text);
 create table invoices (number int, id text);
 create table audit (account text, balance int);
+create table memos (memo text check (memo <> 'bad'));
 create view balances as select account, balance from accounts;
 create function richest() returns int language plpgsql as 'begin return (select max(balance) from balances); end';
 create function count_history() returns int language plpgsql as $$
@@ -74,6 +75,11 @@ const triggers = [
     "update totals set n = n + (select count(*) from copies) where account = 'bo'",
   ),
   createTrigger(
+    "count_at_once",
+    "constraint trigger after update on accounts deferrable initially immediate for each row",
+    "update totals set n = n + 1 where account = new.account",
+  ),
+  createTrigger(
     "log_change",
     "trigger after update on accounts for each row",
     "insert into audit values (new.account, new.balance)",
@@ -83,20 +89,33 @@ const triggers = [
 /** `dee` and `eve` have no row at first. */
 const keys = ["ann", "bo", `c'y $$ \\ "`, "dee", "eve"];
 
+const tooLarge = 5000;
+
+/** Makes the admitters decide one at a time. The accounts together must keep 20. */
+const sharedLimit = {
+  atLeast: {
+    sql: "(select 20 - sum(balance) from accounts o where o.account <> accounts.account)",
+  },
+  check: "after",
+};
+
 const moveArbitrary = fc.record({
   operation: fc.constantFrom("spend", "transfer"),
   accounts: fc.shuffledSubarray(keys, { minLength: 2, maxLength: 2 }),
-  amount: fc.integer({ min: 1, max: 19 }),
+  amount: fc.integer({ min: 1, max: 20 }).map((amount) => (amount === 20 ? tooLarge : amount)),
   memo: fc.constantFrom("", "it's", '\\"', "$$ $yichus$", "{a,\n}"),
+  fails: fc.nat(11).map((draw) => draw === 5),
 });
 
 /** Shrinking would open hundreds of admitters. */
 export const programArbitrary = fc.noShrink(
   fc.record({
     writes: fc.shuffledSubarray(statements, { minLength: 1, maxLength: 3 }),
-    triggers: fc.subarray(triggers, { maxLength: 2 }),
-    moves: fc.array(moveArbitrary, { minLength: 10, maxLength: 16 }),
+    triggers: fc.subarray(triggers, { maxLength: 3 }),
+    moves: fc.array(moveArbitrary, { minLength: 10, maxLength: 40, size: "max" }),
     createsRows: fc.boolean(),
+    sharesLimit: fc.boolean(),
+    setsWritesPer: fc.boolean(),
   }),
 );
 export type Program = ReturnType<typeof programArbitrary.generate>["value"];
@@ -108,8 +127,16 @@ export function createProgram(writes: readonly string[]): Program {
     accounts: [keys[index % 3] ?? "", keys[(index + 1) % 3] ?? ""],
     amount: 1 + ((index * 5) % 7),
     memo: "it's" as const,
+    fails: false,
   }));
-  return { writes: [...writes], triggers: [], moves, createsRows: false };
+  return {
+    writes: [...writes],
+    triggers: [],
+    moves,
+    createsRows: false,
+    sharesLimit: false,
+    setsWritesPer: true,
+  };
 }
 
 /** `connect` returns the URL that the admitters use. */
@@ -119,37 +146,55 @@ export async function expectSameAsOneByOne(
   connect: (db: Database) => Promise<string> = async ({ url }) => url,
 ): Promise<void> {
   const rows = program.createsRows ? [] : ["insert into accounts values ('dee', 20), ('eve', 20)"];
-  const setup = [schemaSql, ...rows, ...program.triggers].join(";\n");
+  // Without `writesPer`, triggers on the balance table may see net changes, so only `audit` may depend on them.
+  const used = program.triggers.filter(
+    (sql) => program.setsWritesPer || !sql.includes("count_at_once"),
+  );
+  const setup = [schemaSql, ...rows, ...used].join(";\n");
   const db = await createDatabase(setup);
   const order = await admitAll(db, await connect(db), program);
-  const actual = await readTables(db);
+  const actual = await readTables(db, program);
   const oracle = await createDatabase(setup);
   for (const index of order) await applyAlone(oracle, program, index);
-  expect(actual).toEqual(await readTables(oracle));
+  expect(actual).toEqual(await readTables(oracle, program));
 }
 
 const idsTable = "yichus_applied_accounts_balance";
 
 /** Returns the indexes of the admitted moves, in the order in which their ids were recorded. */
-async function admitAll(db: Database, database: string, { writes, moves }: Program) {
+async function admitAll(
+  db: Database,
+  database: string,
+  { writes, moves, sharesLimit, setsWritesPer }: Program,
+) {
   const operations = {
     spend: { takes: ["source"], amount: "amount", notes: ["target", "memo"] },
     transfer: { takes: ["source"], adds: ["target"], amount: "amount", notes: ["memo"] },
   };
-  const options = { database, sources: [createRulesFile({ operations, writes, newKeys: 20 })] };
+  const rules = createRulesFile({
+    operations,
+    writes: moves.some(({ fails }) => fails)
+      ? [...writes, "insert into memos select input ->> 'memo' from admitted"]
+      : writes,
+    newKeys: 20,
+    ...(sharesLimit && { limits: { sharedLimit } }),
+    ...(setsWritesPer && { writesPer: "operation" }),
+  });
+  const options = { database, sources: [rules] };
   const admitters = [await db.open(options), await db.open(options)] as const;
   await db.sql(`alter table ${idsTable} add position serial`);
   const outcomes = await collectOutcomes(
-    moves.map(({ operation, accounts: [source = "", target = ""], amount, memo }, index) =>
+    moves.map(({ operation, accounts: [source = "", target = ""], amount, memo, fails }, index) =>
       admitters[index % 2 === 0 ? 0 : 1].submit({
         id: `o${index}`,
         operation,
-        input: { source, target, amount, memo },
+        input: { source, target, amount, memo: fails ? "bad" : memo },
       }),
     ),
   );
   await Promise.all(admitters.map(({ close }) => close()));
-  expect(outcomes.filter((each) => each !== "admitted" && each !== "deferred")).toEqual([]);
+  for (const [index, { fails }] of moves.entries())
+    expect(["deferred", fails ? "operation" : "admitted"]).toContain(outcomes[index]);
   const order = await db.sql(`select substr(id, 2)::int from ${idsTable} order by position`);
   expect(order).toHaveLength(outcomes.filter((each) => each === "admitted").length);
   return order.flat().map(Number);
@@ -177,7 +222,7 @@ async function applyAlone(db: Database, { writes, moves }: Program, index: numbe
 }
 
 /** A restarted transaction leaves gaps in a sequence, so only the order of each account's rows is compared. */
-async function readTables(db: Database) {
+async function readTables(db: Database, { setsWritesPer }: Program) {
   const queries = [
     "select account, balance, visits from accounts order by account",
     "select account, id, value from history order by account, position",
@@ -185,6 +230,7 @@ async function readTables(db: Database) {
     "select * from totals order by account",
     "select * from codes order by code",
     "select * from invoices order by number, id",
+    ...(setsWritesPer ? ["select * from audit order by account, balance"] : []),
   ];
   const tables: Record<string, unknown> = {};
   for (const query of queries) tables[query] = await db.sql(query);

@@ -47,7 +47,7 @@ test.for([
   ["a write that shares its sequence", "1,1,1", "create table other (like history including defaults)", ["insert into other (n) select 1 from admitted"]],
 ] as const)("a history insert beside %s stores the ordinals %s", async ([, ordinals, setup, others]) => {
   const db = await createDatabase(`${schemaSql}; ${setup}`);
-  const { target } = await openObservedTarget(db.url, { rules: { writes: [record, ...others] } });
+  const { target } = await openObservedTarget(db.url, { rules: { writesPer: "operation", writes: [record, ...others] } });
   expect(await settle(target, transfers)).toEqual(["admitted", "admitted", "admitted"]);
   expect(await readOrdinals(db)).toBe(ordinals);
 });
@@ -61,14 +61,18 @@ test.for([
   ["on conflict do nothing", "1,1,1"],
 ])("a history insert that ends with %s stores the ordinals %s", async ([rest, ordinals]) => {
   const db = await createDatabase(schemaSql);
-  const { target } = await openObservedTarget(db.url, { rules: { writes: [`${record} ${rest}`] } });
+  const { target } = await openObservedTarget(db.url, {
+    rules: { writesPer: "operation", writes: [`${record} ${rest}`] },
+  });
   await settle(target, transfers);
   expect(await readOrdinals(db)).toBe(ordinals);
 });
 
 test("an insert stops being batched when its table gets a trigger", async () => {
   const db = await createDatabase(schemaSql);
-  const { target } = await openObservedTarget(db.url, { rules: { writes: [record] } });
+  const { target } = await openObservedTarget(db.url, {
+    rules: { writesPer: "operation", writes: [record] },
+  });
   await db.sql(createTrigger("before insert on history"));
   await settle(target, transfers);
   expect(await readOrdinals(db)).toBe("1,1,1");
@@ -240,17 +244,27 @@ describe("a callback beside a limit from the row", () => {
   test.for([
     [undefined, [63, 63, 63]],
     [1, [61, 62, 63]],
-  ] as const)("with batchMax %s, reads the balances %j", async ([batchMax, balances]) => {
-    const db = await createDatabase(setup);
-    const write: WriteCallback = async (operations, client) => {
-      for (const _ of operations)
-        await client.query("insert into outbox select balance from accounts where account = 'bo'");
-    };
-    const sources = [createRulesFile({ limits: { floor: { atLeast: { sql: "floor" } } } })];
-    const { submit } = await db.open({ sources, write, batchMax });
-    await Promise.all(transfers.map((each) => submit(each)));
-    expect((await db.sql("select id::int from outbox order by 1")).flat()).toEqual(balances);
-  });
+  ] as const)(
+    "with writesPer and batchMax %s, reads the balances %j",
+    async ([batchMax, balances]) => {
+      const db = await createDatabase(setup);
+      const write: WriteCallback = async (operations, client) => {
+        for (const _ of operations)
+          await client.query(
+            "insert into outbox select balance from accounts where account = 'bo'",
+          );
+      };
+      const sources = [
+        createRulesFile({
+          writesPer: "operation",
+          limits: { floor: { atLeast: { sql: "floor" } } },
+        }),
+      ];
+      const { submit } = await db.open({ sources, write, batchMax });
+      await Promise.all(transfers.map((each) => submit(each)));
+      expect((await db.sql("select id::int from outbox order by 1")).flat()).toEqual(balances);
+    },
+  );
 
   test("runs for each operation without track_counts", async () => {
     const { sizes } = await run("floor", outbox, async (role) => {

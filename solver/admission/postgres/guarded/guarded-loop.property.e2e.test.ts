@@ -9,7 +9,7 @@ const { createDatabase } = await useTestServer();
 
 const schemaSql = `
 create table accounts (account text primary key, balance int, held int, lock_version int);
-create table history (position serial, ordinal int, account text, value int);
+create table history (position serial, ordinal int, account text, value int check (value <> 1));
 create function hold() returns trigger language plpgsql as $$
   begin update accounts set held = held + 2 where account = new.account; return null; end $$`;
 const resetSql = `delete from accounts; delete from history; delete from yichus_applied_accounts_balance;
@@ -37,13 +37,14 @@ test.for([
   ["a condition that a write changes", { conditions: { free: { sql: "held < 5", on: "takes" } }, writes: [hold] }, ""],
 ] as const)("with %s, the loop gives the same verdicts and rows as steps one at a time", async ([, rules, setup]) => {
   const db = await createDatabase(`${schemaSql}; ${setup}`);
-  const { target, paths } = await openObservedTarget(db.url, { rules });
+  const { target, paths } = await openObservedTarget(db.url, { rules: { ...rules, writesPer: "operation" } });
   const { guardedWriter } = target;
   if (guardedWriter === undefined) throw new Error("JSON rules have no guarded writer");
-  const run = async (batch: readonly ReturnType<typeof transfer>[], isGuarded: boolean) => {
+  const run = async (batch: readonly ReturnType<typeof transfer>[], isGuarded: boolean, cautiousBatches = 0) => {
     await db.sql(resetSql);
     paths.length = 0;
     guardedWriter.skips = { remaining: 0, next: 0 };
+    guardedWriter.cautiousBatches = cautiousBatches;
     return [
       await settle(isGuarded ? target : { ...target, guardedWriter: undefined }, batch),
       await db.sql("select * from accounts order by account"),
@@ -51,18 +52,19 @@ test.for([
     ];
   };
   const key = fc.constantFrom("ann", "bo", "c'y");
-  const move = fc.tuple(key, key, fc.integer({ min: 1, max: 6 }));
-  const endings = new Set<string>();
+  const move = fc.tuple(key, key, fc.constantFrom<number>(1, 1, 1, 1, 2, 2, 3, 4, 6, 50, 0));
+  let hasResumed = false;
   await assertAsyncProperty(
-    fc.asyncProperty(fc.array(move, { minLength: 2, maxLength: 4 }), async (moves) => {
+    fc.asyncProperty(fc.array(move, { minLength: 2, maxLength: 20, size: "max" }), fc.nat(1), async (moves, cautiousBatches) => {
       const batch = moves.map((each, index) => transfer(`t${index}`, ...each));
       const expected = await run(batch, false);
-      expect(await run(batch, true)).toEqual(expected);
-      endings.add(paths.at(-1) ?? "");
+      expect(await run(batch, true, cautiousBatches)).toEqual(expected);
+      hasResumed ||= paths.join().includes("loop,loop");
     }),
     {
-      numRuns: includesNightly ? 90 : 30,
-      assertCoverage: () => expect([...endings].sort()).toEqual(["loop", "transaction"]),
+      examples: [[[1, 1, 0, 1, 1].map((amount) => ["ann", "bo", amount]), 1]],
+      numRuns: includesNightly ? 90 : 20,
+      assertCoverage: () => expect(hasResumed).toBe(true),
     },
   );
 });

@@ -29,6 +29,8 @@ export type GuardedTables = {
   readonly ids: IdsTable;
   readonly dependencies: Dependencies;
   readonly lockWaitMs: number | undefined;
+  /** Also selects the balances before the write, as a JSON array of keys and amounts. */
+  readonly selectsBalances: boolean;
 };
 
 export type GuardedBatch = {
@@ -138,7 +140,7 @@ const fixedParameterCount = 9;
  * - The subqueries around arrays hide their lengths from the planner, which would otherwise plan every batch again.
  */
 function formatStatement(
-  { table, ids, dependencies, lockWaitMs }: GuardedTables,
+  { table, ids, dependencies, lockWaitMs, selectsBalances }: GuardedTables,
   rowTest: string,
   insert: string,
   waitPolicy: string,
@@ -149,6 +151,9 @@ function formatStatement(
       ? ""
       : ` and set_config('lock_timeout', '${lockWaitMs}', true) is not null`;
   const fail = "concat('yichus: this batch runs as a transaction')::boolean";
+  const balances = selectsBalances
+    ? ", (select json_agg(array[key::text, balance::text])::text from locked)"
+    : "";
   const isChanged = table.versionColumn === undefined ? "delta <> 0" : "true";
   return `
 with locked as materialized (
@@ -175,7 +180,7 @@ changed as (
   returning a.${balance} = c.balance + c.delta as is_intended)${insert}
 select case when case when fits then change_count = (select count(*) from changed where is_intended)
     else ${insert === "" ? "true" : "not exists (select from written)"} end
-  then fits else ${fail} end::text
+  then fits else ${fail} end::text${balances}
 from verdict`;
 }
 

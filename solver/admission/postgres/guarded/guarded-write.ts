@@ -6,7 +6,7 @@ import type { Dependencies } from "../commit/dependencies.ts";
 import type { BatchEntry } from "../commit/model.ts";
 import type { CommitTarget } from "../commit/target.ts";
 import { AdmissionError, LockTimeoutError } from "../error.ts";
-import { QueryFailure, type QuerySession, type SqlStatement } from "../session.ts";
+import { QueryFailure, type QueryRows, type QuerySession, type SqlStatement } from "../session.ts";
 import { readCatalogVersion } from "../table/catalog-version.ts";
 import { type GuardedTables, prepareGuardedStatement, probe } from "./guarded-statement.ts";
 import { sumByKey } from "./key-totals.ts";
@@ -37,6 +37,8 @@ export type GuardedWriter = {
   lastProbe: Probe | undefined;
   /** The number of batches to skip now, and after the next failure. */
   skips: { readonly remaining: number; readonly next: number };
+  /** The number of further batches whose loops test every limit before each operation, and so can stop in time. */
+  cautiousBatches: number;
 };
 
 type Probe = {
@@ -50,8 +52,11 @@ type Probe = {
   readonly serverTime: number;
 };
 
-/** After `in doubt`, the statement has committed, holds its locks, or will never write. */
-export type GuardedOutcome = "committed" | "not written" | "in doubt";
+/**
+ * A commit gives the keys and their earlier balances, if the admitter has `details`. After `in doubt`, the statement has
+ * committed, holds its locks, or will never write.
+ */
+export type GuardedOutcome = { readonly rowsBefore: QueryRows } | "not written" | "in doubt";
 
 /** Returns undefined if the target's batches always need a transaction. */
 export function createGuardedWriter(target: CommitTarget): GuardedWriter | undefined {
@@ -62,7 +67,8 @@ export function createGuardedWriter(target: CommitTarget): GuardedWriter | undef
   if ([...handlers.keys()].some((name) => !rules.operations.has(name))) return undefined;
   return {
     target,
-    tables: { rules, ids, lockWaitMs },
+    tables: { rules, ids, lockWaitMs, selectsBalances: target.options.details === true },
+    cautiousBatches: 0,
     summedKeys: new Set(rules.bounds.flatMap(({ sumOf = [] }) => sumOf)),
     lastProbe: undefined,
     skips: { remaining: 0, next: 0 },
@@ -98,7 +104,7 @@ export async function attemptGuardedWrite(
     skipsLocked: isAbortable,
   });
   const outcome = await sendStatement(writer, current.session, statement);
-  recordAttempt(writer, outcome === "committed");
+  recordAttempt(writer, typeof outcome === "object");
   if (outcome === "in doubt") {
     await writer.target.connection.disconnect();
     // The statement may still be on its way, or wait for a lock. Until it expires, it could commit an operation that
@@ -194,7 +200,8 @@ async function sendStatement(
 ): Promise<GuardedOutcome> {
   try {
     const [rows] = await session(statement);
-    return rows?.[0]?.[0] === "true" ? "committed" : "not written";
+    const [isWritten, balances] = rows?.[0] ?? [];
+    return isWritten === "true" ? { rowsBefore: JSON.parse(balances ?? "[]") } : "not written";
   } catch (error) {
     if (!(error instanceof QueryFailure)) throw error;
     const { sqlState = "", message, cause } = error;

@@ -82,8 +82,11 @@ function createCommitQueue(
     putFirst(rest);
     const startedAt = performance.now();
     const { retried, timedOut } = await settleBatch(admitterTarget, batch, fundingWaits);
-    for (const part of timedOut.toReversed()) putFirst(await setAside(waits, part, startedAt));
-    putFirst(retried);
+    const freed: (readonly Submission[])[] = [];
+    for (const part of timedOut) freed.push(await setAside(waits, part, startedAt));
+    // In a batch with later arrivals, these could wait for the same lock again.
+    if (freed.some((part) => part.length > 0)) await commitNext([...retried, ...freed.flat()]);
+    else putFirst(retried);
   };
   /** Alternates between the operations that can go ahead and those that were blocked. */
   const commitAroundLocks = async (): Promise<void> => {
@@ -133,8 +136,9 @@ function rejectIfUnreachable({ connection }: CommitTarget, waiting: ReadonlySet<
  * queued until the first submission of that id has its verdict. A batch has at most `searchBound` operations that touch
  * the keys of a property.
  */
-function createBatchSplitter({ model, searchBound }: CommitTarget, batchMax: number) {
+function createBatchSplitter({ model, searchBound, inspection }: CommitTarget, batchMax: number) {
   const searchedKeys = new Set(model.program.specification.properties.flatMap(({ keys }) => keys));
+  const getSize = () => (inspection.dependencies?.commitsEach ? 1 : batchMax);
   return (queue: readonly Submission[]) => {
     const batch: Submission[] = [];
     const rest: Submission[] = [];
@@ -144,7 +148,7 @@ function createBatchSplitter({ model, searchBound }: CommitTarget, batchMax: num
       if (submission.isSettled) continue;
       const { request, footprint } = submission.entry;
       const isFull =
-        batch.length === batchMax || (searchedCount > 0 && searchedCount >= searchBound);
+        batch.length === getSize() || (searchedCount > 0 && searchedCount >= searchBound);
       if (isFull || ids.has(request.id)) {
         rest.push(submission);
         continue;

@@ -1,5 +1,6 @@
 import { bisect } from "../commit/bisect.ts";
 import { computeScope } from "../commit/scope.ts";
+import { screenBatch } from "../commit/screen-batch.ts";
 import type { CommitTarget } from "../commit/target.ts";
 import { LockTimeoutError } from "../error.ts";
 import { findLockedKeys } from "./locked-keys.ts";
@@ -17,21 +18,32 @@ export type LockWaits = {
   lockedKeys: ReadonlySet<string>;
   /** The operations that need a row in `lockedKeys`. */
   parked: readonly Submission[];
-  /** Halves of batches that waited for some other lock, such as one that a trigger takes. */
+  /** The operations that a screening has found to need some other lock, such as one that a write or a trigger takes. */
+  screened: Submission[];
+  /** Halves of batches that waited for a lock that no screening finds, such as one that the callback takes. */
   readonly suspects: (readonly Submission[])[];
   /** The operations that waited for such a lock in a batch of their own. */
   blocked: Submission[];
   nextProbeAt: number;
   nextRetryAt: number;
+  /** When `screened` is retried. Further blocked operations do not postpone that. */
+  screenedRetryAt: number;
 };
 
 export function createLockWaits(target: CommitTarget): LockWaits {
-  const lists = { parked: [], suspects: [], blocked: [] };
-  return { target, lockedKeys: new Set(), ...lists, nextProbeAt: 0, nextRetryAt: 0 };
+  const lists = { parked: [], screened: [], suspects: [], blocked: [] };
+  return {
+    target,
+    lockedKeys: new Set(),
+    ...lists,
+    nextProbeAt: 0,
+    nextRetryAt: 0,
+    screenedRetryAt: 0,
+  };
 }
 
-export function hasLockWaits({ parked, suspects, blocked }: LockWaits): boolean {
-  return parked.length + suspects.length + blocked.length > 0;
+export function hasLockWaits({ parked, screened, suspects, blocked }: LockWaits): boolean {
+  return parked.length + screened.length + suspects.length + blocked.length > 0;
 }
 
 /** Sets aside the blocked operations of a batch that waited too long for a lock, and returns the others. */
@@ -43,6 +55,10 @@ export async function setAside(
   const entries = batch.map(({ entry }) => entry);
   const { keys } = computeScope(waits.target.model.program, entries);
   const locked = await findLockedKeys(waits.target, keys);
+  if (locked.size === 0) {
+    const unblocked = await screenForLocks(waits, batch, startedAt);
+    if (unblocked.length < batch.length) return unblocked;
+  }
   waits.nextRetryAt = performance.now() + retryIntervalMs;
   if (locked.size > 0) {
     waits.lockedKeys = new Set([...waits.lockedKeys, ...locked]);
@@ -57,6 +73,30 @@ export async function setAside(
     faulty.blockedSince ??= startedAt;
   }
   return [];
+}
+
+/** Sets aside the operations whose writes would wait for a lock, and returns the others. */
+async function screenForLocks(
+  waits: LockWaits,
+  batch: readonly Submission[],
+  since: number,
+): Promise<readonly Submission[]> {
+  const suspects = await screenBatch(
+    waits.target,
+    batch.map(({ entry }) => entry),
+  );
+  const isBlocked = ({ entry }: Submission) => suspects.get(entry.request.id) === "blocked";
+  // An operation gets another try before its `lock_timeout` is over.
+  const intervalMs = Math.min(
+    retryIntervalMs,
+    waits.target.facts.lockTimeoutMs / 4 || retryIntervalMs,
+  );
+  if (waits.screened.length === 0) waits.screenedRetryAt = performance.now() + intervalMs;
+  for (const submission of batch.filter(isBlocked)) {
+    submission.blockedSince ??= since;
+    waits.screened.push(submission);
+  }
+  return batch.filter((submission) => !isBlocked(submission));
 }
 
 /** Returns the operations of the queue, and the parked ones, that need no locked row. Parks the others. */
@@ -81,6 +121,7 @@ export async function selectUnblocked(
     return !submission.isSettled;
   };
   waits.parked = waits.parked.filter(isWaiting);
+  waits.screened = waits.screened.filter(isWaiting);
   waits.blocked = waits.blocked.filter(isWaiting);
   if (waits.parked.length === 0) waits.lockedKeys = new Set();
   return unblocked;
@@ -90,6 +131,8 @@ export async function selectUnblocked(
 export function takeRetry(waits: LockWaits): readonly Submission[] {
   const suspects = waits.suspects.shift();
   if (suspects !== undefined) return suspects;
+  if (waits.screened.length > 0 && performance.now() >= waits.screenedRetryAt)
+    return waits.screened.splice(0);
   if (performance.now() < waits.nextRetryAt) return [];
   const { parked, blocked } = waits;
   if (blocked.length > 0) return blocked.splice(0, 1);

@@ -4,27 +4,44 @@ import type { BatchDecision } from "../../decide-batch.ts";
 import { createOperationEntryBuilder } from "../../result/operations.ts";
 import { toReplayEntry } from "../../result/result.ts";
 import type { DecidedStep } from "../commit/steps.ts";
+import type { CommitTarget } from "../commit/target.ts";
 import type { Verdict } from "../types.ts";
+import { type BalancesById, computeStepBalances, listDeferrals } from "./details.ts";
+
+export function createAdmittedVerdict(
+  id: string,
+  balancesById: BalancesById | undefined,
+  reasons: readonly string[] = [],
+): Verdict {
+  const verdict = { id, verdict: "admitted", reasons } as const;
+  const balances = balancesById?.get(id);
+  return balances === undefined ? verdict : { ...verdict, balances };
+}
 
 /** Returns a lookup of each operation's verdict by index. Reasons are computed only if an operation is not admitted. */
 export function createVerdictLookup(
-  { batchDecision, warnings }: DecidedStep,
-  scale: number,
+  step: DecidedStep,
+  target: CommitTarget,
 ): (index: number) => Verdict {
+  const { batchDecision, warnings } = step;
+  const balances = target.options.details ? computeStepBalances(target, step) : undefined;
   const { requests, decision, replay } = batchDecision;
   let explain: ((index: number) => Verdict) | undefined;
   return (index) => {
     const reasons = warnings.map(({ message }) => message);
     if (replay.drift === undefined && decision.admitted[index] === true) {
-      return { id: requests[index]?.id ?? "", verdict: "admitted", reasons };
+      return createAdmittedVerdict(requests[index]?.id ?? "", balances, reasons);
     }
-    explain ??= createExplainer(batchDecision, scale);
+    explain ??= createExplainer(batchDecision, target);
     const verdict = explain(index);
     return { ...verdict, reasons: [...verdict.reasons, ...reasons] };
   };
 }
 
-function createExplainer(batchDecision: BatchDecision, scale: number): (index: number) => Verdict {
+function createExplainer(
+  batchDecision: BatchDecision,
+  { table: { scale }, options }: CommitTarget,
+): (index: number) => Verdict {
   const getEntry = createOperationEntryBuilder(
     batchDecision,
     indexHolders(batchDecision.problem, batchDecision.decision.admitted),
@@ -34,6 +51,9 @@ function createExplainer(batchDecision: BatchDecision, scale: number): (index: n
   return (index) => {
     const entry = getEntry(index);
     const reasons = [...explainOperation(entry, { replay, scale }), ...drift];
-    return { id: entry.id, verdict: entry.verdict, reasons };
+    const verdict = { id: entry.id, verdict: entry.verdict, reasons };
+    return options.details && entry.verdict === "deferred"
+      ? { ...verdict, deferredBy: listDeferrals(entry, scale) }
+      : verdict;
   };
 }

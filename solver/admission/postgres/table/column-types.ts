@@ -62,3 +62,16 @@ export function parseUnits(text: string, scale: number): Int | undefined {
 export function formatUnits(units: Int, scale: number): string {
   return scale === 0 ? String(units) : formatScaledNumber(BigInt(units), { scale });
 }
+
+/** Parses rows of a key and a balance. Leaves out an unusable balance, which only a decision on its row reports. */
+export function parseUsableBalances(
+  rows: readonly (readonly (string | null)[])[],
+  scale: number,
+): Map<string, Int> {
+  const balances = new Map<string, Int>();
+  for (const [key, text] of rows) {
+    const balance = parseUnits(text ?? "NULL", scale);
+    if (balance !== undefined) balances.set(key ?? "", balance);
+  }
+  return balances;
+}

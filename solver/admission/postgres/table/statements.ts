@@ -53,8 +53,8 @@ export function lockRows(table: BalanceTable, keys: readonly string[]): SqlState
 
 /** Locks the rows as `lockRows` does, but evaluates no rule. */
 export function lockKeys(table: BalanceTable, keys: readonly string[]): SqlStatement {
-  const { key, sql } = table;
-  const text = `select null from ${sql} as a where ${key.isAnyOf("$1")} order by ${key.columns} for no key update`;
+  const { key, balance } = quoteColumns(table);
+  const text = `select ${key.text}, a.${balance}::text from ${table.sql} as a where ${key.isAnyOf("$1")} order by ${key.columns} for no key update`;
   return { name: "lock keys", text, values: [keys] };
 }
 
@@ -87,16 +87,21 @@ export type NewRows = { readonly keys: string[]; readonly balances: string[] };
 
 /** Inserts rows in key order, and selects how many now have the intended key and balance. */
 export function createRows(table: BalanceTable, { keys, balances }: NewRows): SqlStatement {
+  const text = formatCreate(table, (position) => `$${position}`);
+  return { name: "create", text, values: [keys, balances] };
+}
+
+/** Formats the statement of `createRows`. `parameter` returns the SQL for the keys (1) and the balances (2). */
+export function formatCreate(table: BalanceTable, parameter: (position: number) => string): string {
   const { key, balance, amountArrayType } = quoteColumns(table);
   const timestamps = formatTimestampColumns(table);
-  const text = `
-with wanted (key, balance) as (select * from unnest($1::${key.arrayType}, $2::${amountArrayType})),
+  return `
+with wanted (key, balance) as (select * from unnest(${parameter(1)}::${key.arrayType}, ${parameter(2)}::${amountArrayType})),
 created as (
   insert into ${table.sql} as a (${key.names}, ${balance}${timestamps.names})
   select ${key.toValues("w.key")}, w.balance${timestamps.values} from wanted as w order by w.key
   on conflict (${key.names}) do nothing returning ${key.columns}, a.${balance})
 select count(*)::text from created as a join wanted as w on ${key.equals("w.key")} and a.${balance} = w.balance`;
-  return { name: "create", text, values: [keys, balances] };
 }
 
 /** Changes to existing rows: parallel lists of keys, deltas and the balances that must result. */

@@ -1,3 +1,4 @@
+import type { WritesPer } from "../../rules/rules.ts";
 import type { QuerySession } from "../session.ts";
 import { quoteIdentifier } from "./catalog.ts";
 import type { BalanceTable } from "./table.ts";
@@ -44,7 +45,11 @@ export async function readTableFacts(
 }
 
 /** Lists the triggers, constraints and policies that may see a batch's net change instead of each operation. */
-export function listNetChangeObservers(facts: TableFacts): readonly string[] {
+export function listNetChangeObservers(
+  facts: TableFacts,
+  writesPer: WritesPer | undefined,
+): readonly string[] {
+  if (writesPer === "operation" && facts.triggers.length > 0) return [];
   const label = (kind: string, names: readonly string[]) =>
     names.map((name) => `${kind} ${quoteIdentifier(name)}`);
   return [
@@ -55,5 +60,5 @@ export function listNetChangeObservers(facts: TableFacts): readonly string[] {
 }
 
 export function formatNetChangeNotice({ sql }: BalanceTable, observers: readonly string[]): string {
-  return `Each row of ${sql} may be written only once per batch, so these may see a batch's net change, not each operation: ${observers.join(", ")}. Put limits in the rules, and history rows in "writes".`;
+  return `Each row of ${sql} may be written only once per batch, so these may see a batch's net change, not each operation: ${observers.join(", ")}. Put limits in the rules, and history rows in "writes". To run triggers for each operation, see "Triggers and constraints" in the manual.`;
 }

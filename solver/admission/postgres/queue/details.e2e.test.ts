@@ -1,0 +1,58 @@
+import { expect, test } from "vitest";
+import { createRulesFile, transfer, useTestServer } from "../database.testing.ts";
+
+const { createDatabase } = await useTestServer();
+
+const schemaSql = `create table accounts (account text primary key, balance numeric(9, 2));
+insert into accounts values ('ann', 10), ('bo', 1.5)`;
+
+test.for([
+  ["a guarded write", 0, []],
+  ["a transaction", 0, ["select 1"]],
+  ["the loop", { sql: "(select 0 * count(*) from accounts o)" }, []],
+] as const)(
+  "with details, the verdicts of %s have each operation's balances or limits",
+  async ([, atLeast, writes]) => {
+    const db = await createDatabase(schemaSql);
+    const sources = [
+      createRulesFile({ limits: { floor: { atLeast }, cap: { atMost: 12 } }, writes }),
+    ];
+    const { submit } = await db.open({ sources, scale: 2, details: true });
+    const first = transfer("a", "ann", "bo", "0.25");
+    const verdicts = await Promise.all(
+      [first, transfer("b", "ann", "bo", 1), transfer("c", "bo", "bo", 1)].map(submit),
+    );
+    expect(verdicts.map(({ balances }) => balances)).toEqual([
+      { ann: "9.75", bo: "1.75" },
+      { ann: "8.75", bo: "2.75" },
+      { bo: "2.75" },
+    ]);
+    const [large, small, retry] = await Promise.all(
+      [transfer("d", "ann", "bo", 10), transfer("e", "ann", "bo", 1), first].map(submit),
+    );
+    expect(large).toEqual({
+      id: "d",
+      verdict: "deferred",
+      reasons: expect.any(Array),
+      deferredBy: [
+        { limit: "floor", key: "ann", amount: "1.25" },
+        { limit: "cap", key: "bo", amount: "0.75" },
+      ],
+    });
+    expect(large?.reasons.join()).toMatch(/1\.25 short.*0\.75 over/);
+    expect(small?.balances).toEqual({ ann: "7.75", bo: "3.75" });
+    expect(retry).toEqual({ id: "a", verdict: "already applied", reasons: [] });
+  },
+);
+
+test.for([1, 999])(
+  "without details, the verdict on a transfer of %i has no further field",
+  async (amount) => {
+    const { submit } = await (await createDatabase()).open();
+    expect(Object.keys(await submit(transfer("a", "ann", "bo", amount)))).toEqual([
+      "id",
+      "verdict",
+      "reasons",
+    ]);
+  },
+);
