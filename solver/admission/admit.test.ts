@@ -90,7 +90,7 @@ describe("admission of the sample batch of eight transfers", () => {
       "It would fit with 10 more on A at the start, or if it took at most 70.",
       "t5 is deferred by d-stays-even: every order with t1 and t8 violates the property.",
       "It violates the property even on its own.",
-      "t6 is deferred by credit-cap (D at most 200): it adds 25, but the headroom is 20 (30 of 50 is reserved by t1), so it is 5 short.",
+      "t6 is deferred by credit-cap (D at most 200): it adds 25, but the headroom is 20 (30 of 50 is reserved by t1), so it is 5 over.",
       "Without t1, t6 would fit.",
       "It would fit with 5 less on D at the start, or if it added at most 20.",
       "t7 is deferred by non-negative (B at least 0): it takes 20, but the headroom is 15 (45 of 60 is reserved by t3), so it is 5 short.",

@@ -249,7 +249,7 @@ test("with --scale, admit reads limits as decimal amounts, and both admit and ex
     batch: toBatchCsv("a,ann,bo,39.99", "b,ann,bo,0.02", "c,ann,cy,1"),
   };
   const { stdout, written } = await admit(files, "--scale 2 --result r.json");
-  expect(stdout).toContain("cap on bo, 0.01 short");
+  expect(stdout).toContain("cap on bo, 0.01 over");
   expect(written["next"]).toBe("account,balance\nann,159.01\nbo,99.99\ncy,1.50\n");
   expect(await yichus("verify-certificate r.json", written)).toMatchObject({ exitCode: 0 });
   const compact = (await admit(files, "--scale 2 --result r.json --compact")).written;

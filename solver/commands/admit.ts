@@ -11,6 +11,7 @@ import type { InputFile } from "../admission/input-file.ts";
 import type { FileLayout } from "../admission/layout/layout.ts";
 import type { ReplayMode } from "../admission/replay/orders.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
+import { formatLintHint } from "./lint-hint.ts";
 import { type ReadTextResult, readSources, readText } from "./sources.ts";
 import { createFailure, reportErrors, type TaskResult } from "./task-result.ts";
 
@@ -55,7 +56,10 @@ export async function admitBatch(options: AdmitFlags, context: CommandContext): 
     },
   });
   if (outcome.problems !== "") context.error(outcome.problems);
-  if (outcome.admission === undefined) return outcome.status;
+  if (outcome.admission === undefined) {
+    context.error(formatLintHint(outcome.diagnostics));
+    return outcome.status;
+  }
   await reportAdmission(outcome, options, context);
   return outcome.status;
 }

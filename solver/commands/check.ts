@@ -6,6 +6,7 @@ import { getDiagnostics, getProblemSource } from "../bosatsu/inspect/diagnostics
 import { renderProblem } from "../bosatsu/report/render.ts";
 import { isLint } from "../bosatsu/tree/problem.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
+import { lintHint } from "./lint-hint.ts";
 import { readSources } from "./sources.ts";
 import { reportErrors } from "./task-result.ts";
 
@@ -33,6 +34,7 @@ function printTextReport(
   const { problems } = compilation;
   for (const problem of problems)
     error(`${renderProblem(problem, getProblemSource(compilation, problem))}\n`);
+  if (compilation.failed && problems.every(isLint)) error(`${lintHint}\n`);
   const sourcePaths = new Set(sources.map(({ path }) => path));
   const validCount = compilation.packages.filter(({ resolved }) =>
     sourcePaths.has(resolved.path),

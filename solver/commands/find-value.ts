@@ -9,6 +9,7 @@ import { findSimilarNames } from "../bosatsu/resolve/similar-names.ts";
 import type { CheckedPackage } from "../bosatsu/tree/checked.ts";
 import { isLint } from "../bosatsu/tree/problem.ts";
 import type { Type } from "../bosatsu/tree/type.ts";
+import { lintHint } from "./lint-hint.ts";
 import { readSources } from "./sources.ts";
 import { createFailure, type TaskResult } from "./task-result.ts";
 
@@ -37,7 +38,8 @@ export function findValue(
   const hasErrors = compilation.problems.some((problem) => !isLint(problem));
   const match = hasErrors ? undefined : lookUpValue(name, packages);
   const problems = renderProblems(compilation, match?.ok === true ? match.value : undefined);
-  if (hasErrors || (warn === undefined && problems.length > 0)) return createFailure(...problems);
+  if (hasErrors) return createFailure(...problems);
+  if (warn === undefined && problems.length > 0) return createFailure(...problems, lintHint);
   for (const problem of problems) warn?.(problem);
   return findCompiledValue(name, packages);
 }

@@ -1,5 +1,6 @@
 import type { CommandContext } from "@receipts/command-line/context.ts";
 import { runInterleavingCheck } from "../interleaving/run-check.ts";
+import { formatLintHint } from "./lint-hint.ts";
 import { readSources, readText } from "./sources.ts";
 import { reportErrors } from "./task-result.ts";
 
@@ -25,7 +26,7 @@ export async function runInterleaveCommand(
   if (!scenario.ok) return reportErrors(context, [scenario.error]);
   const replay = options.replay === undefined ? undefined : readText(files, options.replay);
   if (replay !== undefined && !replay.ok) return reportErrors(context, [replay.error]);
-  const { problems, result, text, status } = await runInterleavingCheck({
+  const { problems, diagnostics, result, text, status } = await runInterleavingCheck({
     sources: loaded.value,
     scenario: scenario.value,
     replay: replay?.value,
@@ -36,7 +37,10 @@ export async function runInterleaveCommand(
     },
   });
   if (problems !== "") context.error(problems);
-  if (result === undefined) return status;
+  if (result === undefined) {
+    context.error(formatLintHint(diagnostics));
+    return status;
+  }
   context.write([{ path: options.result, text: result }]);
   context.out(options.format === "json" ? result : text);
   return status;

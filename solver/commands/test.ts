@@ -15,10 +15,12 @@ import {
 import { collectFailures } from "../bosatsu/evaluate/test-lines.ts";
 import { findMismatchedExternals } from "../bosatsu/external-types.ts";
 import { renderProblem } from "../bosatsu/report/render.ts";
+import { isLint } from "../bosatsu/tree/problem.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
 import { ioExternals } from "../program/actions.ts";
 import { formatDiagnosticsJson } from "./check.ts";
 import { formatExternalMismatch } from "./find-value.ts";
+import { lintHint } from "./lint-hint.ts";
 import { readSources } from "./sources.ts";
 import { reportErrors } from "./task-result.ts";
 import {
@@ -51,6 +53,7 @@ export function runTests(
     error(`${renderProblem(problem, compilation.texts.get(problem.path) ?? "")}\n`);
   }
   if (compilation.failed) {
+    if (compilation.problems.every(isLint)) error(`${lintHint}\n`);
     if (format === "json") out(formatDiagnosticsJson(compilation));
     return 2;
   }

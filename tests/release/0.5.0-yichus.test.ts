@@ -52,7 +52,7 @@ describe("batches committed by release 0.5.0 with integer keys and JSON notes", 
     ["compact-2.json club", 1],
   ])("explain the same shortfall: %s", (args, shortfall) => {
     const { stdout } = openFixture("database").yichus(`explain ${args}`);
-    expect(stdout).toMatch(new RegExp(`\\b${shortfall} short|short by ${shortfall}\\b`));
+    expect(stdout).toMatch(new RegExp(`\\b${shortfall} (short|over)|short by ${shortfall}\\b`));
   });
 });
 

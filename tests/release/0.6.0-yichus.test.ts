@@ -63,7 +63,7 @@ describe("batches committed by release 0.6.0 with date and enum keys", () => {
     ["compact-2.json flood", 2],
   ])("explain the same shortfall: %s", (args, shortfall) => {
     const { stdout } = openDatabaseFixture().yichus(`explain ${args}`);
-    expect(stdout).toMatch(new RegExp(`\\b${shortfall} short|short by ${shortfall}\\b`));
+    expect(stdout).toMatch(new RegExp(`\\b${shortfall} (short|over)|short by ${shortfall}\\b`));
   });
 });
 

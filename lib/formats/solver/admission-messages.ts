@@ -76,25 +76,30 @@ export function explainOperation(
   }
 }
 
+/** Says how far an operation would go beyond a bound: `5 short` of a lower bound, or `5 over` an upper one. */
+export function formatExcess({ shortfall, heldBy }: BoundWhyTrace, scale?: Scale): string {
+  return `${formatUnits(shortfall, scale)} ${heldBy.side === "debits" ? "short" : "over"}`;
+}
+
 /**
  * Explains a deferral caused by a bound. Headroom is the amount that is left before the bound would be violated, and
  * the holders (`heldBy`) are the admitted operations that reserve the rest.
  */
 function explainBound(id: string, deferralReason: BoundWhyTrace, scale: Scale): readonly string[] {
-  const { bound, key, limit, initial, headroom, need, shortfall, heldBy } = deferralReason;
+  const { bound, key, limit, initial, headroom, need, heldBy } = deferralReason;
   const format = (units: string): string => formatUnits(units, scale);
   const isLowerBound = heldBy.side === "debits";
   const rule = `${bound} (${key} ${isLowerBound ? "at least" : "at most"} ${format(limit)})`;
   if (BigInt(need) <= 0n)
     return [
-      `${id} is deferred by ${rule}: its writes move the limit there, so it is ${format(shortfall)} short.`,
+      `${id} is deferred by ${rule}: its writes move the limit there, so it is ${formatExcess(deferralReason, scale)}.`,
     ];
   const direction = isLowerBound ? "takes" : "adds";
   const capacity = isLowerBound ? subtract(initial, limit) : subtract(limit, initial);
   const reservedText = `${format(heldBy.total)} of ${format(capacity)} is reserved by ${formatHolders(heldBy)}`;
   const reservedNote = heldBy.upTo === 0 ? "" : ` (${reservedText})`;
   return [
-    `${id} is deferred by ${rule}: it ${direction} ${format(need)}, but the headroom is ${format(headroom)}${reservedNote}, so it is ${format(shortfall)} short.`,
+    `${id} is deferred by ${rule}: it ${direction} ${format(need)}, but the headroom is ${format(headroom)}${reservedNote}, so it is ${formatExcess(deferralReason, scale)}.`,
     ...explainSmallestBlockingSet(deferralReason),
     ...explainRemovalFix(id, deferralReason),
     `It would fit ${formatNeededChange(deferralReason, scale)}${formatSmallerChange(deferralReason, scale)}.`,

@@ -7,6 +7,7 @@ import type {
 import {
   explainOperation,
   explainOrderDependence,
+  formatExcess,
   formatRangeLimits,
   formatReplay,
   formatUnits,
@@ -27,7 +28,7 @@ export function explainVerdict(
       return [];
     case "deferred": {
       const boldParts = operation.why.flatMap((reason) =>
-        "bound" in reason ? [reason.bound, `${reason.shortfall} short`] : [reason.property],
+        "bound" in reason ? [reason.bound, formatExcess(reason)] : [reason.property],
       );
       return messages.map((message) => emphasise(message, [...new Set(boldParts)]));
     }

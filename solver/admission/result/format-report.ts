@@ -2,8 +2,8 @@ import type { AdmissionOperation } from "@receipts/formats/solver/admission.ts";
 import {
   explainOperation,
   explainOrderDependence,
+  formatExcess,
   formatReplay,
-  formatUnits,
   formatVerdictCounts,
 } from "@receipts/formats/solver/admission-messages.ts";
 import type { LazyAdmission } from "@receipts/formats/solver/encode-admission.ts";
@@ -110,7 +110,7 @@ function formatRemark(operation: AdmissionOperation, { scale, database }: LazyAd
       return operation.why
         .map((reason) =>
           "bound" in reason
-            ? `${reason.bound} on ${reason.key}, ${formatUnits(reason.shortfall, scale)} short`
+            ? `${reason.bound} on ${reason.key}, ${formatExcess(reason, scale)}`
             : reason.property,
         )
         .join("; ");
