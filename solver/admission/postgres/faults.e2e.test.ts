@@ -45,6 +45,7 @@ const writes = [
 /** Every transfer takes one of the venue's seats, whichever rows it names. */
 const sharedLimit = {
   conditions: { room: { sql: `(select used < ${seatCount} from venue)` } },
+  writesPer: "operation",
   writes: [
     ...writes,
     "update venue set used = used + (select count(distinct ordinal) from admitted)",
