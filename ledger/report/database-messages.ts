@@ -97,6 +97,7 @@ const connectionAdvice: AdviceTable = [
 /** Advice by SQLSTATE, or by its class prefix. */
 const queryAdvice: AdviceTable = [
   [lostConnectionPattern, "Try again when the server is available"],
+  [/^LG900/, "Check the disk and its free space, then open the ledger again and read its log"],
   [/^25006/, "The server is read-only: connect to the primary"],
   [/^(42501|22023 role)/, "Ask the ledger's owner to grant this privilege"],
   [

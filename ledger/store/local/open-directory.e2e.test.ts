@@ -156,6 +156,40 @@ test("a commit flushes the log before it returns, and closing flushes the tables
   expect(duringClose).toMatch(/fsync\(.*\/base\/.*fsync\(.*\/pg_control/s);
 });
 
+test.each([
+  ["fsyncSync", "EIO"],
+  ["writeSync", "ENOSPC"],
+])(
+  "a commit whose %s fails with %s returns a problem, and a retry after reopening records it once",
+  (name, code) => {
+    const script = `
+    const { syncBuiltinESMExports } = await import("node:module");
+    const replace = (call) => { fs.${name} = call; syncBuiltinESMExports(); };
+    const soap = { title: "Soap", amount: "9 EUR", paid: "Ann" };
+    const add = (on) => evenly.add(on, soap, { at: "2026-10-03T09:00:00.000Z", seed: "soap" });
+    const ledger = evenly.orThrow(await evenly.open({ folder }));
+    const working = fs.${name};
+    replace((descriptor, ...args) => {
+      if (!fs.readlinkSync("/proc/self/fd/" + descriptor).includes("/pg_wal/")) return working(descriptor, ...args);
+      throw Object.assign(new Error(), { code: "${code}" });
+    });
+    const failed = await add(ledger);
+    replace(working);
+    const later = await add(ledger);
+    await ledger.close();
+    const reopened = evenly.orThrow(await evenly.open({ folder }));
+    evenly.orThrow(await add(reopened));
+    const { journals, findings } = evenly.orThrow(await evenly.verify(reopened));
+    await reopened.close();
+    console.log(JSON.stringify([failed.problem?.code, later.problem?.code, journals, findings]));`;
+    const output = execFileSync(process.execPath, toNodeArguments(copyLedger(), script), {
+      encoding: "utf8",
+      timeout: 120_000,
+    });
+    expect(JSON.parse(output)).toEqual(["database", "database", 2, []]);
+  },
+);
+
 test("one transaction can lock 10,000 groups and write 100 MB of log", async () => {
   const database = await openPgliteDirectory(copyLedger());
   const written = database.transaction("owner", (session) =>

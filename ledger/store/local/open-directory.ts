@@ -10,6 +10,7 @@ import {
   hasCluster,
   possiblyEmptyDirectories,
 } from "./layout.ts";
+import { stopOnPanic } from "./stop-on-panic.ts";
 
 const settings = [
   "fsync=on",
@@ -37,7 +38,9 @@ export async function openPgliteDirectory(directory: string): Promise<Database> 
     mkdirSync(join(directory, name), { recursive: true });
   const startParams = [...PGlite.defaultStartParams, ...settings.flatMap((each) => ["-c", each])];
   const fs = new FlushingNodeFS(directory);
-  return createPgliteDatabase(await PGlite.create({ fs, startParams, parsers }));
+  const engine = await PGlite.create({ fs, startParams, parsers });
+  stopOnPanic(engine);
+  return createPgliteDatabase(engine);
 }
 
 /** Throws if an essential entry is missing. Without `PG_VERSION`, PGlite would initialize over the other files. */
