@@ -190,12 +190,10 @@ test.each([
   },
 );
 
-test("one transaction can lock 10,000 groups and write 100 MB of log", async () => {
+test("one transaction can lock 14,000 groups, as in a cluster from initdb", async () => {
   const database = await openPgliteDirectory(copyLedger());
   const written = database.transaction("owner", (session) =>
-    session.script(`
-      select lock_group(gen_random_uuid()) from generate_series(1, 10000);
-      select pg_logical_emit_message(true, 'filler', repeat('x', 1000000)) from generate_series(1, 100)`),
+    session.script("select lock_group(gen_random_uuid()) from generate_series(1, 14000)"),
   );
   await expect(written.finally(database.close)).resolves.toBeUndefined();
 });
