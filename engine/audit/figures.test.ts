@@ -81,6 +81,7 @@ test.for([
   ["an unknown field", figure.replace("format", "scale"), "malformed"],
   ["an unknown format", figure.replace("grouped", "roman"), "malformed"],
   ["an invalid rounding mode", renderFigure({ format: {} }).replace("halfExpand", "up"), "cannot be shown as it is marked"],
+  ["an invalid header line", renderFigure({ csv: { headerLine: 0 } }), "malformed"],
   ["an empty mark", `<b ${markAttribute}>1</b>`, "malformed"],
   ["a marker", marker("a.json /total", "7552"), "same"],
   ["a changed marker", marker("a.json /total", "<b>9 999!</b>"), "says 9 999!"],
@@ -167,6 +168,8 @@ const formats: readonly (FigureFormat | undefined)[] = [
   { style: "currency", currency: "JPY", currencySign: "accounting" },
   { style: "unit", unit: "kilometer-per-hour", signDisplay: "always" },
   { notation: "compact" },
+  { scale: 3 },
+  { scale: -2, style: "percent" },
   { notation: "compact", maximumFractionDigits: 2, roundingMode: "ceil" },
   { notation: "engineering", maximumSignificantDigits: 2 },
   { minimumFractionDigits: 2, maximumFractionDigits: 2, roundingIncrement: 5 },
@@ -217,6 +220,8 @@ test.for([
   ["-0.001", { style: "currency", currency: "USD" }, "$0.00"],
   ["-0.006", { maximumFractionDigits: 2 }, "-0.01"],
   ["0.12345", { style: "percent" }, "12%"],
+  ["0.1184", { scale: 3, maximumFractionDigits: 0, style: "unit", unit: "millisecond" }, "118 ms"],
+  ["1.234", { scale: 3, notation: "compact" }, "1.2K"],
   ["1234", { notation: "compact" }, "1.2K"],
 ] as const)("%s in the format %j is shown as %s, which the audit accepts", ([value, format, text]) => {
   const html = renderFigure({ value, format });

@@ -1,7 +1,9 @@
+import { isReadAsCsv } from "../results/csv.ts";
+import { describeDoubtfulRows } from "../results/csv-warnings.ts";
 import { describeLongRow, describeLongRowAt } from "../results/long-rows.ts";
-import { hasRecordsAt, readResultTable } from "../results/result-table.ts";
+import { getTableDialect, hasRecordsAt, readResultTable } from "../results/result-table.ts";
 import { decodeTerminalText, UnreadableResultError } from "../results/result-text.ts";
-import { getResultValue, isTableName } from "../results/result-value.ts";
+import { getResultValue } from "../results/result-value.ts";
 import { findMarkers, type Marker } from "./find-markers.ts";
 import { findLineStart } from "./markdown-layout.ts";
 import type { PageFormat } from "./marker-syntax.ts";
@@ -33,7 +35,12 @@ type FillResult = {
 };
 
 type ReadResult =
-  | { readonly ok: true; readonly value: MarkerContent; readonly warning?: string }
+  | {
+      readonly ok: true;
+      readonly value: MarkerContent;
+      readonly warning?: string;
+      readonly showsLongRow?: boolean;
+    }
   | ({ readonly ok: false } & Refusal);
 
 type ContentKind = MarkerContent["kind"];
@@ -159,7 +166,7 @@ function readContent(marker: CommentPair, outputs: MarkerOutputs, page: string):
   const warning = `${id}: ${content.warning}`;
   // Only a marker that an earlier release may have filled keeps working.
   const isNew = page.slice(marker.start, marker.end).trim() === "" || marker.table !== undefined;
-  return isNew ? { ok: false, reason: warning } : { ...content, warning };
+  return isNew && content.showsLongRow ? { ok: false, reason: warning } : { ...content, warning };
 }
 
 function readFile(marker: CommentPair, outputs: RunFiles | "unknown run"): ReadResult {
@@ -178,33 +185,48 @@ function readFile(marker: CommentPair, outputs: RunFiles | "unknown run"): ReadR
   }
   if ("reason" in bytes) return { ok: false, ...bytes };
   try {
-    const content = selectContent(marker, bytes);
-    const warning = findLongRow(marker, bytes);
-    if (warning === undefined) return content;
-    return content.ok ? { ...content, warning } : { ok: false, reason: warning };
+    const csv = marker.table ? getTableDialect(marker.file, bytes, marker) : marker.csv;
+    return selectCheckedContent({ ...marker, csv }, bytes);
   } catch (error) {
     if (!(error instanceof UnreadableResultError)) throw error;
     return { ok: false, reason: error.message };
   }
 }
 
-function selectContent(
-  { file, pointer, isMarkdown, table }: CommentPair,
-  bytes: Uint8Array,
-): ReadResult {
-  if (isMarkdown) return readMarkdown(file, bytes);
+function selectCheckedContent(marker: CommentPair, bytes: Uint8Array): ReadResult {
+  if (marker.isMarkdown) return readMarkdown(marker.file, bytes);
+  const longRow = findLongRow(marker, bytes);
+  const warning = longRow ?? describeDoubtfulRows(marker.file, bytes, marker.csv);
+  if (warning === undefined) return selectContent(marker, bytes);
+  // A misread table is the likely cause of a missing cell or column.
+  const refuse = (reason: string): ReadResult => ({
+    ok: false,
+    reason: longRow ?? `${reason}. ${warning}`,
+  });
+  try {
+    const content = selectContent(marker, bytes);
+    return content.ok
+      ? { ...content, warning, showsLongRow: longRow !== undefined }
+      : refuse(content.reason);
+  } catch (error) {
+    if (!(error instanceof UnreadableResultError)) throw error;
+    return refuse(error.message);
+  }
+}
+
+function selectContent({ file, pointer, table, csv }: CommentPair, bytes: Uint8Array): ReadResult {
   const isTable =
     table !== undefined ||
-    (pointer === undefined ? isTableName(file) : hasRecordsAt(file, bytes, pointer));
+    (pointer === undefined ? isReadAsCsv(file, csv) : !csv && hasRecordsAt(file, bytes, pointer));
   if (!isTable && pointer !== undefined) {
-    const found = getResultValue(file, bytes, pointer);
+    const found = getResultValue(file, bytes, pointer, csv);
     return found.ok ? { ok: true, value: { kind: "value", text: String(found.value) } } : found;
   }
   if (!isTable) {
     return { ok: true, value: { kind: "code", text: decodeTerminalText(file, bytes) } };
   }
   // Short rows are padded, because renderers drop the cells that have no heading.
-  const cells = readResultTable(file, bytes, { pointer, ...table });
+  const cells = readResultTable(file, bytes, { pointer, ...table, csv });
   const length = cells.reduce((most, row) => Math.max(most, row.length), 1);
   const rows = (cells.length > 0 ? cells : [[]]).map((row) =>
     Array.from({ length }, (_, column) => row[column] ?? ""),
@@ -212,14 +234,10 @@ function selectContent(
   return { ok: true, value: { kind: "table", rows } };
 }
 
-function findLongRow(
-  { file, pointer, isMarkdown }: CommentPair,
-  bytes: Uint8Array,
-): string | undefined {
-  if (isMarkdown) return undefined;
+function findLongRow({ file, pointer, csv }: CommentPair, bytes: Uint8Array): string | undefined {
   return pointer === undefined
-    ? describeLongRow(file, bytes)
-    : describeLongRowAt(file, bytes, pointer);
+    ? describeLongRow(file, bytes, csv)
+    : describeLongRowAt(file, bytes, pointer, csv);
 }
 
 /** Reads generated Markdown, and refuses any that would end its marker early or hide the closing comment. */

@@ -2,6 +2,7 @@
 //
 //     Both cities have <!-- receipts cities/sum sum.json /people -->1818353<!-- /receipts --> people.
 
+import type { CsvDialect } from "../results/csv.ts";
 import type { TableColumn, TableSelection } from "../results/result-table.ts";
 
 export type PageFormat = "markdown" | "mdx" | "rest";
@@ -46,6 +47,8 @@ export type MarkerTarget = {
   readonly isMarkdown?: true;
   /** The comment ends in `as table`, perhaps with columns, as in `as table name, steps=Steps taken`. */
   readonly table?: Pick<TableSelection, "columns">;
+  /** The comment ends in declarations, as in `with headerLine=3 decimalMark=,`. */
+  readonly csv?: CsvDialect | undefined;
 };
 
 /**
@@ -108,6 +111,26 @@ export function getPageFormat(name: string): PageFormat | undefined {
 }
 
 function parseTarget(body: string): MarkerTarget | undefined {
+  const [, selection, declarations = ""] =
+    /^(.*?\S)\s+with\s+((?:headerLine|decimalMark)\b.*)$/is.exec(body) ?? [];
+  if (selection === undefined) return parseSelection(body);
+  const [target, csv] = [parseSelection(selection), parseDialect(declarations)];
+  return target && csv && !target.isMarkdown ? { ...target, csv } : undefined;
+}
+
+/** Returns undefined if a declaration is unknown, invalid or repeated. */
+function parseDialect(text: string): CsvDialect | undefined {
+  const dialect: { headerLine?: number; decimalMark?: "." | "," } = {};
+  const words = text.replaceAll('"', "").split(/\s+/);
+  for (const word of words) {
+    const [, line, mark] = /^headerLine=([1-9]\d*)$|^decimalMark=(.)$/.exec(word) ?? [];
+    if (line !== undefined) dialect.headerLine = Number(line);
+    if (mark === "." || mark === ",") dialect.decimalMark = mark;
+  }
+  return Object.keys(dialect).length === words.length ? dialect : undefined;
+}
+
+function parseSelection(body: string): MarkerTarget | undefined {
   const [, subject = body, columns] =
     /^(\S+\s+\S+\s.*?\S)\s+as\s+table(?:\s+(\S.*))?$/is.exec(body) ?? [];
   // File names and pointers may contain spaces.

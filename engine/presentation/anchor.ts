@@ -1,6 +1,6 @@
 import { escapePointerToken, splitPointer } from "@receipts/formats/json/json-pointer.ts";
 import { isJson, isTable } from "./media.ts";
-import { previewBytesMax, previewRowsMax } from "./preview.ts";
+import { hasTablePreview, previewBytesMax, previewRowsMax } from "./preview.ts";
 import { getBaseName, type LoadedOutput } from "./results.ts";
 
 /**
@@ -21,7 +21,8 @@ export function getOutputAnchor(name: string): string {
 export function getValueAnchor({ name, bytes, mediaType }: LoadedOutput, pointer: string): string {
   const keys = splitPointer(pointer);
   if (isJson(mediaType) && bytes.length <= previewBytesMax) return buildAnchor(name, ...keys);
-  const isShownCell = isTable(mediaType) && Number(keys[0]) < previewRowsMax;
+  const isShownCell =
+    isTable(mediaType) && Number(keys[0]) < previewRowsMax && hasTablePreview({ name, bytes });
   return isShownCell ? buildAnchor(name, ...keys.map((key) => key.trim())) : getOutputAnchor(name);
 }
 

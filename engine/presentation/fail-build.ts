@@ -5,3 +5,9 @@
 export function failBuild(usage: string | undefined, message: string): never {
   throw new Error(`${usage ?? "a page of the site"}: ${message}`);
 }
+
+/** Prints a warning about a component, if there is one. */
+export function warnInBuild(usage: string | undefined, message: string | undefined): void {
+  // biome-ignore lint/suspicious/noConsole: a component has no logger.
+  if (message !== undefined) console.warn(`${usage ?? "a page of the site"}: warning: ${message}`);
+}

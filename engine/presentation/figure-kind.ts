@@ -23,7 +23,7 @@ export function getKindFormat(
   if ((kind ?? defaultKind) !== "number") return success(undefined);
   if (isNumeric(value)) return success(isLabel(pointer) ? undefined : grouped);
   return failure(
-    `${pointer} is ${JSON.stringify(value)}, not a number. To show it, pass kind="word"`,
+    `${pointer} is ${JSON.stringify(value)}, not a number. To show it, pass kind="word". For a number with separators in a CSV file, set decimalMark`,
   );
 }
 

@@ -1,19 +1,21 @@
+import { type CsvDialect, isReadAsCsv } from "../results/csv.ts";
+import { describeDoubtfulNumber } from "../results/csv-warnings.ts";
+import { isNumeric, type NumberFormat } from "../results/figure-format.ts";
 import { type MarkAttributes, markFigure } from "../results/marks.ts";
-import { getValueAnchor } from "./anchor.ts";
-import { failBuild } from "./fail-build.ts";
-import { type FigureSelector, findFigure } from "./figure.ts";
+import { getOutputAnchor, getValueAnchor } from "./anchor.ts";
+import { failBuild, warnInBuild } from "./fail-build.ts";
+import { type FigureSelector, findFigure, type ResolvedFigure } from "./figure.ts";
 import { type FigureKind, getKindFormat } from "./figure-kind.ts";
 import { memoizeByBytes } from "./memoize.ts";
 import type { ProjectReader } from "./project-reader.ts";
-import { type LoadedFile, selectFigureOutput } from "./results.ts";
+import { type FileChoice, type RunFile, selectRunFile } from "./run-files.ts";
 
-export type FigureRequest = FigureSelector & {
-  /** The name of the output file. Required if the run writes more than one file that could contain the value. */
-  readonly product?: string | undefined;
-  readonly kind?: FigureKind | undefined;
-  /** `Intl.NumberFormat` options for a number. The `title` attribute has the exact value. */
-  readonly format?: Intl.NumberFormatOptions | undefined;
-};
+export type FigureRequest = FigureSelector &
+  FileChoice & {
+    readonly kind?: FigureKind | undefined;
+    /** `Intl.NumberFormat` options for a number. The `title` attribute has the exact value. */
+    readonly format?: NumberFormat | undefined;
+  };
 
 /** A value from a run's output, formatted for a page. */
 export type FigureView = {
@@ -23,7 +25,8 @@ export type FigureView = {
   /** The URL of the value on the run's page. */
   readonly link: string;
   readonly title: string;
-  readonly file: LoadedFile;
+  readonly file: RunFile;
+  readonly csv: CsvDialect | undefined;
   readonly pointer: string;
 };
 
@@ -46,26 +49,55 @@ export function loadFigureView(
   { project, language, defaultKind, getRunUrl }: FigureContext,
   usage: string | undefined,
 ): FigureView {
-  const file = selectFigureOutput(
-    project.readBytes,
-    project.getRunById(id, usage).run,
-    request,
-    usage,
-  );
+  const { run } = project.getRunById(id, usage);
+  const file = selectRunFile({ project, run, usage }, "figure", request);
+  const { name: output, isInput } = file;
   const kind = request.kind === "count" ? "count" : "value";
-  const key = JSON.stringify([kind, request.at, request.row, request.column]);
-  const lookup = getLookups(file.bytes).get(key) ?? findFigure(file, request, kind);
-  getLookups(file.bytes).set(key, lookup);
-  if (!lookup.ok) return failBuild(usage, lookup.error);
-  const { pointer, value } = lookup.value;
-  const kindFormat = getKindFormat(lookup.value, request.kind, defaultKind, language);
+  const figure = loadValue(file, request, kind, usage);
+  const { pointer, value, csv } = figure;
+  const kindFormat = getKindFormat(figure, request.kind, defaultKind, language);
   if (!kindFormat.ok) return failBuild(usage, kindFormat.error);
   const format = request.format ?? kindFormat.value;
+  if (format !== undefined) checkNumber(file, figure, request, usage);
+  // A run's page reads a table without the declarations, so its cells may have other pointers.
+  const anchor = csv === undefined ? getValueAnchor(file, pointer) : getOutputAnchor(output);
   return {
-    ...markFigure({ run: id, output: file.name, pointer, kind, value, language, format }),
-    link: getRunUrl(id, getValueAnchor(file, pointer)),
-    title: `${id} · ${file.name}${pointer}${kind === "count" ? "" : ` · ${value}`}`,
+    ...markFigure({ run: id, output, isInput, csv, pointer, kind, value, language, format }),
+    link: getRunUrl(id, isInput ? "" : anchor),
+    title: `${id} · ${output}${pointer}${kind === "count" ? "" : ` · ${value}`}`,
     file,
+    csv,
     pointer,
   };
+}
+
+function loadValue(
+  file: RunFile,
+  selector: FigureSelector,
+  kind: "value" | "count",
+  usage: string | undefined,
+): ResolvedFigure {
+  const { at, row, column, headerLine, decimalMark } = selector;
+  const key = JSON.stringify([kind, at, row, column, headerLine, decimalMark]);
+  const lookup = getLookups(file.bytes).get(key) ?? findFigure(file, selector, kind);
+  getLookups(file.bytes).set(key, lookup);
+  if (!lookup.ok) return failBuild(usage, lookup.error);
+  const { value, csv, warning } = lookup.value;
+  warnInBuild(usage, warning);
+  const isCell = typeof value === "string" && isReadAsCsv(file.name, csv);
+  return isCell ? { ...lookup.value, value: value.trim() } : lookup.value;
+}
+
+/** Checks a value that has a format. An unscaled value would stand beside the wrong unit, so it fails the build. */
+function checkNumber(
+  { name, bytes }: RunFile,
+  { value, csv }: ResolvedFigure,
+  { format }: FigureRequest,
+  usage: string | undefined,
+): void {
+  warnInBuild(usage, describeDoubtfulNumber(name, bytes, csv, [String(value)]));
+  if (isNumeric(value)) return;
+  const message = `"${value}" is not a number like 1234.5, so it cannot be formatted. Remove the format, or set decimalMark for a CSV file`;
+  if (format?.scale) failBuild(usage, message);
+  warnInBuild(usage, message);
 }

@@ -1,16 +1,20 @@
 import { escapePointerToken } from "@receipts/formats/json/json-pointer.ts";
 import type { Result } from "@receipts/formats/result.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
-import { describeLongRowAt } from "../results/long-rows.ts";
 import {
-  countEntries,
-  getResultValue,
-  isTableName,
-  parseTableResult,
-} from "../results/result-value.ts";
+  type CsvDialect,
+  getDeclaredDialect,
+  getImpliedDialect,
+  isReadAsCsv,
+  parseCsv,
+  toPlainNumber,
+} from "../results/csv.ts";
+import { describeDoubtfulRows } from "../results/csv-warnings.ts";
+import { describeLongRowAt } from "../results/long-rows.ts";
+import { countEntries, getResultValue } from "../results/result-value.ts";
 
 /** Selects a value in an output file. */
-export type FigureSelector = {
+export type FigureSelector = CsvDialect & {
   /** A JSON pointer: `/total`, or `/0/people` for a cell of a table. */
   readonly at?: string | undefined;
   /** Selects the table row whose first cell has this value. Use it with `column`. */
@@ -29,6 +33,9 @@ export type FigureKind = "value" | "count";
 export type ResolvedFigure = {
   readonly pointer: string;
   readonly value: string | number | boolean;
+  readonly csv?: CsvDialect | undefined;
+  /** The reason why the table may have been misread. */
+  readonly warning?: string | undefined;
 };
 
 type NamedBytes = { readonly name: string; readonly bytes: Uint8Array };
@@ -43,7 +50,15 @@ export function findFigure(
   kind: FigureKind = "value",
 ): Result<ResolvedFigure, string> {
   try {
-    return readFigure(file, selector, kind);
+    const { name, bytes } = file;
+    const csv =
+      getDeclaredDialect(selector) ??
+      (selector.row === undefined ? undefined : getImpliedDialect(name, bytes));
+    const warning = describeDoubtfulRows(name, bytes, csv);
+    const found = readFigure(file, selector, kind, csv);
+    if (found.ok) return { ok: true, value: { ...found.value, csv, warning } };
+    const isExplained = warning === undefined || warning === found.error;
+    return isExplained ? found : { ok: false, error: `${found.error}. ${warning}` };
   } catch (error) {
     const reason = getErrorMessage(error);
     return { ok: false, error: `${file.name} cannot be read: ${reason}` };
@@ -54,15 +69,16 @@ function readFigure(
   { name, bytes }: NamedBytes,
   selector: FigureSelector,
   kind: FigureKind,
+  csv: CsvDialect | undefined,
 ): Result<ResolvedFigure, string> {
-  const pointerResult = resolvePointer(selector, name, bytes);
+  const pointerResult = resolvePointer(selector, name, bytes, csv);
   if (!pointerResult.ok) return pointerResult;
   const pointer = pointerResult.value;
-  const entryCount = kind === "count" ? countEntries(name, bytes, pointer) : undefined;
+  const entryCount = kind === "count" ? countEntries(name, bytes, pointer, csv) : undefined;
   if (entryCount !== undefined) return { ok: true, value: { pointer, value: entryCount } };
-  const longRow = describeLongRowAt(name, bytes, pointer);
+  const longRow = describeLongRowAt(name, bytes, pointer, csv);
   if (longRow !== undefined) return { ok: false, error: longRow };
-  const lookup = getResultValue(name, bytes, pointer);
+  const lookup = getResultValue(name, bytes, pointer, csv);
   if (!lookup.ok)
     return {
       ok: false,
@@ -77,34 +93,42 @@ function resolvePointer(
   { at, row, column }: FigureSelector,
   name: string,
   bytes: Uint8Array,
+  csv: CsvDialect | undefined,
 ): Result<string, string> {
   if (row === undefined && column === undefined) return { ok: true, value: at ?? "" };
   if (at !== undefined || row === undefined || column === undefined) {
     return { ok: false, error: "pass either `at`, or both `row` and `column`" };
   }
-  // `parseTableResult` parses the file into rows of cells, starting with the header row.
-  const [heading = [], ...rows] = isTableName(name) ? parseTableResult(name, bytes) : [];
+  const [heading = [], ...rows] = isReadAsCsv(name, csv) ? parseCsv(name, bytes, csv) : [];
   if (rows.length === 0) return { ok: false, error: `${name} is not a table with rows` };
   const rowNames = rows.map(([firstCell = ""]) => firstCell);
-  const index = rowNames.indexOf(String(row));
-  if (index === -1) {
+  const [index, ...others] = findNames(rowNames, toPlainNumber(String(row), csv?.decimalMark));
+  if (index === undefined) {
     const availableRows = formatNames(rowNames);
     return {
       ok: false,
       error: `no row of ${name} starts with ${row}. Available rows: ${availableRows}`,
     };
   }
-  if (rowNames.lastIndexOf(String(row)) !== index) {
+  if (others.length > 0) {
     const error = `several rows of ${name} start with ${row}. Select one with at="/${index}/${column}"`;
     return { ok: false, error };
   }
-  if (!heading.includes(column)) {
+  if (findNames(heading, column).length === 0) {
     return {
       ok: false,
       error: `${name} has no column ${column}. Available columns: ${formatNames(heading)}`,
     };
   }
-  return { ok: true, value: `/${index}/${escapePointerToken(column)}` };
+  const key = heading.includes(column) ? column : String(column).trim();
+  return { ok: true, value: `/${index}/${escapePointerToken(key)}` };
+}
+
+/** Returns the indexes of a name. The spaces around it matter only if it occurs exactly as it is given. */
+function findNames(names: readonly string[], name: string): readonly number[] {
+  const isExact = names.includes(name);
+  const matches = (each: string) => (isExact ? each === name : each.trim() === String(name).trim());
+  return names.flatMap((each, index) => (matches(each) ? index : []));
 }
 
 const maxListedNames = 12;

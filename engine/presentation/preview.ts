@@ -1,4 +1,6 @@
 import { isUtf8 } from "node:buffer";
+import { isReadAsCsv } from "../results/csv.ts";
+import { describeLongRow } from "../results/long-rows.ts";
 import { decodeResultText, UnreadableResultError } from "../results/result-text.ts";
 import { parseJsonResult } from "../results/result-value.ts";
 
@@ -26,6 +28,14 @@ export function getPreviewText({ name, bytes }: NamedBytes): string {
  */
 export function parsePreviewTree({ name, bytes }: NamedBytes): unknown {
   return tryRead(() => parseJsonResult(name, bytes, (value) => JSON.stringify(value)));
+}
+
+/** Returns whether a CSV file can be previewed as a table: it can be read, and its cells fit its header. */
+export function hasTablePreview({ name, bytes }: NamedBytes): boolean {
+  return (
+    isReadAsCsv(name) &&
+    tryRead(() => describeLongRow(name, bytes, undefined, [0, previewRowsMax]) === undefined) === true
+  );
 }
 
 function tryRead<Value>(read: () => Value): Value | undefined {

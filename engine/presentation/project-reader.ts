@@ -3,7 +3,7 @@ import path from "node:path";
 import type { Run, RunOutput } from "@receipts/formats/engine/manifest.ts";
 import { mapRecordedSources } from "@receipts/formats/engine/recorded-sources.ts";
 import { readSchemaName } from "@receipts/formats/json/schema-name.ts";
-import { listWithheldOutputs } from "../privacy/withheld-inputs.ts";
+import { findWithheldInputs, listWithheldOutputs } from "../privacy/withheld-inputs.ts";
 import { failBuild } from "./fail-build.ts";
 import { memoizeByBytes } from "./memoize.ts";
 import { loadFile, type ReadBytes } from "./results.ts";
@@ -24,6 +24,8 @@ export type ProjectReader = {
   /** Returns the schema that an output names. The manifest has none for an observed run, so the document is read. */
   readonly getOutputSchema: (run: Run, output: RunOutput) => string | undefined;
   readonly getWithheldOutputs: () => readonly string[];
+  /** Returns the inputs whose content must not be published. Git is queried only once for each version of the manifest. */
+  readonly getWithheldInputs: () => ReturnType<typeof findWithheldInputs>;
 };
 
 /** Larger files are read each time, so that a build does not keep all its data in memory. */
@@ -60,6 +62,7 @@ export function createProjectReader({
     readBytes,
     getPublishedRuns,
     getWithheldOutputs,
+    getWithheldInputs: deriveFromRuns(getPublishedRuns, (runs) => findWithheldInputs(runs, root)),
     getRunById: (id, usage) => findRunOrFail(getPublishedRuns(), id, usage),
     getRecordedSources: (id) => getSourcesById().get(id) ?? [],
     getOutputSchema: (run, { name, mediaType, schema }) => {
@@ -70,7 +73,7 @@ export function createProjectReader({
 }
 
 /** Returns a function that computes a value once for each version of the runs. */
-export function deriveFromRuns<Value>(
+function deriveFromRuns<Value>(
   getPublishedRuns: () => readonly PublishedRun[],
   compute: (runs: readonly Run[]) => Value,
 ): () => Value {

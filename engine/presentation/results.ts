@@ -2,7 +2,6 @@ import { hash } from "node:crypto";
 import { posix } from "node:path";
 import type { Run, RunOutput } from "@receipts/formats/engine/manifest.ts";
 import { failBuild } from "./fail-build.ts";
-import { getFigureMediaFilter, isText } from "./media.ts";
 import { memoizeByBytes } from "./memoize.ts";
 
 /** Returns the bytes of a file, given its path from the project root, or undefined if it does not exist. */
@@ -63,21 +62,6 @@ export function selectOutput(
   return loadOutput(read, run, selectedOutput, usage);
 }
 
-/** Loads the output that a figure reads: the named one, or else the only JSON or text output, or standard output. */
-export function selectFigureOutput(
-  read: ReadBytes,
-  run: Run,
-  { product: name, row }: { readonly product?: string | undefined; readonly row?: unknown },
-  usage?: string,
-): LoadedOutput {
-  const hasText = run.products.some(({ mediaType }) => isText(mediaType));
-  if (name === "stdout.txt" || (name === undefined && !hasText))
-    return loadOutput(read, run, { name: "stdout.txt", mediaType: "text/plain" }, usage);
-  const acceptsMediaType =
-    name === undefined ? getFigureMediaFilter(run.products, row !== undefined) : () => true;
-  return selectOutput(read, run, { name, acceptsMediaType, kind: "file with figures" }, usage);
-}
-
 /** Loads the exact bytes of one of a run's outputs. */
 export function loadOutput(
   read: ReadBytes,
@@ -113,7 +97,7 @@ export function getBaseName(path: string): string {
 const computeDigest = memoizeByBytes((bytes) => hash("sha256", bytes));
 
 /** Returns the output with exactly this name, or else those whose path in the project ends with it. */
-function findNamedOutputs({ directory, products }: Run, name: string): readonly RunOutput[] {
+export function findNamedOutputs({ directory, products }: Run, name: string): readonly RunOutput[] {
   const exact = products.filter((output) => output.name === name);
   if (exact.length > 0) return exact;
   return products.filter((output) =>

@@ -38,6 +38,12 @@ export function wasExecuted({ run, verdict }: Pick<PublishedRun, "run" | "verdic
   return verdict !== "unavailable" && !run.recorded;
 }
 
+/** Returns the names of a recorded run's inputs and variables that have changed, appeared or disappeared since. */
+export function listChangedInputs({ run, findings }: PublishedRun): readonly string[] {
+  if (!run.recorded) return [];
+  return findings.filter(({ part }) => part === "material").map(({ name }) => name);
+}
+
 /** Returns the run with this id. Fails the build if the manifest has no such run. */
 export function findRunOrFail(
   runs: readonly PublishedRun[],

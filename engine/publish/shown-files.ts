@@ -1,6 +1,6 @@
 import { getRunFiles, type Results } from "../accept/marked-files.ts";
 import { readShownInput } from "../accept/shown-inputs.ts";
-import { getSource } from "../audit/standalone/compare-figure.ts";
+import { getSource, getSourceKind } from "../audit/standalone/compare-figure.ts";
 import type { PageFigure } from "../audit/standalone/find-figures.ts";
 import { formatShellCommand } from "../results/listing.ts";
 
@@ -14,7 +14,7 @@ export function readShownFile(
   isArchived: boolean,
 ): Buffer | "unknown" | undefined {
   const { run: id, output: name } = getSource(figure);
-  const kind = figure.kind === "mark" ? figure.mark.kind : figure.kind;
+  const kind = getSourceKind(figure);
   if (kind !== "input" && kind !== "command") {
     const files = getRunFiles(id, results);
     return typeof files === "string" ? undefined : toBuffer(files.get(name));

@@ -1,5 +1,5 @@
 import { decodeText } from "@receipts/formats/tables/decode-text.ts";
-import { isTableName } from "../results/result-value.ts";
+import { isReadAsCsv } from "../results/csv.ts";
 import { decodedBytesMax } from "./packed-files.ts";
 import { createValueFinder, listDistinctiveValues } from "./withheld-values.ts";
 
@@ -127,7 +127,7 @@ function readSample(name: string, bytes: Buffer, dataWords: number) {
   // An export can pad text with NUL, but a binary file has other control characters too.
   const isBinary = content.includes("\0") && /[^\P{Cc}\s\0]/u.test(content);
   const text = isBinary ? "" : content;
-  const headings = isTableName(name) ? [...readWords(/^.*/.exec(text)?.[0] ?? "")] : [];
+  const headings = isReadAsCsv(name) ? [...readWords(/^.*/.exec(text)?.[0] ?? "")] : [];
   // Any two texts in one language have words in common, so only data is searched for by its values.
   const spellings = isDataName(name)
     ? [text, text.replaceAll(commaNumberPattern, toPlainNumber)]

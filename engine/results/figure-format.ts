@@ -1,5 +1,10 @@
+export type NumberFormat = Intl.NumberFormatOptions & {
+  /** The power of ten by which the number is multiplied first: 3 turns seconds into milliseconds. */
+  readonly scale?: number | undefined;
+};
+
 /** `Intl.NumberFormat` options, or `grouped`: every digit as it was written, with commas between the thousands. */
-export type FigureFormat = Intl.NumberFormatOptions | "grouped";
+export type FigureFormat = NumberFormat | "grouped";
 
 export type FigureValue = string | number | boolean;
 
@@ -28,11 +33,17 @@ export function formatFigureValue(
   if (!isNumeric(text)) return text;
   if (typeof format === "object") {
     // Passing a string preserves every digit, whereas converting it to a number could round it.
-    return new Intl.NumberFormat(language, format).format(text as Intl.StringNumericLiteral);
+    return new Intl.NumberFormat(language, format).format(scaleNumber(text, format.scale));
   }
   // A number with a leading zero, such as a postal code, is not grouped.
   const digits = format === "grouped" ? text.replace(/(?<=^-?)[1-9]\d*/, groupThousands) : text;
   return digits.replace(/^-/, "\u2212");
+}
+
+/** Multiplies a number by a power of ten. It changes only the exponent, so no digit is lost. */
+export function scaleNumber(value: string, scale = 0): Intl.StringNumericLiteral {
+  const [mantissa, exponent = "0"] = value.split(/e/i);
+  return `${mantissa}e${Number(exponent) + scale}` as Intl.StringNumericLiteral;
 }
 
 /**

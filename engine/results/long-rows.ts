@@ -1,4 +1,4 @@
-import { hasText, isTableName, splitTableResult } from "./result-value.ts";
+import { type CsvDialect, hasText, isReadAsCsv, splitCsv } from "./csv.ts";
 
 // The readers accept a row with more cells than the header, because an audit must read what earlier releases
 // published. Whatever shows a row checks it here.
@@ -10,24 +10,19 @@ import { hasText, isTableName, splitTableResult } from "./result-value.ts";
 export function describeLongRow(
   name: string,
   bytes: Uint8Array,
-  start = 0,
-  end = Infinity,
+  csv?: CsvDialect,
+  [start, end] = [0, Infinity],
 ): string | undefined {
-  if (!isTableName(name)) return undefined;
-  const all = splitTableResult(name, bytes);
+  if (!isReadAsCsv(name, csv)) return undefined;
+  const all = splitCsv(name, bytes, csv).rows;
   const [header = [], ...rows] = all.filter(hasText);
-  const isLong = (cells: readonly string[]) => cells.length > header.length;
-  const overflows = (cells: readonly string[]) => hasText(cells.slice(header.length));
-  const shown = rows.slice(start, end).filter(isLong);
-  if (shown.length === 0) return undefined;
-  // Empty cells at the end of a row are harmless, unless another row shows that they belong to a column.
-  const row = shown.find(overflows) ?? rows.find(overflows);
+  const row = rows.slice(start, end).find((cells) => hasText(cells.slice(header.length)));
   if (row === undefined) return undefined;
   const fix =
     header.length === 1
-      ? "Remove a title above the header, give every column a heading, or quote a value that contains the separator"
-      : "Give every column a heading, including one of row names, or quote a value that contains the separator";
-  return `${name}: row ${all.indexOf(row) + 1} has ${row.length} cells, but the header has ${header.length}, so its values may be under the wrong headings. ${fix}`;
+      ? "Set headerLine to skip a title above the header, give every column a heading, or quote a value that contains the separator"
+      : "Give every column a heading, including one of row names, quote a value that contains the separator, or set headerLine to skip lines above the header";
+  return `${name}: row ${all.indexOf(row) + (csv?.headerLine ?? 1)} has ${row.length} cells, but the header has ${header.length}, so its values may be under the wrong headings. ${fix}`;
 }
 
 /** Does the same for the row of the cell at a pointer, such as `/0/people`. */
@@ -35,7 +30,10 @@ export function describeLongRowAt(
   name: string,
   bytes: Uint8Array,
   pointer: string,
+  csv?: CsvDialect,
 ): string | undefined {
   const row = /^\/(\d+)\//.exec(pointer)?.[1];
-  return row === undefined ? undefined : describeLongRow(name, bytes, Number(row), Number(row) + 1);
+  return row === undefined
+    ? undefined
+    : describeLongRow(name, bytes, csv, [Number(row), Number(row) + 1]);
 }

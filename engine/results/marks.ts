@@ -1,9 +1,11 @@
+import type { CsvDialect } from "./csv.ts";
 import {
   applyFormatDefaults,
   type FigureFormat,
   type FigureValue,
   formatFigureValue,
   isNumeric,
+  type NumberFormat,
 } from "./figure-format.ts";
 import type { LineRange } from "./listing.ts";
 import { type DigitRules, getDigitRules, getLayout, type NumberLayout } from "./number-layout.ts";
@@ -19,22 +21,28 @@ export type MarkFormat =
   | "grouped"
   | (DigitRules & {
       readonly language: string;
-      readonly options: Intl.NumberFormatOptions;
+      readonly options: NumberFormat;
       readonly layouts: readonly (NumberLayout | null)[];
     });
 
 /** `output` is a file name below `artifacts/<run>/`. */
 type Source = { readonly run: string; readonly output: string };
 
+/** With `isInput`, `output` is a path below `sources/`. Audits before 0.8.0 refuse both fields, so they are set only if needed. */
+type DataSource = Source & {
+  readonly isInput?: true | undefined;
+  readonly csv?: CsvDialect | undefined;
+};
+
 /** A `count` is the length of the list or table at the pointer. */
-export type FigureMark = Source & {
+export type FigureMark = DataSource & {
   readonly kind: "value" | "count";
   readonly pointer: string;
   readonly format?: MarkFormat | undefined;
 };
 
 /** Marks the heading and the first `rows` of a table's `rowCount` rows. `formats` has one entry for each column. */
-export type TableMark = Source &
+export type TableMark = DataSource &
   TableSelection & {
     readonly kind: "table";
     readonly rows: number;
@@ -42,9 +50,9 @@ export type TableMark = Source &
     readonly formats: readonly (MarkFormat | null)[];
   };
 
-/** Marks the lines of a stream, or of an input, whose `output` is then a path below `sources/`. */
+/** Marks the lines of a stream in a transcript, of a highlighted output, or of an input, whose `output` is then a path below `sources/`. */
 export type ListingMark = Source & {
-  readonly kind: "stream" | "input";
+  readonly kind: "stream" | "output" | "input";
   readonly lines?: LineRange | undefined;
 };
 
@@ -58,7 +66,7 @@ type Cells = readonly (readonly string[])[];
 
 /** Formats a figure. The element that gets `attributes` must contain `text` and nothing else. */
 export function markFigure(
-  figure: Source & {
+  figure: DataSource & {
     readonly pointer: string;
     readonly kind?: FigureMark["kind"] | undefined;
     readonly value: FigureValue;
@@ -66,12 +74,12 @@ export function markFigure(
     readonly format?: FigureFormat | undefined;
   },
 ): { readonly text: string; readonly attributes: MarkAttributes } {
-  const { kind = "value", run, output, pointer, value, language } = figure;
+  const { kind = "value", run, output, isInput, csv, pointer, value, language } = figure;
   const options = applyFormatDefaults(figure.format);
   const format = options && describeFormat([String(value)], language, options);
   return {
     text: formatFigureValue(value, language, options),
-    attributes: toAttributes({ kind, run, output, pointer, format }),
+    attributes: toAttributes({ kind, run, output, isInput, csv, pointer, format }),
   };
 }
 
@@ -102,7 +110,7 @@ export function markInteger(
  * rows, with only text in its cells. `formats` has one entry for each column.
  */
 export function markTable(
-  table: Source &
+  table: DataSource &
     TableSelection & {
       readonly headers: readonly string[];
       readonly rows: Cells;
@@ -112,7 +120,7 @@ export function markTable(
       readonly formats?: readonly (FigureFormat | undefined)[] | undefined;
     },
 ): { readonly rows: Cells; readonly attributes: MarkAttributes } {
-  const { run, output, pointer, columns, headers, rowCount, language } = table;
+  const { run, output, isInput, csv, pointer, columns, headers, rowCount, language } = table;
   const options = table.formats?.map(applyFormatDefaults);
   const rows = table.rows.map((cells) =>
     headers.map((_, column) => {
@@ -131,6 +139,8 @@ export function markTable(
       kind: "table",
       run,
       output,
+      isInput,
+      csv,
       pointer,
       columns,
       rows: rows.length,
@@ -154,7 +164,7 @@ function describeFormat(
   const formatter = new Intl.NumberFormat(language, options);
   const rules = getDigitRules(formatter);
   const layouts = values.map((value) =>
-    isNumeric(value) ? getLayout(value, formatter, rules) : null,
+    isNumeric(value) ? getLayout(value, formatter, rules, options.scale) : null,
   );
   return { language, options, ...rules, layouts };
 }

@@ -1,3 +1,5 @@
+import { scaleNumber } from "./figure-format.ts";
+
 // Separators, symbols and unit names differ between versions of ICU, but ECMA-402 specifies rounding exactly. The
 // publisher therefore records a formatted number without its digits, and the auditor computes only the digits.
 
@@ -38,11 +40,13 @@ export function getLayout(
   value: string,
   formatter: Intl.NumberFormat,
   rules: DigitRules,
+  declaredScale = 0,
 ): NumberLayout | null {
+  const scaled = scaleNumber(value, declaredScale);
   const numerals = [...(rules.numerals ?? asciiNumerals)];
-  const text = formatter.format(value as Intl.StringNumericLiteral);
+  const text = formatter.format(scaled);
   const shown = [...text].map((each) => (numerals.includes(each) ? "#" : each)).join("");
-  const scale = findScale(value, formatter, numerals);
+  const scale = declaredScale + findScale(scaled, formatter, numerals);
   const layout = [shown, maskDigits(round(value, scale, rules)), scale] as const;
   return fillLayout(value, layout, rules) === text ? layout : null;
 }
@@ -77,8 +81,7 @@ function findScale(
 }
 
 function round(value: string, scale: number, { rounding }: DigitRules): string {
-  const [mantissa, exponent = "0"] = value.split(/e/i);
-  const scaled = `${mantissa}e${Number(exponent) + scale}` as Intl.StringNumericLiteral;
+  const scaled = scaleNumber(value, scale);
   return new Intl.NumberFormat("en", { ...rounding, useGrouping: false }).format(scaled);
 }
 

@@ -96,7 +96,7 @@ test.for([
   ["a,b\n1,2\n3,4,5\n", "t.csv /1/b", "row 3 has 3 cells"],
   ["a,b\n1,2\n3,4,5\n", "t.csv as table a", "row 3 has 3 cells"],
   ["Report\na,b\n1,2\n", "t.csv /0/b", "a title above the header"],
-  ["a,b\nr1,1,\nr2,3,4\n", "t.csv /0/a", "row 3 has 3 cells"],
+  ["a,b\nr1,1,\nr2,3,4\n", "t.csv /0/a", undefined],
   ["a,b\n1,2\n3,4,5\n", "t.csv /0/b", undefined],
   ["a,b\n1,2,\n3,4, ,\n", "t.csv", undefined],
   [",a,b\nr1,1,2\nr2,3\n", "t.csv", undefined],

@@ -3,9 +3,10 @@ import {
   getAtPointer,
   splitPointer,
 } from "@receipts/formats/json/json-pointer.ts";
+import { type CsvDialect, getImpliedDialect, isReadAsCsv, parseCsv } from "./csv.ts";
 import { isNumeric } from "./figure-format.ts";
 import { decodeResultText, stripColors, UnreadableResultError } from "./result-text.ts";
-import { isReadAsJson, isTableName, parseJsonResult, parseTableResult } from "./result-value.ts";
+import { isReadAsJson, parseJsonResult } from "./result-value.ts";
 
 /** A column to show. In JSON, a key that starts with a slash is a pointer into each record. */
 export type TableColumn = readonly [key: string, heading: string];
@@ -15,6 +16,7 @@ export type TableSelection = {
   readonly pointer?: string | undefined;
   /** Default: every column, under its own name. */
   readonly columns?: readonly TableColumn[] | undefined;
+  readonly csv?: CsvDialect | undefined;
 };
 
 type Cells = readonly (readonly string[])[];
@@ -35,13 +37,13 @@ const paddedDecimalsMax = 6;
 export function readResultTable(
   name: string,
   bytes: Uint8Array,
-  { pointer = "", columns }: TableSelection = {},
+  { pointer = "", columns, csv }: TableSelection = {},
 ): Cells {
   if (columns?.length === 0) throw new UnreadableResultError(`select a column of ${name}`);
-  if (!isTableName(name)) return readRecords(name, bytes, pointer, columns);
+  if (!isReadAsCsv(name, csv)) return readRecords(name, bytes, pointer, columns);
   if (pointer !== "")
     throw new UnreadableResultError(`${name} is one table. Remove the pointer ${pointer}`);
-  const table = parseTableResult(name, bytes);
+  const table = parseCsv(name, bytes, csv);
   if (columns === undefined) return table;
   const keys = (table[0] ?? []).map((key) => key.trim());
   const indexes = columns.map(([key]) => {
@@ -52,6 +54,15 @@ export function readResultTable(
   });
   const rows = table.slice(1).map((row) => indexes.map((index) => row[index] ?? ""));
   return [columns.map(([, heading]) => heading), ...rows];
+}
+
+/** Returns the dialect of a file that is shown as a table. Throws `UnreadableResultError`. */
+export function getTableDialect(
+  name: string,
+  bytes: Uint8Array,
+  { pointer, csv }: TableSelection,
+): CsvDialect | undefined {
+  return csv ?? (pointer ? undefined : getImpliedDialect(name, bytes));
 }
 
 /** Returns whether a pointer selects a JSON list of records. Throws `UnreadableResultError`. */
@@ -66,7 +77,7 @@ export function findJsonStrings(
   pointer: string,
   key: string,
 ): readonly boolean[] {
-  const records = isTableName(name) ? [] : getAtPointer(parse(name, bytes), pointer);
+  const records = isReadAsCsv(name) ? [] : getAtPointer(parse(name, bytes), pointer);
   if (!isRecordList(records)) return [];
   return records.map((record) => String(getField(record, key)).startsWith(stringPrefix));
 }

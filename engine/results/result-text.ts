@@ -25,6 +25,10 @@ export function decodeTerminalText(name: string, bytes: Uint8Array): string {
   return text.split("\n").map(getLastState).join("\n");
 }
 
+export function isStreamName(name: string): boolean {
+  return name === "stdout.txt" || name === "stderr.txt";
+}
+
 /** Removes terminal colour codes and other escape sequences. */
 export function stripColors(text: string): string {
   return text.replaceAll(escapeSequence, "");

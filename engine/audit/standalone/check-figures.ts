@@ -1,7 +1,7 @@
 import { findNamedInputs, formatShellCommand } from "../../results/listing.ts";
 import { type Bytes, sha256Of } from "./bytes.ts";
 import type { Claims } from "./claims.ts";
-import { compareFigure, getSource } from "./compare-figure.ts";
+import { compareFigure, getSource, getSourceKind } from "./compare-figure.ts";
 import { isInside, type PublishedCopy, readOrReport } from "./copy.ts";
 import type { PageFigure } from "./find-figures.ts";
 import type { ManifestRun } from "./manifest.ts";
@@ -80,7 +80,7 @@ function locateFile(
   { claims, runs }: Published,
 ): string {
   const { run: id, output } = getSource(figure);
-  const kind = figure.kind === "mark" ? figure.mark.kind : figure.kind;
+  const kind = getSourceKind(figure);
   const own =
     { command: manifestName, input: `sources/${output}` }[kind as string] ??
     `artifacts/${id}/${output}`;

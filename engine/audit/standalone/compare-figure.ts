@@ -1,16 +1,12 @@
 import { escapePointerToken } from "@receipts/formats/json/json-pointer.ts";
+import { type CsvDialect, isReadAsCsv, parseCsv } from "../../results/csv.ts";
 import { formatFigureValue, isNumeric } from "../../results/figure-format.ts";
 import { readListing } from "../../results/listing.ts";
 import type { ListingMark, MarkFormat } from "../../results/marks.ts";
 import { fillLayout } from "../../results/number-layout.ts";
-import { hasRecordsAt, readResultTable } from "../../results/result-table.ts";
+import { getTableDialect, hasRecordsAt, readResultTable } from "../../results/result-table.ts";
 import { decodeTerminalText, UnreadableResultError } from "../../results/result-text.ts";
-import {
-  countEntries,
-  getResultValue,
-  isTableName,
-  parseTableResult,
-} from "../../results/result-value.ts";
+import { countEntries, getResultValue } from "../../results/result-value.ts";
 import { type Comparison, compareCode } from "./compare-code.ts";
 import type { PageFigure } from "./find-figures.ts";
 import { collapseSpaces } from "./html.ts";
@@ -30,6 +26,14 @@ export function getSource(figure: PageFigure): { run: string; output: string } {
   return { output: "command", ...figure.mark };
 }
 
+/** Returns the part of a run that a figure shows. A marker's name can mean an output or an input. */
+export function getSourceKind(figure: PageFigure): "output" | "input" | "command" | "marker" {
+  if (figure.kind !== "mark") return figure.kind === "marker" ? "marker" : "output";
+  const { mark } = figure;
+  if (mark.kind === "input" || mark.kind === "command") return mark.kind;
+  return "isInput" in mark && mark.isInput ? "input" : "output";
+}
+
 /** Compares a figure with its output, input or command. `bytes` is undefined if that is not published. */
 export function compareFigure(figure: PageFigure, bytes: Uint8Array | undefined): Comparison {
   if (figure.kind === "broken mark") return { difference: figure.reason };
@@ -37,7 +41,7 @@ export function compareFigure(figure: PageFigure, bytes: Uint8Array | undefined)
   const { run, output } = getSource(figure);
   const source = `${run} ${output}`;
   if (bytes === undefined) {
-    const part = figure.kind === "mark" && figure.mark.kind === "input" ? "input" : "output";
+    const part = getSourceKind(figure) === "input" ? "input" : "output";
     // A marker may be an example, or belong to another project.
     return figure.kind === "marker"
       ? "not compared"
@@ -89,17 +93,20 @@ function compareMark(
       );
     });
   }
-  const { kind, output, pointer, format } = mark;
+  const { kind, output, pointer, format, csv } = mark;
   const label = `${kind === "count" ? "the length of " : ""}${source} ${pointer}`.trim();
   const value =
     kind === "count"
-      ? countEntries(output, bytes, pointer)?.toString()
-      : readValue(output, bytes, pointer);
-  return compareText(label, value, value && formatAsMarked(value, format, 0), text);
+      ? countEntries(output, bytes, pointer, csv)?.toString()
+      : readValue(output, bytes, pointer, csv);
+  const compare = (each?: string) =>
+    compareText(label, each, each && formatAsMarked(each, format, 0), text);
+  // Releases before 0.8.0 did not format a number with spaces around it.
+  return compare(value) === "same" ? "same" : compare(value?.trim());
 }
 
 function isListingMark(mark: Figure<"mark">["mark"]): mark is ListingMark {
-  return mark.kind === "stream" || mark.kind === "input";
+  return mark.kind === "stream" || mark.kind === "output" || mark.kind === "input";
 }
 
 /** Indentation counts, because it can change what a program means. White space at the end of a line does not. */
@@ -125,21 +132,28 @@ function compareMarker(
   source: string,
   bytes: Uint8Array,
 ): Comparison {
-  const { file, pointer, isMarkdown, table } = target;
+  const { file, pointer, isMarkdown, table, csv } = target;
   const compareCells = (expected: Cells) =>
     compareTable(source, expected, cells, ({ label, value, shown }) =>
       compareRendered(label, value, shown),
     );
-  if (table !== undefined || (pointer !== undefined && hasRecordsAt(file, bytes, pointer))) {
-    const expected = readResultTable(file, bytes, { pointer, ...table });
+  if (
+    table !== undefined ||
+    (pointer !== undefined && !csv && hasRecordsAt(file, bytes, pointer))
+  ) {
+    const expected = readResultTable(file, bytes, {
+      pointer,
+      ...table,
+      csv: getTableDialect(file, bytes, target),
+    });
     return cells.length > 0 ? compareCells(expected) : "not compared";
   }
   if (isMarkdown) return compareMarkdown(source, decodeTerminalText(file, bytes), spacedText);
   if (pointer !== undefined)
-    return compareRendered(`${source} ${pointer}`, readValue(file, bytes, pointer), text);
-  if (isTableName(file) && cells.length > 0) return compareCells(parseTableResult(file, bytes));
+    return compareRendered(`${source} ${pointer}`, readValue(file, bytes, pointer, csv), text);
+  if (isReadAsCsv(file, csv) && cells.length > 0) return compareCells(parseCsv(file, bytes, csv));
   // A renderer without tables shows the Markdown of one, which is no copy of the output.
-  const shown = { text, codeBlocks: isTableName(file) ? [] : codeBlocks };
+  const shown = { text, codeBlocks: isReadAsCsv(file, csv) ? [] : codeBlocks };
   return compareCode(source, decodeTerminalText(file, bytes), shown);
 }
 
@@ -214,7 +228,12 @@ function formatAsMarked(
   return formatFigureValue(value, format.language, format.options);
 }
 
-function readValue(output: string, bytes: Uint8Array, pointer: string): string | undefined {
-  const found = getResultValue(output, bytes, pointer);
+function readValue(
+  output: string,
+  bytes: Uint8Array,
+  pointer: string,
+  csv?: CsvDialect,
+): string | undefined {
+  const found = getResultValue(output, bytes, pointer, csv);
   return found.ok ? String(found.value) : undefined;
 }

@@ -75,7 +75,7 @@ function readMark(
   const isTable = mark.kind === "table";
   const isAllowed = ({ name, attributes }: Extract<HtmlToken, { kind: "tag" }>) => {
     if (mark.kind === "stream") return name === "/a" || (name === "a" && onlyHref.test(attributes));
-    if (mark.kind !== "input") return isTable && tableParts.test(name);
+    if (mark.kind !== "input" && mark.kind !== "output") return isTable && tableParts.test(name);
     return name === "/span" || (name === "span" && tokenClass.test(attributes));
   };
   const { content, end } = readUntil(

@@ -7,14 +7,19 @@ type Check = (value: unknown) => boolean;
 export function parseMark(text: string): Mark | undefined {
   const mark = parseObject(new TextEncoder().encode(text));
   const source = { run: isString, output: isString };
-  const isFigure = hasFields(mark, {
+  const dataSource: Record<string, Check> = {
     ...source,
+    isInput: (isInput) => isInput === undefined || isInput === true,
+    csv: (csv) => csv === undefined || isDialect(csv),
+  };
+  const isFigure = hasFields(mark, {
+    ...dataSource,
     kind: (kind) => kind === "value" || kind === "count",
     pointer: isString,
     format: (format) => format === undefined || isFormat(format),
   });
   const isTable = hasFields(mark, {
-    ...source,
+    ...dataSource,
     kind: (kind) => kind === "table",
     pointer: (pointer) => pointer === undefined || isString(pointer),
     columns: (columns) =>
@@ -26,12 +31,22 @@ export function parseMark(text: string): Mark | undefined {
   });
   const isListing = hasFields(mark, {
     ...source,
-    kind: (kind) => kind === "stream" || kind === "input",
-    lines: (lines) =>
-      lines === undefined || isPairOf(lines, (line) => Number.isInteger(line) && Number(line) > 0),
+    kind: (kind) => kind === "stream" || kind === "output" || kind === "input",
+    lines: (lines) => lines === undefined || isPairOf(lines, isLineNumber),
   });
   const isCommand = hasFields(mark, { run: isString, kind: (kind) => kind === "command" });
   return isFigure || isTable || isListing || isCommand ? (mark as Mark) : undefined;
+}
+
+function isDialect(csv: unknown): boolean {
+  return hasFields(csv, {
+    headerLine: (line) => line === undefined || isLineNumber(line),
+    decimalMark: (mark) => mark === undefined || mark === "." || mark === ",",
+  });
+}
+
+function isLineNumber(line: unknown): boolean {
+  return Number.isInteger(line) && Number(line) > 0;
 }
 
 function isFormat(format: unknown): boolean {

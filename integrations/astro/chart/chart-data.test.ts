@@ -264,3 +264,19 @@ test.for([
   const svg = drawChart(data, { ...options, type: "line", xScale: "log", width: 640 });
   expect(listLabels(svg).filter((label) => /^[1-9]/.test(label ?? ""))).toEqual(labels);
 });
+
+test("each column of y is a series with its own scale, and NA is a gap", () => {
+  const cells = ["n,a,b", "1,0.118,5", "2,NA,6"].map((row) => row.split(","));
+  const yColumns = [{ heading: "A", format: { scale: 3 } }, { heading: "B" }];
+  const { points } = parseChartData(cells, { type: "line", yColumns, xFormat: { scale: 1 } });
+  expect(points.map(({ series, x, y }) => `${series} ${x} ${y}`)).toEqual(["A 10 118", "B 10 5", "A 20 undefined", "B 20 6"]);
+});
+
+test.for([
+  ["n,a,b,group", { heading: "B" }, "Remove series"],
+  ["n,a,b", { heading: "A" }, "the same heading"],
+  ["n,a,b", { heading: "B", format: { style: "percent" } }, "the same unit"],
+] as const)("a chart of %s refuses the second y column %j", ([header, second, message]) => {
+  const request = { type: "line", yColumns: [{ heading: "A" }, second] } as const;
+  expect(() => parseChartData([header.split(",")], request)).toThrow(message);
+});

@@ -1,4 +1,7 @@
 import { failBuild } from "receipts/presentation/fail-build.ts";
+import { isMissing } from "receipts/results/csv.ts";
+import { type NumberFormat, scaleNumber } from "receipts/results/figure-format.ts";
+import { formatTick } from "./axis-labels.ts";
 import { isFiniteNumber, parseXValues, type XScale, type XValues } from "./x-values.ts";
 
 export const chartTypes = ["bar", "line", "point"] as const;
@@ -27,7 +30,14 @@ type ChartRequest = {
   readonly xScale?: XScale | undefined;
   /** For each row, whether its x value is a JSON string. */
   readonly isXString?: readonly boolean[];
+  readonly xFormat?: NumberFormat | undefined;
+  /** Default: one column without a format. */
+  readonly yColumns?: readonly YColumn[];
 };
+
+type YColumn = { readonly heading: string; readonly format?: NumberFormat | undefined };
+
+type Cells = readonly (readonly string[])[];
 
 /** More series cannot be told apart. */
 const seriesMax = 6;
@@ -37,28 +47,18 @@ const rowsMax = 2000;
 
 /** Converts the cells of the columns x, y and series, the heading first. Fails the build if they cannot be drawn. */
 export function parseChartData(
-  [heading = [], ...cells]: readonly (readonly string[])[],
-  { type, xScale, isXString = [] }: ChartRequest,
+  [heading = [], ...cells]: Cells,
+  request: ChartRequest,
   usage?: string,
 ): ChartData {
-  const [xName = "", yName, seriesName] = heading;
+  const { type, xScale } = request;
+  const [xName = "", yName] = heading;
   if (cells.length > rowsMax)
     failBuild(
       usage,
       `a chart takes ${rowsMax} rows, not ${cells.length}. Summarize them in the run`,
     );
-  const rows = cells.flatMap((values, index) => {
-    const [text = "", y = "", series = ""] = values.map((cell) => cell.trim());
-    const row = index + 1;
-    const failOnEmpty = (name: string) =>
-      failBuild(usage, `row ${row} has no ${name}. Give it one, or leave it out`);
-    if (y !== "" && !isFiniteNumber(y))
-      failBuild(usage, `${yName} is "${y}" in row ${row}. Write numbers like 1234.5`);
-    // A line or a bar would hide that a row is missing from a sequence.
-    if (text === "") return type === "point" ? [] : failOnEmpty(xName);
-    if (series === "" && seriesName !== undefined) failOnEmpty(seriesName);
-    return { text, y, series, row, isString: isXString[index] ?? false };
-  });
+  const rows = listValues([heading, ...cells], request, usage);
   const xValues = parseXValues(xName, rows, type === "bar" ? "category" : xScale, usage);
   const seen = new Set<string>();
   const points = rows.map(({ text, y, series }, index): ChartPoint => {
@@ -70,7 +70,7 @@ export function parseChartData(
         `several rows have the ${xName} ${text}. Set series="…" to the column that distinguishes them`,
       );
     seen.add(key);
-    return { x, y: y === "" ? undefined : Number(y), series };
+    return { x, y, series };
   });
   if (points.every(({ y }) => y === undefined)) failBuild(usage, `${yName} has no number to draw`);
   const series = [...new Set(points.map((point) => point.series))];
@@ -80,6 +80,58 @@ export function parseChartData(
   const positions =
     xKind === "category" ? orderCategories(points) : [...new Set(xValues.positions)];
   return { points, series, xKind, zone, positions };
+}
+
+/** Returns one entry for each row and y column. */
+function listValues(
+  [[xName = "", ...names] = [], ...rows]: Cells,
+  { type, xScale, isXString = [], xFormat, yColumns = [{ heading: "" }] }: ChartRequest,
+  usage?: string,
+) {
+  const seriesName = names[yColumns.length];
+  if (yColumns.length > 1) checkSharedAxis(yColumns, seriesName, usage);
+  const skipsMissingX = type === "point" && xScale !== "category" && hasNumericX(rows);
+  return rows.flatMap((values, index) => {
+    const [x = "", ...cells] = values.map((cell) => cell.trim());
+    const [row, group = ""] = [index + 1, cells[yColumns.length]];
+    const failOnEmpty = (name: string) =>
+      failBuild(usage, `row ${row} has no ${name}. Give it one, or leave it out`);
+    // A line or a bar would hide that a row is missing from a sequence.
+    if (x === "") return type === "point" ? [] : failOnEmpty(xName);
+    if (skipsMissingX && isMissing(x)) return [];
+    if (group === "" && seriesName !== undefined) failOnEmpty(seriesName);
+    const text =
+      xFormat?.scale && isFiniteNumber(x) ? String(Number(scaleNumber(x, xFormat.scale))) : x;
+    return yColumns.map(({ heading, format }, column) => {
+      const cell = cells[column] ?? "";
+      if (!isMissing(cell) && !isFiniteNumber(cell))
+        failBuild(
+          usage,
+          `${names[column]} is "${cell}" in row ${row}. Write numbers like 1234.5, or set decimalMark for a CSV file`,
+        );
+      const y = isMissing(cell) ? undefined : Number(scaleNumber(cell, format?.scale));
+      const series = yColumns.length > 1 ? heading : group;
+      return { text, y, series, row, isString: isXString[index] ?? false };
+    });
+  });
+}
+
+/** Among categories, `NA` may be a name, such as North America. */
+function hasNumericX(rows: Cells): boolean {
+  return rows.every(([x = ""]) => isMissing(x) || isFiniteNumber(x.trim()));
+}
+
+function checkSharedAxis(
+  columns: readonly YColumn[],
+  seriesName: string | undefined,
+  usage?: string,
+): void {
+  if (seriesName !== undefined)
+    failBuild(usage, "each column of y is a series. Remove series, or name one column");
+  if (new Set(columns.map(({ heading }) => heading)).size < columns.length)
+    failBuild(usage, "two columns of y have the same heading. Give each its own");
+  if (new Set(columns.map(({ format }) => formatTick(1, format))).size > 1)
+    failBuild(usage, "the columns of y share an axis. Give their formats the same unit");
 }
 
 /** Keeps the order of every series. Where that decides nothing, or the series disagree, the order of the file applies. */

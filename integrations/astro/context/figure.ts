@@ -21,9 +21,11 @@ export function loadFigure(
 }
 
 /** Returns the name of a figure's file, followed by the lines that contain the value unless the file is large. */
-export function describeSourceLine({ file, pointer }: FigureView): string {
+export function describeSourceLine({ file, pointer, csv }: FigureView): string {
   if (file.bytes.length > previewBytesMax) return `${file.name}${pointer}`;
-  const line = findSourceLine(file.name, getPreviewText(file), pointer);
-  const text = line ? `${line.before}${line.value}${line.after}` : findSourceRow(file, pointer);
+  const line = csv ? undefined : findSourceLine(file.name, getPreviewText(file), pointer);
+  const text = line
+    ? `${line.before}${line.value}${line.after}`
+    : findSourceRow(file, pointer, csv);
   return text === undefined ? `${file.name}${pointer}` : `${file.name}\n${text}`;
 }

@@ -1,32 +1,29 @@
 import { settings } from "virtual:receipts/settings";
 import { discardsStderr, type Run, type RunOutput } from "@receipts/formats/engine/manifest.ts";
-import { createProjectReader, deriveFromRuns } from "receipts/presentation/project-reader.ts";
-import { type LoadedFile, loadFile } from "receipts/presentation/results.ts";
-import { getInputPath } from "receipts/presentation/runs.ts";
-import { findWithheldInputs } from "receipts/privacy/withheld-inputs.ts";
+import { createProjectReader } from "receipts/presentation/project-reader.ts";
+import type { LoadedFile } from "receipts/presentation/results.ts";
+import { loadRunInput } from "receipts/presentation/run-files.ts";
 
 export const project = createProjectReader(settings);
 
-export const { readBytes, getPublishedRuns, getRunById, getRecordedSources, getOutputSchema } =
-  project;
+export const {
+  readBytes,
+  getPublishedRuns,
+  getRunById,
+  getRecordedSources,
+  getOutputSchema,
+  getWithheldInputs,
+} = project;
 
-const { readInput, getWithheldOutputs } = project;
+const { getWithheldOutputs } = project;
 
 /** An input of a run. `from` is the ID of the run that writes it. */
 export type LoadedInput = LoadedFile & { readonly from: string | undefined };
 
 /** Loads an entry of a run's `materials`. The caller must check that it is not withheld. */
 export function loadInput(input: Run["materials"][number], usage?: string): LoadedInput {
-  const { name, from } = input;
-  const runs = getPublishedRuns().map(({ run }) => run);
-  const read = from === undefined ? readInput : readBytes;
-  return { ...loadFile(read, getInputPath(runs, input), { name, usage }), from };
+  return { ...loadRunInput(project, input, usage), from: input.from };
 }
-
-/** Returns the inputs whose content must not be published. Git is queried only once for each version of the manifest. */
-export const getWithheldInputs = deriveFromRuns(getPublishedRuns, (runs) =>
-  findWithheldInputs(runs, settings.root),
-);
 
 /** Splits the outputs of a run into those that pages may show and those that are withheld. */
 export function splitOutputs({ id, products }: Run) {

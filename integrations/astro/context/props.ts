@@ -1,6 +1,7 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { checkOptions, type OptionTable, type ValueCheck } from "@receipts/formats/options.ts";
 import { failBuild } from "receipts/presentation/fail-build.ts";
+import type { NumberFormat } from "receipts/results/figure-format.ts";
 
 /** The props of every component that shows a run. */
 export type RunProps = {
@@ -93,7 +94,24 @@ export function oneOf(words: readonly string[]): ValueCheck {
     value === undefined || words.includes(String(value)) || `one of ${words.join(", ")}`;
 }
 
-export const numberFormatOptions: OptionTable<Intl.NumberFormatOptions> = {
+/** The checks of the props that choose a file, and declare how it is read as a table. */
+export const dataFileOptions = {
+  file: true,
+  product: true,
+  headerLine: (value: unknown) =>
+    value === undefined || /^[1-9]\d*$/.test(String(value)) || "a line number, counted from 1",
+  decimalMark: (value: unknown) =>
+    value === undefined || value === "." || value === "," || '"." or ","',
+} as const;
+
+/** The range of the SI prefixes. A larger scale is probably a factor, such as 1000, and fails the build. */
+const scaleMax = 30;
+
+export const numberFormatOptions: OptionTable<NumberFormat> = {
+  scale: (value) =>
+    value === undefined ||
+    (Number.isInteger(value) && Math.abs(Number(value)) <= scaleMax) ||
+    `an exponent from -${scaleMax} to ${scaleMax}, such as 3 to multiply by 1000`,
   localeMatcher: true,
   numberingSystem: true,
   style: true,

@@ -1,6 +1,7 @@
 import type { Messages } from "receipts/presentation/language/english.ts";
 import { interpolate } from "receipts/presentation/language/messages.ts";
-import { describeRecording, listChangedInputs } from "../reading/recording.ts";
+import { listChangedInputs } from "receipts/presentation/runs.ts";
+import { describeRecording } from "../reading/recording.ts";
 import {
   getRecordedSources,
   getRunById,

@@ -3,6 +3,7 @@ import { failBuild } from "receipts/presentation/fail-build.ts";
 import type { LoadedFile } from "receipts/presentation/results.ts";
 import { formatShellCommand, type LineRange, readListing } from "receipts/results/listing.ts";
 import { type ListingMark, type MarkAttributes, markText } from "receipts/results/marks.ts";
+import { findRegion } from "./region.ts";
 
 export type ListingView = {
   /** Every line of the file. */
@@ -15,17 +16,21 @@ export type ListingView = {
 };
 
 type ListingRequest = Pick<ListingMark, "run" | "kind"> & {
-  readonly lines: string | number | undefined;
+  readonly lines?: string | number | undefined;
+  readonly region?: string | undefined;
 };
 
-/** Cuts a stream or an input to the requested lines. Fails the build if it is not text, or lacks those lines. */
+/** Cuts a file to the requested lines. Fails the build if it is not text, or lacks those lines. */
 export function parseListingView(
   file: LoadedFile,
-  { run, kind, lines: requested }: ListingRequest,
+  { run, kind, lines: requested, region }: ListingRequest,
   usage?: string,
 ): ListingView {
   const lines = readLines(file, kind, usage);
-  const range = requested === undefined ? undefined : parseRange(requested, lines.length, usage);
+  if (requested !== undefined && region !== undefined)
+    failBuild(usage, "lines and region both select lines. Remove one");
+  const regionRange = region === undefined ? undefined : findRegion(lines, region, usage);
+  const range = requested === undefined ? regionRange : parseRange(requested, lines.length, usage);
   const shown = range === undefined ? lines : lines.slice(range[0] - 1, range[1]);
   const attributes = markText({ kind, run, output: file.name, lines: range });
   return { lines, range, text: shown.join("\n"), attributes };

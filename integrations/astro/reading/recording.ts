@@ -1,14 +1,8 @@
 import type { Messages } from "receipts/presentation/language/english.ts";
 import { interpolate } from "receipts/presentation/language/messages.ts";
-import type { PublishedRun } from "receipts/presentation/runs.ts";
+import { listChangedInputs, type PublishedRun } from "receipts/presentation/runs.ts";
 
 const commitLength = 12;
-
-/** Returns the names of a recorded run's inputs and variables that have changed, appeared or disappeared since. */
-export function listChangedInputs({ run, findings }: PublishedRun): readonly string[] {
-  if (!run.recorded) return [];
-  return findings.filter(({ part }) => part === "material").map(({ name }) => name);
-}
 
 /**
  * Returns the sentences that say when, where and from what a run was recorded. `withheld` are the names of its withheld

@@ -1,7 +1,9 @@
 import { createHash } from "node:crypto";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { isImage, isJson, isTable } from "receipts/presentation/media.ts";
-import { selectFigureOutput, selectOutput } from "receipts/presentation/results.ts";
+import { createProjectReader } from "receipts/presentation/project-reader.ts";
+import { selectOutput } from "receipts/presentation/results.ts";
+import { selectRunFile } from "receipts/presentation/run-files.ts";
 import { createRunsReader, findRunOrFail } from "receipts/presentation/runs.ts";
 import { expect, test } from "vitest";
 import { readImageSize } from "./image-size.ts";
@@ -115,7 +117,11 @@ test.each([
       .split(" ")
       .map((name) => ({ name, mediaType: mediaTypes[name.replace(/.*\./, "")] ?? "" }));
     const run = { ...findRunOrFail(readRuns(), "cities/plot").run, directory: "work", products };
-    const select = () => selectFigureOutput(() => png, run, { product }).name;
+    const project = {
+      ...createProjectReader({ root: ".", artifacts: "artifacts" }),
+      readBytes: () => png,
+    };
+    const select = () => selectRunFile({ project, run }, "figure", { product }).name;
     if (typeof expected === "string") expect(select()).toBe(expected);
     else expect(select).toThrow(expected);
   },

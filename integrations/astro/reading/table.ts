@@ -1,28 +1,30 @@
-import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { splitPointer } from "@receipts/formats/json/json-pointer.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
-import { failBuild } from "receipts/presentation/fail-build.ts";
-import { isJson, isTable } from "receipts/presentation/media.ts";
+import { failBuild, warnInBuild } from "receipts/presentation/fail-build.ts";
+import type { LoadedFile } from "receipts/presentation/results.ts";
+import type { RunFile } from "receipts/presentation/run-files.ts";
 import {
-  type LoadedFile,
-  loadOutput,
-  type ReadBytes,
-  selectOutput,
-} from "receipts/presentation/results.ts";
-import { isNumeric as isPlainNumber } from "receipts/results/figure-format.ts";
+  type CsvDialect,
+  getDeclaredDialect,
+  isMissing,
+  isReadAsCsv,
+  parseCsv,
+} from "receipts/results/csv.ts";
+import { describeDoubtfulNumber, describeDoubtfulRows } from "receipts/results/csv-warnings.ts";
+import { isNumeric as isPlainNumber, type NumberFormat } from "receipts/results/figure-format.ts";
 import { describeLongRow } from "receipts/results/long-rows.ts";
 import { type MarkAttributes, markTable } from "receipts/results/marks.ts";
 import {
   findJsonStrings,
+  getTableDialect,
   readResultTable,
   type TableColumn,
   type TableSelection,
 } from "receipts/results/result-table.ts";
-import { UnreadableResultError } from "receipts/results/result-text.ts";
-import { isTableName, parseTableResult } from "receipts/results/result-value.ts";
+import { decodeResultText, UnreadableResultError } from "receipts/results/result-text.ts";
 
 /** `Intl.NumberFormat` options by column name or heading. */
-export type ColumnFormats = Readonly<Record<string, Intl.NumberFormatOptions>>;
+export type ColumnFormats = Readonly<Record<string, NumberFormat>>;
 
 export type TableView = {
   readonly headers: readonly string[];
@@ -44,28 +46,25 @@ type TableRequest = TableSelection & {
   readonly language: string;
   readonly rowsMax: number;
   readonly format?: ColumnFormats;
+  /** The columns that a chart uses as numbers. */
+  readonly drawn?: readonly string[];
 };
 
-/** Loads the named output, or else the only CSV file. With a pointer or without a CSV file, it is the only JSON file. */
-export function selectTableOutput(
-  read: ReadBytes,
-  run: Run,
-  {
-    product: name,
-    at,
-  }: { readonly product?: string | undefined; readonly at?: string | undefined },
+/** Returns how a component reads its file as a table, and warns if that may be wrong. Fails the build if the file is malformed. */
+export function locateTable(
+  { name, bytes }: LoadedFile,
+  props: CsvDialect & { readonly at?: string | undefined },
   usage?: string,
-): LoadedFile {
-  const has = (accepts: typeof isJson) => run.products.some(({ mediaType }) => accepts(mediaType));
-  if (
-    name === "stdout.txt" ||
-    (name === undefined && at !== undefined && !has(isJson) && !has(isTable))
-  )
-    return loadOutput(read, run, { name: "stdout.txt", mediaType: "text/plain" }, usage);
-  const preferred = has(isJson) && (at !== undefined || !has(isTable)) ? isJson : isTable;
-  const acceptsMediaType =
-    name === undefined ? preferred : (type: string) => isTable(type) || isJson(type);
-  return selectOutput(read, run, { name, acceptsMediaType, kind: "table" }, usage);
+): TableSelection {
+  try {
+    if (decodeResultText(name, bytes).includes("\0"))
+      throw new UnreadableResultError(`${name} is not a table. Name a CSV or JSON file`);
+    const csv = getTableDialect(name, bytes, { pointer: props.at, csv: getDeclaredDialect(props) });
+    warnInBuild(usage, describeDoubtfulRows(name, bytes, csv));
+    return { pointer: props.at, csv };
+  } catch (error) {
+    return failBuild(usage, getErrorMessage(error));
+  }
 }
 
 /** Converts the `columns` prop. Fails the build if it has another shape. */
@@ -83,29 +82,30 @@ export function listColumns(choice: ColumnChoice, usage?: string): readonly Tabl
 
 /** Parses and formats a table. Fails the build if the file is malformed, or if `format` does not fit its columns. */
 export function parseTableView(
-  { name, bytes }: LoadedFile,
-  { run, language, rowsMax, format = {}, ...selection }: TableRequest,
+  { name, bytes, isInput }: Omit<RunFile, "mediaType">,
+  { run, language, rowsMax, format = {}, drawn = [], ...selection }: TableRequest,
   usage?: string,
 ): TableView {
   const [headers = [], ...rows] = readCells({ name, bytes }, selection, usage, rowsMax);
   const isNumeric = headers.map(
     (_, column) =>
       rows.length > 0 &&
-      rows.every((cells) => /^[-+]?[\d.,]*\d(%|e[-+]?\d+)?$|^$/i.test(cells[column] ?? "")),
+      rows.every((cells) =>
+        /^[-+]?[\d.,]*\d(%|e[-+]?\d+)?$|^(NA)?$/i.test(cells[column]?.trim() ?? ""),
+      ),
   );
   const formats = listColumnFormats(headers, selection.columns, format, usage);
   for (const [column, options] of formats.entries()) {
-    const cells = options ? rows.map((row) => row[column]?.trim() ?? "").filter(Boolean) : [];
-    if (cells.length > 0 && !cells.some(isPlainNumber))
-      failBuild(
-        usage,
-        `the column ${headers[column]} has no number to format: its first value is "${cells[0]}". Write numbers like 1234.5, or remove its format`,
-      );
+    const cells = rows.map((row) => row[column]?.trim() ?? "").filter((cell) => !isMissing(cell));
+    if (options) checkFormattedColumn(headers[column], cells, options, usage);
+    if (options || drawn.some((key) => key === selection.columns?.[column]?.[0]))
+      warnInBuild(usage, describeDoubtfulNumber(name, bytes, selection.csv, cells));
   }
   const shownRows = rows.slice(0, rowsMax);
   const marked = markTable({
     run,
     output: name,
+    isInput,
     ...selection,
     headers,
     rows: shownRows,
@@ -116,15 +116,6 @@ export function parseTableView(
   return { ...marked, headers, rowCount: rows.length, isNumeric };
 }
 
-/** Returns whether one of a table's first rows is longer than the header. Fails the build if the file is malformed. */
-export function hasLongRow({ name, bytes }: LoadedFile, rows: number, usage: string): boolean {
-  try {
-    return describeLongRow(name, bytes, 0, rows) !== undefined;
-  } catch (error) {
-    return failBuild(usage, getErrorMessage(error));
-  }
-}
-
 /** Returns the classes that decide how a cell wraps: a date never does, and a sentence keeps some width. */
 export function getCellClasses(cell = ""): { readonly date: boolean; readonly long: boolean } {
   const date = /^\d{4}-\d\d[-\d T:.+Z]{0,28}$/.test(cell.trim());
@@ -132,14 +123,38 @@ export function getCellClasses(cell = ""): { readonly date: boolean; readonly lo
 }
 
 /** Describes the cell at a pointer by the first cell of its row and its own value, each after its heading. */
-export function findSourceRow({ name, bytes }: LoadedFile, pointer: string): string | undefined {
+export function findSourceRow(
+  { name, bytes }: LoadedFile,
+  pointer: string,
+  csv?: CsvDialect,
+): string | undefined {
   const [row, column] = splitPointer(pointer);
-  if (!isTableName(name) || column === undefined) return undefined;
-  const [headers = [], ...rows] = parseTableResult(name, bytes);
+  if (!isReadAsCsv(name, csv) || column === undefined) return undefined;
+  const [headers = [], ...rows] = parseCsv(name, bytes, csv);
   const indexes = new Set([0, headers.findIndex((header) => header.trim() === column.trim())]);
   return [...indexes]
     .map((index) => `${headers[index]?.trim()}: ${rows[Number(row)]?.[index] ?? ""}`)
     .join("\n");
+}
+
+function checkFormattedColumn(
+  heading: string | undefined,
+  cells: readonly string[],
+  { scale }: NumberFormat,
+  usage?: string,
+): void {
+  const fix = "Write numbers like 1234.5, set decimalMark for a CSV file, or remove its format";
+  if (cells.length > 0 && !cells.some(isPlainNumber))
+    failBuild(
+      usage,
+      `the column ${heading} has no number to format: its first value is "${cells[0]}". ${fix}`,
+    );
+  const skipped = cells.find((cell) => /\d/.test(cell) && !isPlainNumber(cell));
+  if (skipped === undefined) return;
+  const message = `the column ${heading} has "${skipped}", which cannot be formatted. ${fix}`;
+  // An unscaled value would have another unit than the rest of its column.
+  if (scale) failBuild(usage, message);
+  warnInBuild(usage, message);
 }
 
 function listColumnFormats(
@@ -170,8 +185,12 @@ function listColumnFormats(
 }
 
 /** Returns for each row whether its value in a column is a JSON string. Call `readCells` first, which checks the column. */
-export function findStrings({ name, bytes }: LoadedFile, pointer: string | undefined, key: string) {
-  return findJsonStrings(name, bytes, pointer ?? "", key);
+export function findStrings(
+  { name, bytes }: LoadedFile,
+  { pointer, csv }: TableSelection,
+  key: string,
+) {
+  return csv ? [] : findJsonStrings(name, bytes, pointer ?? "", key);
 }
 
 /**
@@ -185,7 +204,7 @@ export function readCells(
   shownRows = Infinity,
 ) {
   try {
-    const longRow = describeLongRow(name, bytes, 0, shownRows);
+    const longRow = describeLongRow(name, bytes, selection.csv, [0, shownRows]);
     if (longRow !== undefined) throw new UnreadableResultError(longRow);
     return readResultTable(name, bytes, selection);
   } catch (error) {

@@ -1,0 +1,65 @@
+import { type CsvDialect, isMissing, isReadAsCsv, parseCsv, splitCsv } from "./csv.ts";
+import { describeLongRow } from "./long-rows.ts";
+
+// These are guesses, so they only warn and never change how a table is read.
+
+type Row = readonly string[];
+
+/** Returns a warning if a table's rows may not be the data below its header. Throws `UnreadableResultError`. */
+export function describeDoubtfulRows(
+  name: string,
+  bytes: Uint8Array,
+  csv?: CsvDialect,
+): string | undefined {
+  if (!isReadAsCsv(name, csv)) return undefined;
+  const [header = [], ...rows] = parseCsv(name, bytes, csv);
+  const isHeaderDoubtful =
+    isNote(header, rows) || (csv?.headerLine === undefined && startsWithHeadings(rows));
+  if (isHeaderDoubtful)
+    return `${name}: the row that starts with "${header[0]}" is read as the header, but may be a title or a comment. Set headerLine to the header's line, counted from 1`;
+  const note = rows.find(
+    (row) => row.length < header.length && (row.length === 1 || isComment(row)),
+  );
+  if (note !== undefined)
+    return `${name}: "${note[0]}" is read as a row, but may be a comment. Remove it in the run, or set headerLine if it is above the header`;
+  return describeLongRow(name, bytes, csv);
+}
+
+/** Returns a warning if the point in one of some cells, which are used as numbers, may separate thousands. */
+export function describeDoubtfulNumber(
+  name: string,
+  bytes: Uint8Array,
+  csv: CsvDialect | undefined,
+  cells: Row,
+): string | undefined {
+  if (!isReadAsCsv(name, csv) || csv?.decimalMark !== undefined) return undefined;
+  const values = cells.map((cell) => cell.trim());
+  const value = values.find((each) => /^-?[1-9]\d{0,2}\.\d{3}$/.test(each));
+  if (value === undefined) return undefined;
+  const { rows, separator } = splitCsv(name, bytes, csv);
+  const hasDecimalComma = rows.some((row) => row.some((cell) => /^\s*-?[\d.]+,\d+\s*$/.test(cell)));
+  // A program that pads 12.4 to 12.400 would also pad 950.
+  const isPaddedUnevenly = [/\.\d\d0$/, /^-?\d+$/].every((form) =>
+    values.some((it) => form.test(it)),
+  );
+  if (separator !== ";" && !hasDecimalComma && !isPaddedUnevenly) return undefined;
+  return `${name}: "${value}" is read as ${Number(value)}, but may mean ${value.replace(".", "")}. Set decimalMark to "," or "."`;
+}
+
+/** A spreadsheet pads a title with empty cells. */
+function isNote(header: Row, rows: readonly Row[]): boolean {
+  const isSingle = (row: Row) => row.slice(1).every((cell) => cell.trim() === "");
+  if (!isSingle(header)) return false;
+  return isComment(header) || !rows.every(isSingle);
+}
+
+function isComment([first = ""]: Row): boolean {
+  return first.trimStart().startsWith("#");
+}
+
+/** Returns whether the first row has no number, but a word in a column that ends with a number. */
+function startsWithHeadings([first = [], ...others]: readonly Row[]): boolean {
+  const isNumber = (cell = "") => /^[-+]?[\d.,]*\d(?:e[-+]?\d+)?$/i.test(cell.trim());
+  if (first.some(isNumber)) return false;
+  return first.some((cell, column) => !isMissing(cell) && isNumber(others.at(-1)?.[column]));
+}
