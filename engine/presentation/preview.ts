@@ -34,7 +34,8 @@ export function parsePreviewTree({ name, bytes }: NamedBytes): unknown {
 export function hasTablePreview({ name, bytes }: NamedBytes): boolean {
   return (
     isReadAsCsv(name) &&
-    tryRead(() => describeLongRow(name, bytes, undefined, [0, previewRowsMax]) === undefined) === true
+    tryRead(() => describeLongRow(name, bytes, undefined, [0, previewRowsMax]) === undefined) ===
+      true
   );
 }
 

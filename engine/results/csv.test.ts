@@ -20,8 +20,15 @@ test.for([
   expect(found).toMatchObject(["12400.5", 2].map((value) => ({ value: { value, warning: undefined } })));
 });
 
-test.for(["Towns\n", "Towns,\n,\n", "Towns, 2020\n", "sep=,\n", "# a\n# b\n\n", "# a, b\n# c\n", '# 27" wide\n'])(
-  "a count below the lines %j asks for headerLine, and is right with it", (above) => {
+test.for([
+  "Towns\n",
+  "Towns,\n,\n",
+  "Towns, 2020\n",
+  "sep=,\n",
+  "# a\n# b\n\n",
+  "# a, b\n# c\n",
+  '# 27" wide\n',
+])("a count below the lines %j asks for headerLine, and is right with it", (above) => {
   const file = toFile(above + plain);
   const found = findFigure(file, {}, "count");
   expect(found.ok ? found.value.warning : found.error).toContain("headerLine");
@@ -32,7 +39,9 @@ test.for(["Towns\n", "Towns,\n,\n", "Towns, 2020\n", "sep=,\n", "# a\n# b\n\n", 
 test("a cell beside a malformed row is shown with a warning, and a cell of that row is refused", () => {
   const file = toFile("town,people\nAlby,310,\nBorne, Upper,270,\n");
   const cause = expect.stringContaining("row 3 has 4 cells");
-  expect(findFigure(file, { at: "/0/people" })).toMatchObject({ value: { value: "310", warning: cause } });
+  expect(findFigure(file, { at: "/0/people" })).toMatchObject({
+    value: { value: "310", warning: cause },
+  });
   expect(findFigure(file, { at: "/1/people" })).toEqual({ ok: false, error: cause });
 });
 
@@ -43,10 +52,13 @@ test.for([
   ["a,b\n", ["12.400", "950.000"], undefined, false],
   ["a;b\n", ["0.400", "12.4"], undefined, false],
   ["a;b\n", ["12.400"], ".", false],
-] as const)("in the table %j, the numbers %j with the decimal mark %s get a warning: %s", ([text, cells, decimalMark, warns]) => {
-  const warning = describeDoubtfulNumber("t.csv", Buffer.from(text), { decimalMark }, cells);
-  expect(warning !== undefined).toBe(warns);
-});
+] as const)(
+  "in the table %j, the numbers %j with the decimal mark %s get a warning: %s",
+  ([text, cells, decimalMark, warns]) => {
+    const warning = describeDoubtfulNumber("t.csv", Buffer.from(text), { decimalMark }, cells);
+    expect(warning !== undefined).toBe(warns);
+  },
+);
 
 test.for([
   ["t.csv /0/b with headerLine=2", "-->12.400<!--"],
@@ -58,7 +70,10 @@ test.for([
   ["t.csv with headerLine=9", "has no text in line 9"],
   ["t.csv with headerLine=0", "malformed marker"],
 ] as const)("the marker %s gives %s", async ([target, expected]) => {
-  const files = new Map([["t.csv", Buffer.from("Title;\na;b\nx;12.400\n")], ["stdout.txt", Buffer.from(plain)]]);
+  const files = new Map([
+    ["t.csv", Buffer.from("Title;\na;b\nx;12.400\n")],
+    ["stdout.txt", Buffer.from(plain)],
+  ]);
   const page = `<!-- receipts a/b ${target} --><!-- /receipts -->\n`;
   const { text, errors } = await fillMarkers(page, async () => files);
   expect(errors[0]?.message ?? text).toContain(expected);

@@ -5,7 +5,8 @@ import path from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { createAstroProject } from "./astro-project.ts";
 
-const imports = 'import { Chart, Figure, Source, Table, Transcript } from "@receipts/astro/components";\n';
+const imports =
+  'import { Chart, Figure, Source, Table, Transcript } from "@receipts/astro/components";\n';
 
 const files = {
   "work.sh": `# #region copy

@@ -269,7 +269,12 @@ test("each column of y is a series with its own scale, and NA is a gap", () => {
   const cells = ["n,a,b", "1,0.118,5", "2,NA,6"].map((row) => row.split(","));
   const yColumns = [{ heading: "A", format: { scale: 3 } }, { heading: "B" }];
   const { points } = parseChartData(cells, { type: "line", yColumns, xFormat: { scale: 1 } });
-  expect(points.map(({ series, x, y }) => `${series} ${x} ${y}`)).toEqual(["A 10 118", "B 10 5", "A 20 undefined", "B 20 6"]);
+  expect(points.map(({ series, x, y }) => `${series} ${x} ${y}`)).toEqual([
+    "A 10 118",
+    "B 10 5",
+    "A 20 undefined",
+    "B 20 6",
+  ]);
 });
 
 test.for([

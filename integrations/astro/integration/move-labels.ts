@@ -10,15 +10,12 @@ const clauseEnd = /<[^>]*>|&#?\w+;|([.,;:!?](?=[\s<]|$)|\s\(|[)。、，（）�
  * cannot do this, as it does not see the text after it. A label never passes another figure, which it would seem to describe.
  */
 export function moveRecordedLabels(html: string): string {
-  return html.replaceAll(
-    labelledFigure,
-    (_, ...[figure, label, text = "", blockEnd]: string[]) => {
-      const firstWord =
-        /^(?:<[^>]*>|\s)*(?:<(?!\/)[^>]*>[^<]*|<[^>]*>|[^\s<])*/.exec(text)?.[0] ?? "";
-      const end =
-        [...text.matchAll(clauseEnd)].find(([, sign]) => sign !== undefined)?.index ??
-        (blockEnd === undefined ? firstWord : text).trimEnd().length;
-      return figure + text.slice(0, end) + label + text.slice(end);
-    },
-  );
+  return html.replaceAll(labelledFigure, (_, ...[figure, label, text = "", blockEnd]: string[]) => {
+    const firstWord =
+      /^(?:<[^>]*>|\s)*(?:<(?!\/)[^>]*>[^<]*|<[^>]*>|[^\s<])*/.exec(text)?.[0] ?? "";
+    const end =
+      [...text.matchAll(clauseEnd)].find(([, sign]) => sign !== undefined)?.index ??
+      (blockEnd === undefined ? firstWord : text).trimEnd().length;
+    return figure + text.slice(0, end) + label + text.slice(end);
+  });
 }
