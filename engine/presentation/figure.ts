@@ -9,7 +9,7 @@ import {
   parseCsv,
   toPlainNumber,
 } from "../results/csv.ts";
-import { describeDoubtfulRows } from "../results/csv-warnings.ts";
+import { describeDoubtfulCount, describeDoubtfulRows } from "../results/csv-warnings.ts";
 import { describeLongRowAt } from "../results/long-rows.ts";
 import { countEntries, getResultValue } from "../results/result-value.ts";
 
@@ -54,7 +54,9 @@ export function findFigure(
     const csv =
       getDeclaredDialect(selector) ??
       (selector.row === undefined ? undefined : getImpliedDialect(name, bytes));
-    const warning = describeDoubtfulRows(name, bytes, csv);
+    const warning =
+      describeDoubtfulRows(name, bytes, csv) ??
+      (kind === "count" ? describeDoubtfulCount(name, bytes, csv) : undefined);
     const found = readFigure(file, selector, kind, csv);
     if (found.ok) return { ok: true, value: { ...found.value, csv, warning } };
     const isExplained = warning === undefined || warning === found.error;
@@ -101,6 +103,11 @@ function resolvePointer(
   }
   const [heading = [], ...rows] = isReadAsCsv(name, csv) ? parseCsv(name, bytes, csv) : [];
   if (rows.length === 0) return { ok: false, error: `${name} is not a table with rows` };
+  if (row !== "" && rows.every(([firstCell]) => firstCell === ""))
+    return {
+      ok: false,
+      error: `the first column of ${name} is empty. Select a cell as in at="/0/${column}"`,
+    };
   const rowNames = rows.map(([firstCell = ""]) => firstCell);
   const [index, ...others] = findNames(rowNames, toPlainNumber(String(row), csv?.decimalMark));
   if (index === undefined) {
@@ -114,20 +121,22 @@ function resolvePointer(
     const error = `several rows of ${name} start with ${row}. Select one with at="/${index}/${column}"`;
     return { ok: false, error };
   }
-  if (findNames(heading, column).length === 0) {
+  const found = heading[findNames(heading, column)[0] ?? -1];
+  if (found === undefined) {
     return {
       ok: false,
       error: `${name} has no column ${column}. Available columns: ${formatNames(heading)}`,
     };
   }
-  const key = heading.includes(column) ? column : String(column).trim();
+  const key = found === column ? column : found.trim();
   return { ok: true, value: `/${index}/${escapePointerToken(key)}` };
 }
 
-/** Returns the indexes of a name. The spaces around it matter only if it occurs exactly as it is given. */
+/** Returns the indexes of a name. Its Unicode form and the spaces around it matter only if it occurs exactly as it is given. */
 function findNames(names: readonly string[], name: string): readonly number[] {
   const isExact = names.includes(name);
-  const matches = (each: string) => (isExact ? each === name : each.trim() === String(name).trim());
+  const matches = (each: string) =>
+    isExact ? each === name : each.trim().normalize() === String(name).trim().normalize();
   return names.flatMap((each, index) => (matches(each) ? index : []));
 }
 

@@ -13,16 +13,28 @@ export function describeDoubtfulRows(
 ): string | undefined {
   if (!isReadAsCsv(name, csv)) return undefined;
   const [header = [], ...rows] = parseCsv(name, bytes, csv);
-  const isHeaderDoubtful =
-    isNote(header, rows) || (csv?.headerLine === undefined && startsWithHeadings(rows));
-  if (isHeaderDoubtful)
+  if (isNote(header, rows))
     return `${name}: the row that starts with "${header[0]}" is read as the header, but may be a title or a comment. Set headerLine to the header's line, counted from 1`;
+  if (csv?.headerLine === undefined && startsWithHeadings(rows))
+    return `${name}: "${rows[0]?.join(", ")}" is read as data, but may be the header or a row of units. Set headerLine to the header's line, counted from 1, and remove any units in the run`;
   const note = rows.find(
     (row) => row.length < header.length && (row.length === 1 || isComment(row)),
   );
   if (note !== undefined)
     return `${name}: "${note[0]}" is read as a row, but may be a comment. Remove it in the run, or set headerLine if it is above the header`;
   return describeLongRow(name, bytes, csv);
+}
+
+/** Returns a warning if the last row of a table, whose rows are counted, may be a total. */
+export function describeDoubtfulCount(
+  name: string,
+  bytes: Uint8Array,
+  csv?: CsvDialect,
+): string | undefined {
+  if (!isReadAsCsv(name, csv)) return undefined;
+  const [label = ""] = parseCsv(name, bytes, csv).slice(2).at(-1) ?? [];
+  if (!/^(?:(?:grand )?totals?|sum|all|合計):?$/i.test(label.trim())) return undefined;
+  return `${name}: the count includes the row "${label}". If it is a total, remove it in the run`;
 }
 
 /** Returns a warning if the point in one of some cells, which are used as numbers, may separate thousands. */

@@ -78,3 +78,20 @@ test.for([
   const { text, errors } = await fillMarkers(page, async () => files);
   expect(errors[0]?.message ?? text).toContain(expected);
 });
+
+test.for([
+  [`${plain}Total,13350.5\n`, 'includes the row "Total"'],
+  [`${plain}# Source: census\n`, "may be a comment"],
+  [plain.replace("\n", "\nname,persons\n"), "a row of units"],
+] as const)("the count of %j gets the warning %j", ([text, warning]) => {
+  expect(findFigure(toFile(text), {}, "count")).toMatchObject({
+    value: { warning: expect.stringContaining(warning) },
+  });
+});
+
+test("a row and a column are found in a file with decomposed accents", () => {
+  const file = toFile("Ort,Höhe\nKöln,53\n".normalize("NFD"));
+  expect(findFigure(file, { row: "Köln", column: "Höhe" })).toMatchObject({
+    value: { value: "53" },
+  });
+});

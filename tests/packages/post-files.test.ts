@@ -61,6 +61,7 @@ beforeAll(async () => {
   const { status, stdout } = run(`git init -q; echo private.csv >>.gitignore; receipts init
     receipts add work --recorded --stderr -- sh work.sh
     receipts add hidden --recorded -- wc -l private.csv
+    receipts accept hidden --withhold stdout.txt
     receipts accept; ${build}; cp -r dist built; cp -r dist forged; receipts audit built`);
   expect(status, stdout).toBe(0);
   log = stdout;
