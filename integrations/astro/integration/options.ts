@@ -1,4 +1,5 @@
-import type { Messages } from "receipts/presentation/language/english.ts";
+// The packed declarations need a relative path: TypeScript emits none for a module of another package.
+import type { Messages } from "../../../engine/presentation/language/english.ts";
 
 /** The options of `receipts({ … })` in `astro.config.mjs`. */
 export type Options = {
