@@ -277,13 +277,21 @@ test.for([
 test.for([
   ["YAML", `---\ntitle: "We are ${people}"\n---\n\nText.\n`, [2]],
   ["YAML with a byte order mark and CRLF", `\ufeff---\r\na: 1\r\nb: x ${people}\r\n...\r\n`, [3]],
+  ["YAML, without content", `---\na: x ${marker("people.json /people", "")}\n---\n`, [2]],
   ["TOML", `+++\ntitle = "${people}"\n+++`, [2]],
   ["the body after front matter", `---\na: 1\n---\n\nWe are ${people}.\n\n---\n`, []],
   ["the body after empty front matter", `---\n---\n\nWe are ${people}.\n\n---\n`, []],
   ["the body between two rules", `Text.\n\n---\n\nWe are ${people}.\n\n---\n`, []],
-] as const)("only a marker in front matter is an error: %s", async ([, page, lines]) => {
+] as const)("only a new marker in front matter is an error: %s", async ([, page, lines]) => {
   const { text, errors } = await filled(page);
   const message = expect.stringContaining("front matter");
   expect(errors).toEqual(lines.map((line) => ({ line, message })));
   expect(text === page).toBe(lines.length > 0);
+});
+
+test("a filled marker in front matter is checked and updated", async () => {
+  const page = (value: string) => `---\ntagline: "${marker("n.txt /0", value)} rows"\n---\n`;
+  const outputs = { "n.txt": "5\n" };
+  expect(await filled(page("5"), outputs)).toEqual({ text: page("5"), stale: [], errors: [] });
+  expect(await filled(page("6"), outputs)).toMatchObject({ text: page("5"), stale: [{ line: 2 }] });
 });

@@ -39,8 +39,8 @@ export const prettierIgnore = /<!-- prettier-ignore -->|\{\/\* prettier-ignore \
 /** YAML between lines of `---`, or TOML between lines of `+++`. */
 const frontMatter =
   /^\ufeff?(---|\+\+\+)[ \t]*[\r\n][\s\S]*?(?<=[\r\n])(?:\1|\.\.\.)[ \t]*(?=[\r\n]|$)/;
-const frontMatterProblem =
-  "the marker is in the front matter, where its comments would be shown as text. Move it to the body of the page";
+export const frontMatterProblem =
+  "the marker is in the front matter, where its comments may be shown as text. Move it to the body of the page";
 
 const htmlComments = ["<!-- receipts ID FILE /POINTER -->", "<!-- /receipts -->"] as const;
 const mdxComments = ["{/* receipts ID FILE /POINTER */}", "{/* /receipts */}"] as const;
@@ -63,11 +63,16 @@ export function findMarkers(text: string, { isMdx = false } = {}): FoundMarkers 
     .filter(({ isMarkdown }) => !isMarkdown)
     .filter(({ start, end, block }) => block === undefined && hasParagraphs(text.slice(start, end)))
     .map(createOverlongError);
-  const bodyStart = frontMatter.exec(text)?.[0].length ?? 0;
-  const inFrontMatter = markers
-    .filter(({ outer }) => outer.start < bodyStart)
+  // Release 0.6.0 filled such markers, so only a new one is an error.
+  const inFrontMatter = selectInFrontMatter(text, markers)
+    .filter(({ start, end }) => ["", "?"].includes(text.slice(start, end).trim()))
     .map(({ line }) => ({ line, message: frontMatterProblem }));
   return { markers, errors: [...errors, ...inFrontMatter, ...overlong], layout };
+}
+
+export function selectInFrontMatter(text: string, markers: readonly Marker[]): readonly Marker[] {
+  const bodyStart = frontMatter.exec(text)?.[0].length ?? 0;
+  return markers.filter(({ outer }) => outer.start < bodyStart);
 }
 
 /** Returns the offset of each marker comment that is neither in code nor escaped with a backslash. */
