@@ -131,6 +131,9 @@ Half is {/* receipts steps/second stdout.txt /0 */}{/* /receipts */}, and \`{/* 
 | {/* receipts steps/second stdout.txt /0 */}{/* /receipts */} |
 
 {/* receipts steps/second stdout.txt */}{/* /receipts */}
+
+{/* receipts pendulum/gravity by-length.csv as table
+    gravity in m/s²=Gravity & error */}{/* /receipts */}
 `;
 
 describe('a site built with --root, an adapter that copies it, a base path and build.format "preserve"', () => {
@@ -181,7 +184,8 @@ describe('a site built with --root, an adapter that copies it, a base path and b
   test("has the markers of an MDX page as figures, and lists that page on the run's page", () => {
     const figures = findFigures(readFileSync(deployedPath("markers.html"), "utf8"));
     const figure = { kind: "marker", target: { id: "steps/second" }, text: "0.5" };
-    expect(figures).toMatchObject([figure, figure, figure]);
+    const table = { kind: "marker", text: expect.stringContaining("Gravity & error") };
+    expect(figures).toMatchObject([figure, figure, figure, table]);
     expect(readFileSync(deployedPath("receipts/runs/steps/second.html"), "utf8")).toContain(
       '<a href="/docs/markers.html">',
     );

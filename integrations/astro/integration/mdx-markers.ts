@@ -24,12 +24,12 @@ async function toHtmlMarkers(text: string): Promise<string> {
   const parts: string[] = [];
   let copied = 0;
   for (const marker of findMarkers(text, { isMdx: true }).markers) {
-    const { id, file, pointer, isMarkdown, outer, start, end } = marker;
+    const { outer, start, end } = marker;
     if (outer.start < frontMatterEnd) continue;
-    const target = [id, file, isMarkdown ? "as markdown" : pointer].filter(Boolean).join(" ");
+    const opening = text.slice(outer.start, start).replaceAll(/^\{\s*\/\*|\*\/\s*\}$/g, "");
     parts.push(
       text.slice(copied, outer.start),
-      formatComment(`receipts ${target}`),
+      formatComment(opening.trim().replaceAll(/\s*[\r\n]\s*/g, " ")),
       text.slice(start, end),
       formatComment("/receipts"),
     );
