@@ -60,24 +60,31 @@ test("on a Node that Astro refuses, the starter's instructions end with a warnin
   expect(await initSite()).toMatch(/needs Node 22\.13 or newer, but this is 22\.9\.0\..*\n$/);
 });
 
-test("the starter site keeps the user's package settings, and gets a copy of an archive from outside", async () => {
-  const own = {
-    name: "mine",
-    scripts: { dev: "mine" },
-    devDependencies: { astro: "6.0.0", receipts: "file:../a.tgz" },
-  };
-  newDirectory({
-    "package.json": JSON.stringify(own),
-    "../a.tgz": "archive",
-    ".gitignore": "*.tgz\n",
-  });
-  expect(await initSite()).toMatch(/git add --force receipts\.tgz/);
-  const merged = JSON.parse(read("package.json"));
-  expect(merged).toMatchObject({ ...own, devDependencies: { astro: "6.0.0" } });
-  expect(Object.keys(merged.dependencies)).toEqual(["@astrojs/mdx"]);
-  expect(merged.devDependencies.receipts).not.toContain("..");
-  expect(read(merged.devDependencies.receipts.replace("file:", ""))).toBe("archive");
-});
+test.for(["file:../a.tgz", "../a.tgz"])(
+  "the starter site keeps the user's package settings, and gets a copy of the archive %s",
+  async (archive) => {
+    const own = {
+      name: "mine",
+      scripts: { dev: "mine" },
+      devDependencies: { astro: "6.0.0", receipts: archive },
+    };
+    newDirectory({
+      "package.json": JSON.stringify(own),
+      "../a.tgz": "archive",
+      ".gitignore": "*.tgz\n",
+    });
+    expect(await initSite()).toMatch(/git add --force receipts\.tgz/);
+    const merged = JSON.parse(read("package.json"));
+    expect(merged).toMatchObject({ ...own, devDependencies: { astro: "6.0.0" } });
+    expect(Object.keys(merged.dependencies)).toEqual([
+      "@astrojs/markdown-satteri",
+      "@astrojs/mdx",
+      "katex",
+    ]);
+    expect(merged.devDependencies.receipts).not.toContain("..");
+    expect(read(merged.devDependencies.receipts.replace("file:", ""))).toBe("archive");
+  },
+);
 
 test.for([
   ["an Astro site", astroSite, 'import receipts from "@receipts/astro"', "--base"],

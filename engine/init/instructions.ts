@@ -7,6 +7,7 @@ import { findGitIgnored } from "../privacy/git-ignored.ts";
 import { formatFileLists } from "../privacy/notices.ts";
 import { root } from "../project.ts";
 import { findArchive, getDependencies, ownPackages } from "./package-file.ts";
+import { findPackageManager, listInstallCommands } from "./package-manager.ts";
 import { findPythonSetup } from "./python-setup.ts";
 import { endsWithAstroBuild, findAstroConfig, type SiteProject } from "./site-project.ts";
 import { renderMissingSteps } from "./workflow-text.ts";
@@ -17,6 +18,9 @@ import type { WorkflowPlan } from "./workflows.ts";
 /** The oldest Node that `@receipts/astro` supports. */
 const astroNode = "22.13";
 
+const lockFileAdvice =
+  "The workflows install with npm. Commit a package-lock.json (run npm install in a fresh clone), or change those steps to your package manager.";
+
 export const addRunInstructions = `Next, add a run: an ID, then the command whose result you want to publish.
 
   receipts add cities/people -- python3 people.py cities.csv
@@ -25,16 +29,18 @@ Accept its result with \`receipts accept\`. After that, \`receipts rerun\` fails
 
 /** Says how to see and audit the starter site. */
 export function describeStarterSteps(project: SiteProject): readonly string[] {
+  const { name, exec } = findPackageManager(project);
   return [
     ...describeInstall(project),
     `Next, build and serve the site, and audit it from a second terminal:
 
-  npm install
-  npm run preview
-  npx --no -- receipts audit http://localhost:4321/
+  ${listInstallCommands(project).join("\n  ")}
+  ${name} run preview
+  ${exec} receipts audit http://localhost:4321/
 
-To write, run \`npm run dev\` and open src/posts/. The blog's title is in src/blog.js.
+To write, run \`${name} run dev\` and open src/posts/. The blog's title is in src/blog.js.
 The example's timing was recorded here, so the site names this machine's processor and system.`,
+    ...(name === "npm" ? [] : [lockFileAdvice]),
   ];
 }
 
@@ -50,10 +56,7 @@ export function describeOldNode(version: string): readonly string[] {
 export function describeProjectSteps(project: SiteProject): readonly string[] {
   const { runs, directory, entries } = project;
   const paragraphs = [...describeInstall(project)];
-  if (!entries.includes("package-lock.json"))
-    paragraphs.push(
-      "The workflows install with npm. Commit a package-lock.json, or change those steps to your package manager.",
-    );
+  if (!entries.includes("package-lock.json")) paragraphs.push(lockFileAdvice);
   if (runs.length === 0) paragraphs.push(addRunInstructions);
   const id = runs[0]?.id ?? "cities/people";
   const config = findAstroConfig(project);
@@ -97,7 +100,7 @@ step and SITE_DIRECTORY. Set the site's address and base path in your generator.
   }
   const notice = `A push to the default branch makes the site public, even from a private repository: its pages, and each
 run's command, inputs and outputs, except withheld files. To keep a file off the site:
-npx --no -- receipts accept --withhold FILE`;
+${findPackageManager(project).exec} receipts accept --withhold FILE`;
   return [...paragraphs, [notice, ...formatFileLists(project.runs)].join("\n")];
 }
 
@@ -114,7 +117,7 @@ function describeInstall(project: SiteProject): readonly string[] {
   return [
     `Every clone needs ${archives.join(" and ")}. Put a copy in this directory, and run:
 
-  npm install ${archives.map((name) => quoteArgument(`./${name}`)).join(" ")}`,
+  ${findPackageManager(project).add} ${archives.map((name) => quoteArgument(`./${name}`)).join(" ")}`,
   ];
 }
 

@@ -41,5 +41,6 @@ export function getDependencies({
 
 /** Returns the archive from which a dependency is installed, relative to package.json. */
 export function findArchive(packageFile: PackageFile, name: string): string | undefined {
-  return /^file:(.+\.tgz)$/.exec(String(getDependencies(packageFile)[name]))?.[1];
+  // Yarn writes a path without `file:`.
+  return /^(?:file:|(?=\.{0,2}\/))(.+\.tgz)$/.exec(String(getDependencies(packageFile)[name]))?.[1];
 }

@@ -12,6 +12,7 @@ const names = [
   "src/blog.js",
   "src/components/dateline.astro",
   "src/content.config.js",
+  "src/formulas.js",
   "src/layouts/page.astro",
   "src/pages/feed.xml.js",
   "src/pages/index.astro",

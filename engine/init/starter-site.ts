@@ -1,24 +1,27 @@
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { decodeManifest, encodeManifest } from "@receipts/formats/engine/manifest.ts";
+import { isPackageFileName } from "@receipts/formats/engine/package-files.ts";
 import { getPackageFileName } from "@receipts/formats/site/downloads.ts";
 import { readInside } from "../ownership/files.ts";
 import { isWithin } from "../paths/globs.ts";
 import { manifestPath } from "../project.ts";
 import { findArchive, getDependencies, ownPackages, type PackageFile } from "./package-file.ts";
+import { planPnpmSettings } from "./package-manager.ts";
 import type { PlannedFile } from "./planned-files.ts";
 import type { SiteProject } from "./site-project.ts";
 import { readStarterFiles } from "./starter-files.ts";
 
-/** What a new repository, `npm install` and `receipts init` leave in an empty directory. */
+/** What a new repository, a package manager and `receipts init` leave in an empty directory, beside package files. */
 const setupEntry =
-  /^(?:\..*|(?:readme|licen[cs]e)(?:\..*)?|node_modules|package(?:-lock)?\.json|.*\.tgz|accepted|deploy-manifest\.json)$/i;
+  /^(?:\..*|(?:readme|licen[cs]e)(?:\..*)?|node_modules|pnpm-workspace\.yaml|.*\.tgz|accepted|deploy-manifest\.json)$/i;
 
 /** Returns whether a directory has no site, run or other work of the user's yet. */
 export function isEmptyProject({ entries, packageFile, runs }: SiteProject): boolean {
   const hasOwnRuns = entries.includes(manifestPath) && runs.length > 0;
   const hasBuild = packageFile.scripts?.["build"] !== undefined;
-  return !hasOwnRuns && !hasBuild && entries.every((name) => setupEntry.test(name));
+  const hasOnlySetup = entries.every((name) => setupEntry.test(name) || isPackageFileName(name));
+  return !hasOwnRuns && !hasBuild && hasOnlySetup;
 }
 
 /** Returns the files of the starter site, and the project as it will be once they are written. */
@@ -47,6 +50,7 @@ export function planStarterSite(project: SiteProject): {
     ...Object.entries(merged).map(([name, content]) => ({ base, name, content, isMerged: true })),
     ...Object.entries(others).map(([name, content]) => ({ base, name, content })),
     ...copies,
+    ...planPnpmSettings(project),
   ];
   const entries = [...project.entries, ...files.map(({ name }) => name.replace(/\/.*/, ""))];
   return { project: { ...project, entries, packageFile, runs }, files };

@@ -157,6 +157,49 @@ test("a build skips files that start with an underscore, and a draft's missing p
   expect(await runScript(starter, "npm run build > /dev/null; ls dist/posts")).not.toMatch(/notes/);
 });
 
+const formulasAndCode = String.raw`It costs $5 and $10, or $$\frac{a_1 * b_1}{2} < c$$.
+
+$$
+\sqrt{x} ${"+ y_{i} ".repeat(30)}
+$$
+
+$$e^{x}$$
+
+~~~sh
+${"echo $$ $$ ".padEnd(80, "x")}
+~~~`;
+
+test("the starter renders formulas without a script, and fits 80 columns of code on a laptop", async () => {
+  writePost("md.md", "date: 2026-01-01", formulasAndCode);
+  const source = '<Source run="primes/count" file="primes/sieve.mjs" />';
+  writePost("mdx.mdx", "date: 2026-01-01", `${formulasAndCode}\n\n${source}`);
+  const url = await startPreview("npm run preview");
+  const browser = await openBrowser();
+  onTestFinished(() => browser.close());
+  const page = await browser.newPage({ javaScriptEnabled: false });
+  const measureOverflow = (selector: string) =>
+    page.$$eval(selector, (all) => Math.max(...all.map((it) => it.scrollWidth - it.clientWidth)));
+  for (const name of ["md", "mdx"]) {
+    await page.goto(`${url}posts/${name}/`);
+    expect(await page.textContent("article")).toMatch(/\$5 and \$10, .*echo \$\$ \$\$/s);
+    expect(await page.textContent("math mfrac")).toBe("a1∗b12");
+    expect(await page.locator(".katex-display").count()).toBe(2);
+    await page.$$eval("pre > code", (all) => {
+      for (const code of all) code.append("\n", "x".repeat(80));
+    });
+    for (const width of [390, 800, 1280]) {
+      await page.setViewportSize({ width, height: 800 });
+      expect(await measureOverflow("html"), `${name} at ${width}`).toBe(0);
+    }
+    expect(await measureOverflow("pre"), name).toBe(0);
+  }
+});
+
+test.for(["odd.md", "odd.mdx"])("a formula with an error in %s fails the build", async (name) => {
+  writePost(name, "date: 2026-01-01", "It is $$\\unknown$$.");
+  await expect(runScript(starter, "npm run build")).rejects.toThrow(/odd\.mdx?: KaTeX.*unknown/);
+});
+
 test("the starter's development server shows a draft", async () => {
   const url = await startPreview("npm run dev");
   expect(await (await fetch(`${url}posts/next-post/`)).text()).toContain("Your next post");
@@ -179,7 +222,7 @@ test.for([
 test("the deployed starter equals a rebuild elsewhere, which exposes forgeries with matching digests", async () => {
   const host = await startHost();
   const addAssets = `mkdir -p public; echo 'let total = 5;' > public/total.js; echo '<svg width="5"/>' > public/bar.svg
-printf '\\nAll 5 trials agree.\\n' >> src/posts/primes.mdx`;
+printf '\\nAll 5 trials agree on $$x^2$$.\\n' >> src/posts/primes.mdx`;
   await runScript(starter, `${addAssets}; git init --quiet; ${commit}`);
   await runWorkflow(starter, "receipts-pages.yml", host);
   const execution = readFileSync(path.join(host.served, "receipts/execution.json"), "utf8");

@@ -1,0 +1,38 @@
+import type { PlannedFile } from "./planned-files.ts";
+import type { SiteProject } from "./site-project.ts";
+
+/** A package manager's commands. `exec` runs an installed program, and never downloads one. */
+type PackageManager = { readonly name: string; readonly add: string; readonly exec: string };
+
+const npm = { name: "npm", add: "npm install", exec: "npx --no --" };
+
+const byLockFile: Readonly<Record<string, PackageManager>> = {
+  "package-lock.json": npm,
+  "pnpm-lock.yaml": { name: "pnpm", add: "pnpm add", exec: "pnpm exec" },
+  "yarn.lock": { name: "yarn", add: "yarn add", exec: "yarn run" },
+};
+
+/** Returns the package manager whose lock file the project has, or else npm. */
+export function findPackageManager({ entries }: SiteProject): PackageManager {
+  return Object.entries(byLockFile).find(([file]) => entries.includes(file))?.[1] ?? npm;
+}
+
+/** Returns the commands that install the starter's dependencies. */
+export function listInstallCommands(project: SiteProject): readonly string[] {
+  // Astro does not build with Plug'n'Play, the default of Yarn 2 and later.
+  const usesPlugAndPlay = project.entries.includes(".pnp.cjs");
+  const setup = usesPlugAndPlay ? ["yarn config set nodeLinker node-modules"] : [];
+  return [...setup, `${findPackageManager(project).name} install`];
+}
+
+/** Plans pnpm's settings for the starter, unless the project has its own. */
+export function planPnpmSettings(project: SiteProject): readonly PlannedFile[] {
+  const name = "pnpm-workspace.yaml";
+  if (findPackageManager(project).name !== "pnpm" || project.entries.includes(name)) return [];
+  const content = `packages: ["."]
+# pnpm fails on an install script that is not listed here. esbuild works without its script.
+allowBuilds:
+  esbuild: false
+`;
+  return [{ base: project.directory, name, content }];
+}
