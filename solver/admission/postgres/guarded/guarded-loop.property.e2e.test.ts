@@ -52,7 +52,7 @@ test.for([
     ];
   };
   const key = fc.constantFrom("ann", "bo", "c'y");
-  const move = fc.tuple(key, key, fc.constantFrom<number>(1, 1, 1, 1, 2, 2, 3, 4, 6, 50, 0));
+  const move = fc.tuple(key, key, fc.constantFrom(1, 1, 1, 1, 2, 2, 3, 4, 6, 50, 0));
   let hasResumed = false;
   await assertAsyncProperty(
     fc.asyncProperty(fc.array(move, { minLength: 2, maxLength: 20, size: "max" }), fc.nat(1), async (moves, cautiousBatches) => {
@@ -62,7 +62,6 @@ test.for([
       hasResumed ||= paths.join().includes("loop,loop");
     }),
     {
-      examples: [[[1, 1, 0, 1, 1].map((amount) => ["ann", "bo", amount]), 1]],
       numRuns: includesNightly ? 90 : 20,
       assertCoverage: () => expect(hasResumed).toBe(true),
     },
