@@ -19,5 +19,5 @@ test.for(statements)("a service under load leaves the same data as one by one wi
 test("two admitters leave the same data as one by one, with any writes and triggers", () =>
   assertAsyncProperty(
     fc.asyncProperty(programArbitrary, (program) => expectSameAsOneByOne(createDatabase, program)),
-    { numRuns: includesNightly ? 120 : 30 },
+    { numRuns: includesNightly ? 120 : 45 },
   ));

@@ -62,7 +62,7 @@ test.for([
       hasResumed ||= paths.join().includes("loop,loop");
     }),
     {
-      numRuns: includesNightly ? 90 : 20,
+      numRuns: includesNightly ? 90 : 30,
       assertCoverage: () => expect(hasResumed).toBe(true),
     },
   );
