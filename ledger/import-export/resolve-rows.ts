@@ -76,9 +76,8 @@ export function resolveRows(
     for (const pair of matchNamesakes(getNewRows(), getUnmatched())) matches.set(...pair);
   const lookalikes = new Map<FileRow, StoredEntry>();
   const matchAmong = (entries: readonly StoredEntry[], scope: FileCoverage) => {
-    const { own = [], foreign = [] } = Object.groupBy(entries, (each) =>
-      files.isCorrectable(each) ? "own" : "foreign",
-    );
+    const own = entries.filter(files.isCorrectable);
+    const foreign = entries.filter((each) => !files.isCorrectable(each));
     for (const pair of matchSimilarRows(getNewRows(), own, scope)) matches.set(...pair);
     for (const [row, { stored }] of matchSimilarRows(getNewRows(), foreign, scope))
       lookalikes.set(row, stored);
