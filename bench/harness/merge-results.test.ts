@@ -51,3 +51,11 @@ test("mergeResults rejects results from different machines", () => {
     error: expect.stringContaining("a different machine"),
   });
 });
+
+test("mergeResults accepts a machine that reports one page less of memory", () => {
+  const withMemory = (memoryBytes: number) => ({
+    ...earlier,
+    machine: { ...earlier.machine, memoryBytes },
+  });
+  expect(mergeResults(withMemory(8e9), withMemory(8e9 - 4096))).toMatchObject({ ok: true });
+});

@@ -13,7 +13,7 @@ export function mergeResults(
   earlier: BenchmarkReport,
   latest: BenchmarkReport,
 ): Result<BenchmarkReport, string> {
-  if (!isDeepStrictEqual(earlier.machine, latest.machine)) {
+  if (!isDeepStrictEqual(identifyMachine(earlier), identifyMachine(latest))) {
     return failure(
       "it was measured on a different machine, or with a different Node or PostgreSQL version",
     );
@@ -29,6 +29,11 @@ export function mergeResults(
     figures: mergeEntries(earlier.figures, latest.figures),
     curves: mergeEntries(earlier.curves, latest.curves),
   });
+}
+
+/** Rounds the memory to 0.1 GB, because the kernel reports a few pages more or less after a restart. */
+function identifyMachine({ machine }: BenchmarkReport): BenchmarkReport["machine"] {
+  return { ...machine, memoryBytes: Math.round(machine.memoryBytes / 1e8) * 1e8 };
 }
 
 /** Replaces each earlier entry with the new entry of the same id and keeps the rest. The result is grouped by subject. */
