@@ -16,6 +16,14 @@ export const singleCheckerArgs = ["--singleThreaded"];
 export const checks: readonly (readonly [tool: string, ...args: readonly string[]])[] = [
   ["biome", "check", "."],
   ["node", "scripts/deps.ts", "--check"],
+  // The packed programs may use only the JavaScript library of Node 20, and its polyfills.
+  [
+    "node",
+    compilerPath,
+    "--project",
+    "scripts/programs/tsconfig.node-20.json",
+    ...singleCheckerArgs,
+  ],
   ["node", compilerPath, "--noEmit", "--project", ".", ...singleCheckerArgs],
   // The root tsconfig excludes the site, whose modules use bundler resolution.
   ["node", "scripts/checks/pages.ts"],

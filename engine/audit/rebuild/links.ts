@@ -51,7 +51,7 @@ export async function listLinks(base: string, rebuild: Rebuild): Promise<Link[]>
 function resolveUrls(html: string, pageUrl: string): URL[] {
   const tags = tokenizeHtml(html).filter((token) => token.kind === "tag");
   const baseTag = tags.find((tag) => tag.name === "base" && getAttribute(tag, "href"));
-  const base = baseTag && URL.parse(getAttribute(baseTag, "href") ?? "", pageUrl)?.href;
+  const base = baseTag && parseUrl(getAttribute(baseTag, "href") ?? "", pageUrl)?.href;
   const styles = [
     ...[...html.matchAll(/<style\b[^>]*>([\s\S]*?)<\/style>/gi)].map(([, css = ""]) => css),
     ...tags.map((tag) => getAttribute(tag, "style") ?? ""),
@@ -72,7 +72,12 @@ function resolveTargets(targets: readonly string[], base: string): URL[] {
   // A link within a page has the address at which the page was opened.
   return targets
     .filter((target) => target !== "" && !target.startsWith("#"))
-    .flatMap((target) => URL.parse(target, base) ?? []);
+    .flatMap((target) => parseUrl(target, base) ?? []);
+}
+
+/** Parses a URL as `URL.parse` does, which Node lacks before 20.18. */
+function parseUrl(target: string, base: string): URL | undefined {
+  return URL.canParse(target, base) ? new URL(target, base) : undefined;
 }
 
 function listUrls(tag: Tag): string[] {
