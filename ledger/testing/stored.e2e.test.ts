@@ -118,6 +118,10 @@ describe.each(storedLedgers)(
       expect(scanned).toEqual({ journals: 15, postings: 48, balances: 15 });
 
       if (isOtherCluster) {
+        expect(await evenly("status", "--format", "json")).toMatchObject({
+          status: 1,
+          err: expect.stringContaining("`evenly relay rebase`"),
+        });
         const rejectedRelay = await evenly("relay");
         expect(rejectedRelay.err).toContain("the database was restored");
         expect(rejectedRelay.status).toBe(2);
