@@ -94,6 +94,8 @@ export type ImportNote =
   | UnreadSharers
   /** The row was added, although it resembles the entry with this number, which came from an unrelated file. */
   | { readonly code: "similar_entry"; readonly row: number; readonly number: number }
+  /** A new row repeats an entry with the day and month swapped. */
+  | { readonly code: "swapped_date"; readonly row: number; readonly number: number }
   | { readonly code: "assumed_weights"; readonly names: readonly string[] }
   | { readonly code: "not_converted" }
   | { readonly code: "ignored_columns"; readonly headers: readonly string[] }

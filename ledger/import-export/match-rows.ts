@@ -68,6 +68,26 @@ export function matchNamesakes(
   return matches;
 }
 
+/**
+ * Pairs rows with the entries that they repeat with the day and month swapped, as after an import with the wrong
+ * `--dates`. A pair only merits a warning, because rent may be paid on both 2 January and 1 February.
+ */
+export function matchSwappedDates(
+  rows: readonly FileRow[],
+  stored: Iterable<StoredEntry>,
+): ReadonlyMap<FileRow, StoredEntry> {
+  const getKey = ({ day, subject, cost, currency }: EntryContent) =>
+    `${day} ${subject} ${cost} ${currency}`;
+  const entries = Map.groupBy(stored, ({ versions: [first] }) => first && getKey(first));
+  const pairs = new Map<FileRow, StoredEntry>();
+  for (const row of rows) {
+    const [year, month, day] = row.content.day.split("-");
+    const entry = entries.get(getKey({ ...row.content, day: `${year}-${day}-${month}` }))?.shift();
+    if (entry !== undefined && month !== day) pairs.set(row, entry);
+  }
+  return pairs;
+}
+
 type Matcher = ReturnType<typeof createMatcher>;
 
 /** Creates the state of a matching. `runPass` offers each row that has no match yet to `find`. */

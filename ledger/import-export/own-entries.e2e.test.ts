@@ -92,3 +92,77 @@ describe("a row that resembles January's rent", () => {
     expect(await balances()).toContain("Ann 447.00 EUR");
   });
 });
+
+describe("one sheet per month", () => {
+  const drop = "--drop-missing";
+  const october = ["10-01,Rent,900,Ann", "10-20,Gas,60,Bea", "10-28,Food,30,Bea"];
+  const [rent, soap, lamp] = ["11-02,Rent,900,Ann", "11-20,Soap,4,Bea", "10-18,Lamp,20,Bea"];
+  const wine = (day: string) => `${day},Wine,12,Bea`;
+
+  // biome-ignore format: one case per line
+  test.each([
+    ["corrects a date that was too early", [[wine("10-04"), rent, soap]], [rent, wine("11-04"), soap], update, 847],
+    ["corrects that date with --drop-missing", [[wine("10-04"), rent, soap]], [rent, wine("11-04"), soap], drop, 847],
+    ["reverses its deleted first row", [[wine("11-01"), rent, soap]], [rent, soap], drop, 853],
+    ["reverses its deleted late receipt after it grew", [[lamp, rent], [lamp, rent, soap]], [rent, soap], drop, 853],
+    ["adds a late receipt", [], [rent, lamp], "", 845],
+    ["adds a late receipt with --drop-missing", [], [rent, lamp], drop, 845],
+    ["adds its own gas bill after a late receipt", [[lamp, rent], [lamp, rent, soap]], [lamp, rent, soap, "11-21,Gas,60,Bea"], update, 813],
+    ["is imported again", [[rent, soap]], [rent, soap], "", 853],
+  ])("November's sheet %s, and neither changes nor lists October's entries", async (...[, sheets, rows, flags, annBalance]) => {
+    const { importRows, balances } = await createFlat(october, ...sheets);
+    const { status, out } = await importRows(rows, flags);
+    expect(await balances()).toContain(`Ann ${annBalance}.00 EUR`);
+    expect(out).not.toMatch(/Gas|Food|still counted/);
+    expect(status).toBe(0);
+  });
+
+  test("October's sheet reverses nothing from a growing sheet with a late receipt", async () => {
+    const { importRows, balances } = await createFlat(october, [lamp, rent], [lamp, rent, soap]);
+    await importRows(october, drop);
+    expect(await balances()).toContain("Ann 843.00 EUR");
+  });
+
+  test("a sheet with a late receipt counts the other files' entries that it overlaps", async () => {
+    const { importRows } = await createFlat(october);
+    expect((await importRows([rent, lamp], drop)).out).toContain("kept 2 entries from other files");
+  });
+
+  test.each([update, drop])(
+    "a sheet that starts with October's last row keeps October with %s",
+    async (flags) => {
+      const { importRows, balances } = await createFlat(october);
+      const november = [...october.slice(-1), rent, soap];
+      await importRows(november, flags);
+      expect((await importRows(november, flags)).out).toContain("older than the file's first row");
+      expect(await balances()).toContain("Ann 853.00 EUR");
+    },
+  );
+
+  test("after an overwritten rent is added again, neither month's sheet reverses the other's", async () => {
+    const first = ["10-10,Tea,2,Bea", "10-31,Rent,900,Ann"];
+    // November's sheet can still overwrite a rent that came from a file of one row.
+    const { importRows, balances } = await createFlat(first.slice(1), first);
+    expect((await importRows([rent, soap], update)).out).toContain("1 corrected");
+    expect((await importRows(first, "--changed add")).out).not.toContain("still counted");
+    await importRows(first, drop);
+    await importRows([rent, soap], drop);
+    expect(await balances()).toContain("Ann 897.00 EUR");
+  });
+});
+
+test.each([
+  ["month-first", "day-first"],
+  ["day-first", "month-first"],
+])(
+  "a sheet that is imported as %s and then as %s warns about each repeated row",
+  async (wrong, right) => {
+    const { run } = await createFlat();
+    const csv = "Date,Description,Amount,Payer\n01/11/2026,Rent,€900,Ann\n03/11/2026,Gas,€60,Bea";
+    const command = `import a.csv --own --group Flat ${update} --dates`;
+    await run(`${command} ${wrong}`, { csv });
+    expect((await run(`${command} ${right}`, { csv })).err).toMatch(
+      /swapped.*`evenly delete 1`.*\n.*swapped.*`evenly delete 2`/,
+    );
+  },
+);

@@ -51,6 +51,8 @@ export type ImportPlan = {
   readonly laterEntries: readonly StoredEntry[];
   /** Entries outside the file's dates that would be missing or older, had they not come from an unrelated file. */
   readonly unrelatedEntries: readonly StoredEntry[];
+  /** Entries of unrelated files whose dates overlap with those of a period's file. They are never dropped. */
+  readonly overlappingEntries: readonly StoredEntry[];
   /**
    * Entries that no import added and that are absent from the file. They are listed only for a table that evenly
    * exported.
@@ -93,8 +95,8 @@ export async function planImport(
   const missing = unmatched.filter(isExpected);
   for (const each of planning.dropMissing ? missing : []) await writer.drop(each);
   const firstDay = getFirstDay(file);
-  const { laterEntries, unrelatedEntries } = resolved.value;
-  const ofOtherPeriods = new Set([...laterEntries, ...unrelatedEntries]);
+  const { laterEntries, unrelatedEntries, overlappingEntries } = resolved.value;
+  const ofOtherPeriods = new Set([...laterEntries, ...unrelatedEntries, ...overlappingEntries]);
   const earlierCorrections = otherEntries
     .filter((each) => isRoundingCorrection(each) && !ofOtherPeriods.has(each))
     .filter((each) => isExpected(each) || (each.current?.day ?? "") >= firstDay)
@@ -126,6 +128,7 @@ export async function planImport(
     olderEntries,
     laterEntries,
     unrelatedEntries,
+    overlappingEntries,
     unlistedEntries:
       file.source === "table" ? unmatched.filter((it) => !isExpected(it) && !listed.has(it)) : [],
     roundingEntries: rounding,

@@ -1,16 +1,22 @@
 import type { GroupHistory } from "../operations/history.ts";
 import type { EntryContent } from "./entry-content.ts";
 import type { FileRow } from "./file-rows.ts";
+import { readImportedFiles } from "./imported-files.ts";
 import type { RowMatch } from "./match-rows.ts";
 import { getFileDay } from "./older-entries.ts";
-import { getImportNotes, type StoredEntry } from "./stored-entries.ts";
+import type { StoredEntry } from "./stored-entries.ts";
 
 // Two files that share a row are versions of one export. Files that share none may cover different periods, so neither
-// says anything about the entries outside its own dates.
+// says anything about the other's entries. Only an export of the whole group covers every entry within its dates.
 
 export type FileRelations = {
-  /** Returns whether an imported entry is outside the file's dates, and came from a file that shares no row with it. */
+  /** Returns whether an imported entry belongs to another file, so that its absence from this one means nothing. */
   readonly isProtected: (stored: StoredEntry) => boolean;
+  /**
+   * Returns whether the entry was in a version of this file that reached its last date. A file that ends later may
+   * instead be the next period, which repeats the last rows of the previous one.
+   */
+  readonly isOfSamePeriod: (stored: StoredEntry) => boolean;
   /** Returns whether any file that may share a row with this one added or repeated the entry. */
   readonly wasListed: (stored: StoredEntry) => boolean;
   /**
@@ -26,13 +32,15 @@ type Comparison = {
   readonly rows: readonly FileRow[];
   /** The rows that match an entry by id or by content. */
   readonly matches: ReadonlyMap<FileRow, RowMatch>;
+  /** Whether the file is an export of the whole group. */
+  readonly isWholeGroup: boolean;
 };
 
 /** Relates a file to the files that were imported before. `days` has the file's dates in order. */
 export function relateFiles(days: readonly string[], comparison: Comparison): FileRelations {
   const [firstDay = "", lastDay = ""] = [days[0], days.at(-1)];
   const matched = [...comparison.matches.values()].map(({ stored }) => stored);
-  const files = readImportedFiles(comparison);
+  const files = readImportedFiles(comparison.history, comparison.stored);
   const edited = findEditedEntries(comparison, ({ subject, amountKeys }) => [
     subject,
     ...amountKeys,
@@ -48,14 +56,21 @@ export function relateFiles(days: readonly string[], comparison: Comparison): Fi
   const related = similar.filter(
     ({ lists, firstAddedDay }) => firstAddedDay === firstDay || matched.some(lists),
   );
-  const commands = new Set(related.map(({ command }) => command));
+  const ownEntries = new Set(related.flatMap(({ added }) => added));
+  const isCorrectable = (stored: StoredEntry) =>
+    !stored.isImported || correctable.some(({ lists }) => lists(stored));
+  const isCoveredByDate = (stored: StoredEntry) =>
+    (comparison.isWholeGroup || isCorrectable(stored)) &&
+    getFileDay(stored) >= firstDay &&
+    getFileDay(stored) <= lastDay;
+  const samePeriod = related.filter((file) => file.lastDay >= lastDay);
   return {
     isProtected: (stored) =>
-      stored.isImported &&
-      !commands.has(getFirstCommand(stored)) &&
-      (getFileDay(stored) < firstDay || getFileDay(stored) > lastDay),
+      stored.isImported && !ownEntries.has(stored) && !isCoveredByDate(stored),
+    isOfSamePeriod: (stored) =>
+      ownEntries.has(stored) && samePeriod.some(({ lists }) => lists(stored)),
     wasListed: (stored) => similar.some(({ lists }) => lists(stored)),
-    isCorrectable: (stored) => !stored.isImported || correctable.some(({ lists }) => lists(stored)),
+    isCorrectable,
   };
 }
 
@@ -68,39 +83,4 @@ function findEditedEntries(
     getFields(content).map((field) => `${content.day} ${field}`);
   const keys = new Set(rows.flatMap((row) => (matches.has(row) ? [] : getKeys(row.content))));
   return stored.filter(({ versions }) => versions.flatMap(getKeys).some((key) => keys.has(key)));
-}
-
-type ImportedFile = {
-  /** The command that imported the file. */
-  readonly command: string;
-  readonly firstAddedDay: string;
-  readonly hasOneRow: boolean;
-  /** Returns whether the file had a row for an entry. */
-  readonly lists: (stored: StoredEntry) => boolean;
-};
-
-/** Returns the files that added entries. */
-function readImportedFiles({ history, stored }: Comparison): readonly ImportedFile[] {
-  const notes = getImportNotes(history);
-  const imported = stored.filter(({ isImported }) => isImported);
-  return [...Map.groupBy(imported, getFirstCommand)].map(([command, added]) => {
-    const { firstDay, repeatedDays } = notes.get(command) ?? {};
-    const [firstAddedDay = ""] = added.map(getFileDay).sort();
-    const firstNumber = added[0]?.thread[0]?.number ?? 0;
-    // Without `repeatedDays`, only the rows before the first added one are known to be repeated.
-    const isRepeated = (day: string) =>
-      repeatedDays === undefined
-        ? day >= (firstDay ?? firstAddedDay) && day < firstAddedDay
-        : day >= (repeatedDays[0] ?? "") && day <= (repeatedDays[1] ?? "");
-    const lists = (each: StoredEntry) =>
-      getFirstCommand(each) === command ||
-      ((each.thread[0]?.number ?? 0) < firstNumber && isRepeated(getFileDay(each)));
-    const repeatsRows =
-      repeatedDays === undefined ? isRepeated(firstDay ?? "") : repeatedDays.length > 0;
-    return { command, firstAddedDay, hasOneRow: added.length === 1 && !repeatsRows, lists };
-  });
-}
-
-function getFirstCommand({ thread }: StoredEntry): string {
-  return thread[0]?.command ?? "";
 }

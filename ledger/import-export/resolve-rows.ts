@@ -3,7 +3,13 @@ import type { GroupHistory } from "../operations/history.ts";
 import type { EntryContent, NetAmount } from "./entry-content.ts";
 import type { FileColumns, FileRow } from "./file-rows.ts";
 import type { ImportNote } from "./import-problem.ts";
-import { matchKnownRows, matchNamesakes, matchSimilarRows, type RowMatch } from "./match-rows.ts";
+import {
+  matchKnownRows,
+  matchNamesakes,
+  matchSimilarRows,
+  matchSwappedDates,
+  type RowMatch,
+} from "./match-rows.ts";
 import { classifyOlderEntries, getFileDay, getNets, type OlderEntries } from "./older-entries.ts";
 import type { ParsedExport } from "./read-splitwise.ts";
 import { type FileRelations, relateFiles } from "./related-files.ts";
@@ -48,8 +54,10 @@ export type ResolvedRows = {
   readonly olderEntries: readonly StoredEntry[];
   /** The entries from the files of later periods, which the import must not change. */
   readonly laterEntries: readonly StoredEntry[];
-  /** The entries that the file lacks, but that came from a file that shares no row with it. */
+  /** The entries that an export of the whole group lacks, but that came from a file that shares no row with it. */
   readonly unrelatedEntries: readonly StoredEntry[];
+  /** The entries of unrelated files that are dated from the first row of a period's file onward. */
+  readonly overlappingEntries: readonly StoredEntry[];
   readonly notes: readonly ImportNote[];
 };
 
@@ -65,8 +73,9 @@ export function resolveRows(
     return context.stored.filter((each) => each.current !== undefined && !matched.has(each));
   };
   const getNewRows = () => rows.filter((row) => !matches.has(row));
-  const { isOlder, isLater, ...byDate } = getCoverage(file);
-  const files = relateFiles(getSortedDays(file), { ...context, rows, matches });
+  const isWholeGroup = file.isComplete || file.source === "table";
+  const files = relateFiles(getSortedDays(file), { ...context, rows, matches, isWholeGroup });
+  const { isOlder, isLater, ...byDate } = getCoverage(file, files);
   const coverage: FileCoverage = {
     isExpected: (each) => byDate.isExpected(each) && !files.isProtected(each),
     isCovered: (each) =>
@@ -75,17 +84,21 @@ export function resolveRows(
   if (file.sheet !== undefined)
     for (const pair of matchNamesakes(getNewRows(), getUnmatched())) matches.set(...pair);
   const lookalikes = new Map<FileRow, StoredEntry>();
-  const matchAmong = (entries: readonly StoredEntry[], scope: FileCoverage) => {
+  const matchAmong = (
+    entries: readonly StoredEntry[],
+    scope: FileCoverage,
+    warningScope = scope,
+  ) => {
     const own = entries.filter(files.isCorrectable);
     const foreign = entries.filter((each) => !files.isCorrectable(each));
     for (const pair of matchSimilarRows(getNewRows(), own, scope)) matches.set(...pair);
-    for (const [row, { stored }] of matchSimilarRows(getNewRows(), foreign, scope))
+    for (const [row, { stored }] of matchSimilarRows(getNewRows(), foreign, warningScope))
       lookalikes.set(row, stored);
   };
   const candidates = getUnmatched().filter(
     (each) => !(hasTotals(file) && (isOlder(each) || files.isProtected(each))),
   );
-  matchAmong(candidates, coverage);
+  matchAmong(candidates, coverage, byDate);
   const firstRound = resolveChanges(file, matches, { ...context, ...coverage, ...files });
   if (!firstRound.ok) return firstRound;
   const kept = getUnmatched().filter((each) => !byDate.isExpected(each));
@@ -111,6 +124,8 @@ export function resolveRows(
   const disputed = new Set([...absent, ...unexplained]);
   const spared = unmatched.filter((each) => disputed.has(each) && !isExpected(each));
   const isReportedAsOlder = (each: StoredEntry) => isOlder(each) && files.wasListed(each);
+  const unrelated = spared.filter((each) => !isReportedAsOlder(each));
+  const isKept = (each: StoredEntry) => !(context.dropMissing && isExpected(each));
   return success({
     matches,
     corrected: corrected.value,
@@ -118,10 +133,24 @@ export function resolveRows(
     isExpected,
     olderEntries: spared.filter(isReportedAsOlder),
     laterEntries: unmatched.filter(isLater),
-    unrelatedEntries: spared.filter((each) => !isReportedAsOlder(each)),
-    notes: [...lookalikes]
-      .filter(([row, stored]) => !matches.has(row) && !(context.dropMissing && isExpected(stored)))
-      .map(([{ row }, { number }]) => ({ code: "similar_entry", row, number })),
+    unrelatedEntries: isWholeGroup ? unrelated : [],
+    overlappingEntries: isWholeGroup ? [] : unrelated.filter(isAbsent),
+    notes: findDuplicates(getNewRows(), new Set(unmatched.filter(isKept)), lookalikes),
+  });
+}
+
+/** Returns a warning for each new row that may duplicate an entry that the import keeps. */
+function findDuplicates(
+  newRows: readonly FileRow[],
+  kept: ReadonlySet<StoredEntry>,
+  lookalikes: ReadonlyMap<FileRow, StoredEntry>,
+): readonly ImportNote[] {
+  const swapped = matchSwappedDates(newRows, kept);
+  return newRows.flatMap((each) => {
+    const stored = swapped.get(each) ?? lookalikes.get(each);
+    if (stored === undefined || !kept.has(stored)) return [];
+    const code = swapped.has(each) ? "swapped_date" : "similar_entry";
+    return [{ code, row: each.row, number: stored.number }];
   });
 }
 
@@ -139,17 +168,21 @@ function getSortedDays({ entries, deletedDays = [] }: ParsedExport): readonly st
 }
 
 /**
- * Returns the file's coverage by date. `isOlder` is true for an imported entry before the file's first row, and
- * `isLater` for one from the file of a later period.
+ * Returns the file's coverage by date. `isOlder` is true for an imported entry before the file's first row that may
+ * be of an earlier period, and `isLater` for one from the file of a later period. If the file has totals, they decide
+ * about all entries before its first row.
  */
 function getCoverage(
   file: ParsedExport,
+  { isOfSamePeriod }: FileRelations,
 ): FileCoverage & Readonly<Record<"isOlder" | "isLater", (stored: StoredEntry) => boolean>> {
   const firstDay = getFirstDay(file);
   const coversAll = isTableWithoutIds(file);
   const isLater = createLaterPeriodTest(file);
   const isInScope = (stored: StoredEntry) => stored.isImported && !isLater(stored);
-  const isExpected = (stored: StoredEntry) => isInScope(stored) && getFileDay(stored) >= firstDay;
+  const isExpected = (stored: StoredEntry) =>
+    isInScope(stored) &&
+    (getFileDay(stored) >= firstDay || (!hasTotals(file) && isOfSamePeriod(stored)));
   return {
     isExpected,
     isCovered: (stored) =>

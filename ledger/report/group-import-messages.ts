@@ -98,6 +98,11 @@ export function formatImportSummary(
     ...imported.unrelatedEntries.map(
       (each) => `from another period's file: ${formatKeptEntry(each)}`,
     ),
+    ...(imported.overlappingEntries.length > 0
+      ? [
+          `kept ${formatCount(imported.overlappingEntries.length, "entry", "entries")} from other files whose dates overlap with this one`,
+        ]
+      : []),
     ...(dropMissing && imported.laterEntries.length > 0
       ? [
           `kept ${formatCount(imported.laterEntries.length, "entry", "entries")} from the files of later periods`,

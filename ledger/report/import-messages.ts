@@ -135,6 +135,8 @@ function formatNote(note: ImportNote): string {
       return `warning: ${formatColumnProblem(note)}`;
     case "similar_entry":
       return `row ${note.row}: warning: this row was added, although it resembles entry ${note.number}, which came from an unrelated file. If it replaces that entry, run \`evenly delete ${note.number}\``;
+    case "swapped_date":
+      return `row ${note.row}: warning: this row was added, although it repeats entry ${note.number} with the day and month swapped. If that entry was imported with the wrong --dates, run \`evenly delete ${note.number}\``;
     case "replaced_edit":
       return `row ${note.row}: warning: the change in this row replaced an edit that was made in evenly: check the entry with \`evenly log\``;
     case "scaled_edit":
