@@ -99,3 +99,12 @@ test("add warns about an input that git ignores only once the project has the wo
   await runReceipts(root, ["init", "--site"]);
   expect(await addOutput("two", "wc -l staff.csv")).toContain(warning);
 });
+
+test("the steps for a user's own Pages workflow audit the live site against the digest of the build", async () => {
+  newProject({ "a.md": "", ".github/workflows/site.yml": "permissions: { pages: write }\n" });
+  const { output } = await runReceipts(root, ["init", "--site"]);
+  expect(output).toMatch(/id: receipts\n.*receipts audit dist .*"digest=".*GITHUB_OUTPUT/s);
+  expect(output).toMatch(
+    /audit https:\S+ --execution "\$DIGEST".*DIGEST: .*steps\.receipts\.outputs\.digest/s,
+  );
+});

@@ -58,6 +58,8 @@ const otherBuildSteps = `
           [ -d "$SITE_DIRECTORY" ] || { echo "::error::Set SITE_DIRECTORY to the directory of the built site."; exit 1; }
           npx --no -- receipts publish "$SITE_DIRECTORY"`;
 
+const saveDigestCommand = `node -p '"digest=" + require(process.argv[1]).execution' "$RUNNER_TEMP/audit.json" >> "$GITHUB_OUTPUT"`;
+
 /**
  * Returns the workflow that deploys the site. The job that may write to Pages runs no code of the project. It packs
  * the site itself, because GitHub's upload action drops dotfiles, and breaks the deploy when all jobs are rerun.
@@ -89,7 +91,7 @@ jobs:
         shell: bash
         run: |
           npx --no -- receipts audit "$SITE_DIRECTORY" --format json | tee "$RUNNER_TEMP/audit.json"
-          node -p '"digest=" + require(process.argv[1]).execution' "$RUNNER_TEMP/audit.json" >> "$GITHUB_OUTPUT"
+          ${saveDigestCommand}
           tar --dereference --hard-dereference -C "$SITE_DIRECTORY" -cf "$RUNNER_TEMP/artifact.tar" .
       - uses: ${actions.uploadArtifact}
         with: { name: github-pages, path: "\${{ runner.temp }}/artifact.tar", overwrite: true, retention-days: 1 }
@@ -110,7 +112,8 @@ jobs:
     runs-on: ubuntu-24.04
     permissions: { contents: read }
     steps:${installSteps}
-      # With the digest, only the site that was just built passes.
+      # With the digest, only the site that was just built passes. GitHub Pages may keep the first deploy of a
+      # commit, so to deploy again, push a new commit, which can be empty.
       - run: npx --no -- receipts audit "$URL" --execution "$DIGEST" --wait 15
         env:
           URL: \${{ needs.deploy.outputs.url }}
@@ -144,8 +147,17 @@ export function renderMissingSteps(project: SiteProject): string {
   return `      # Before the build, with Node and the tools of your runs installed:${sandboxStep}${packageSteps}
       - run: echo RECEIPTS_DEPLOY=1 >> "$GITHUB_ENV"
       - run: npx --no -- receipts rerun${endsWithAstroBuild(project) ? "" : publishStep}
-      # After the deploy, in a job that has installed the packages, with the address of your site:
-      - run: npx --no -- receipts audit https://OWNER.github.io/REPOSITORY/ --wait 15`;
+      # Just before the upload, with the directory of the built site:
+      - id: receipts
+        shell: bash
+        run: |
+          npx --no -- receipts audit dist --format json | tee "$RUNNER_TEMP/audit.json"
+          ${saveDigestCommand}
+      # After the deploy, with the packages installed and the address of your site. Without the digest, the previous
+      # deploy would pass too. If this step is in another job, pass the digest to it as a job output.
+      - run: npx --no -- receipts audit https://OWNER.github.io/REPOSITORY/ --execution "$DIGEST" --wait 15
+        env:
+          DIGEST: \${{ steps.receipts.outputs.digest }}`;
 }
 
 function renderDefaults({ repository, directory }: SiteProject): string {
