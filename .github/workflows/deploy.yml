@@ -3,34 +3,72 @@ name: deploy
 on:
   push:
     branches: [main]
+  workflow_dispatch:
 permissions: {}
 concurrency:
   group: pages
   cancel-in-progress: false
 jobs:
-  # Finds the site's URL: a custom domain, OWNER.github.io, or a path below it.
+  # Finds the site's URL: a custom domain, OWNER.github.io, or a path below it. Then compares this commit with that of
+  # the live site. Every other job depends on this one, so only main is deployed.
   address:
+    if: github.ref == 'refs/heads/main'
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     permissions:
+      contents: read
       pages: read
     outputs:
       url: ${{ steps.pages.outputs.base_url }}
       origin: ${{ steps.pages.outputs.origin }}
       path: ${{ steps.pages.outputs.base_path }}
+      changes: ${{ steps.changes.outputs.kind }}
     steps:
       - id: pages
         uses: actions/configure-pages@45bfe0192ca1faeb007ade9deae92b16b8254a0d # v6.0.0
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      # A deploy that is started by hand runs all tests.
+      - id: changes
+        if: github.event_name == 'push'
+        run: if .github/is-prose-only.sh "$LIVE"; then echo kind=prose >> "$GITHUB_OUTPUT"; fi
+        env:
+          LIVE: ${{ steps.pages.outputs.base_url }}/
 
   check:
+    needs: address
+    if: needs.address.outputs.changes != 'prose'
     uses: ./.github/workflows/check.yml
     permissions:
       contents: read
 
+  # Replaces the check job if only prose has changed. These tests find broken links and outdated translations.
+  prose:
+    needs: address
+    if: needs.address.outputs.changes == 'prose'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
+        with:
+          node-version-file: .node-version
+          package-manager-cache: false
+      - run: npm ci --cache "$RUNNER_TEMP/npm"
+      - run: .github/install-bubblewrap.sh
+      - run: if [ "$RUNNER_ENVIRONMENT" = github-hosted ]; then sudo apt-get install -qq --yes strace; fi
+      - run: npm run test:unit -- tests/repository/
+
   # Disabled unless the repository has a variable such as ["1/3", "2/3", "3/3"]. The runs are then sharded over that
   # many machines, and the build job joins them. Otherwise the build job executes them all.
   runs:
-    needs: check
+    needs: address
     if: vars.RECEIPTS_SHARDS != ''
     strategy:
       matrix:
@@ -63,7 +101,8 @@ jobs:
   # Executes the runs on another operating system and processor. Its verdicts are published, good or not. macOS has no
   # bubblewrap, so the race of the sample application has no sandbox there.
   second:
-    needs: check
+    needs: address
+    if: needs.address.outputs.changes != 'prose'
     continue-on-error: true
     runs-on: macos-15
     timeout-minutes: 30
@@ -89,9 +128,9 @@ jobs:
           retention-days: 1
 
   build:
-    needs: [address, check, runs, second]
+    needs: [address, runs, second]
     if: >-
-      !cancelled() && needs.address.result == 'success' && needs.check.result == 'success' &&
+      !cancelled() && needs.address.result == 'success' &&
       (needs.runs.result == 'success' || needs.runs.result == 'skipped')
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -99,6 +138,7 @@ jobs:
       contents: read
     outputs:
       tally: ${{ steps.build.outputs.tally }}
+      execution: ${{ steps.audit.outputs.execution }}
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
@@ -115,7 +155,8 @@ jobs:
           pattern: shard-*
           path: build/shards
       # A missing report from the second builder does not block the deploy.
-      - continue-on-error: true
+      - if: needs.second.result != 'skipped'
+        continue-on-error: true
         uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           name: second
@@ -131,6 +172,10 @@ jobs:
           # An unavailable run fails the deploy.
           RECEIPTS_DEPLOY: "1"
           RECEIPTS_SITE: ${{ needs.address.outputs.origin }}
+      - id: audit
+        run: |
+          npm run audit -- dist
+          echo "execution=$(sha256sum dist/execution.json | cut -d ' ' -f 1)" >> "$GITHUB_OUTPUT"
       # Recomputes the published results with a program that shares no code with those that produced them.
       - run: python3 dist/second_opinion.py dist
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
@@ -148,9 +193,11 @@ jobs:
 
   # Signs the build without running any code from the repository. Nothing is deployed without a signature.
   attest:
-    needs: build
-    # A skipped shard job would skip this one too.
-    if: ${{ !cancelled() && needs.build.result == 'success' }}
+    needs: [check, prose, build]
+    # Without a status function, any skipped job would skip this one too.
+    if: >-
+      !cancelled() && needs.build.result == 'success' &&
+      (needs.check.result == 'success' || needs.prose.result == 'success')
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
@@ -212,7 +259,7 @@ jobs:
 
   # Also runs after a deploy that was reported as failed, because only the live site shows what was deployed.
   verify:
-    needs: [address, attest, deploy]
+    needs: [address, build, attest, deploy]
     if: ${{ !cancelled() && needs.attest.result == 'success' }}
     runs-on: ubuntu-24.04
     timeout-minutes: 40
@@ -232,12 +279,16 @@ jobs:
       - run: gh attestation trusted-root > "$RUNNER_TEMP/trusted-root.jsonl"
         env:
           GH_TOKEN: ${{ github.token }}
-      - run: |
-          manifest=$(sha256sum deploy-manifest.json | cut -d ' ' -f 1)
-          npm run audit -- "$LIVE" --wait 20 --manifest "$manifest" --repository "$GITHUB_REPOSITORY" \
+      # The digest covers every page, so only the site that was just built passes.
+      - id: audit
+        run: |
+          npm run audit -- "$LIVE" --wait 20 --execution "$EXECUTION" --repository "$GITHUB_REPOSITORY" \
             --trusted-root "$RUNNER_TEMP/trusted-root.jsonl"
         env:
+          EXECUTION: ${{ needs.build.outputs.execution }}
           LIVE: ${{ needs.address.outputs.url }}/
+      - if: failure() && steps.audit.outcome == 'failure'
+        run: echo "::notice::If this commit was deployed before, GitHub Pages may have kept that deploy. Push a new commit, which can be empty."
       # Runs the commands from docs/receipts/audit.md, so that they stay correct.
       - run: |
           for list in SHA256SUMS execution.json; do

@@ -160,7 +160,7 @@ jobs:
       matrix:
         package: ["postgresql=15", "postgresql"]
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 240
     permissions:
       contents: read
     steps:
@@ -184,7 +184,7 @@ jobs:
 
   simulation:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 180
     permissions:
       contents: read
     steps:
@@ -198,43 +198,21 @@ jobs:
       - run: npm ci --cache "$RUNNER_TEMP/npm"
       - run: npm run fuzz -- --seed "$GITHUB_RUN_NUMBER"
       - run: TEST_SEED="$GITHUB_RUN_NUMBER" node node_modules/vitest/vitest.mjs run .property.
-      - run: RACE_PROGRAMS=60 TEST_SEED="$GITHUB_RUN_NUMBER" node node_modules/vitest/vitest.mjs run race/search/reduction.e2e.test race/search/row-reduction.e2e.test
+      # Each test tries 60 programs instead of one, so it gets an hour.
+      - run: RACE_PROGRAMS=60 TEST_SEED="$GITHUB_RUN_NUMBER" node node_modules/vitest/vitest.mjs run --testTimeout=3600000 race/search/reduction.e2e.test race/search/row-reduction.e2e.test
       - run: npm run simulate -- --seeds 1000
       - run: npm run simulate -- --faults line,client,server,disk,clock,post --seeds 50
 
-  # Stryker starts a test worker for each mutant, so each target gets a machine of its own.
-  mutation:
-    strategy:
-      fail-fast: false
-      matrix:
-        target: [money, postings, verify, escrow, search, certificate, manifest]
-    runs-on: ubuntu-24.04
-    timeout-minutes: 180
-    permissions:
-      contents: read
-    steps:
-      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
-        with:
-          node-version-file: .node-version
-          package-manager-cache: false
-      - run: npm ci --cache "$RUNNER_TEMP/npm"
-      - run: npm run mutation -- "$TARGET"
-        env:
-          TARGET: ${{ matrix.target }}
-
   # This job may write issues, so it runs no code from the repository.
   report:
-    needs: [live, rebuild, ledger, newest-node, oldest-node, postgres, simulation, mutation]
+    needs: [live, rebuild, ledger, newest-node, oldest-node, postgres, simulation]
     # A job that times out counts as cancelled, not failed. A manually cancelled run is not reported.
     if: >-
       !cancelled() &&
       (needs.live.result != 'success' || needs.ledger.result != 'success' ||
       needs.newest-node.result != 'success' || needs.simulation.result != 'success' ||
       needs.oldest-node.result != 'success' || needs.postgres.result != 'success' ||
-      needs.mutation.result != 'success' || needs.rebuild.result != 'success')
+      needs.rebuild.result != 'success')
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     permissions:
@@ -242,7 +220,7 @@ jobs:
     steps:
       - run: |
           title="The nightly check is not good"
-          body="Audit of the live site: $AUDITED. Rebuild: $REBUILT. Ledger scenarios: $VERIFIED. Newest Node: $NEWEST. Oldest Node: $OLDEST. PostgreSQL versions: $POSTGRES. Simulation: $SIMULATED. Mutation: $MUTATED. $LOG"
+          body="Audit of the live site: $AUDITED. Rebuild: $REBUILT. Ledger scenarios: $VERIFIED. Newest Node: $NEWEST. Oldest Node: $OLDEST. PostgreSQL versions: $POSTGRES. Simulation: $SIMULATED. $LOG"
           open=$(gh issue list --state open --search "in:title \"$title\"" --json number --jq '.[0].number // empty')
           if [ -n "$open" ]; then gh issue comment "$open" --body "$body"
           else gh issue create --title "$title" --body "$body"; fi
@@ -256,5 +234,4 @@ jobs:
           OLDEST: ${{ needs.oldest-node.result }}
           POSTGRES: ${{ needs.postgres.result }}
           SIMULATED: ${{ needs.simulation.result }}
-          MUTATED: ${{ needs.mutation.result }}
           LOG: ${{ github.server_url }}/${{ github.repository }}/actions/runs/${{ github.run_id }}

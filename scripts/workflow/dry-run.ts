@@ -35,6 +35,7 @@ const githubContext: Readonly<Record<string, string>> = {
   "github.repository_owner": "nobody",
   "github.event.repository.name": "receipts",
   "github.event_name": "push",
+  "github.ref": "refs/heads/main",
   "github.server_url": "https://github.invalid",
   "github.run_id": "0",
   "github.token": "",
@@ -168,6 +169,8 @@ function createRunnerEnvironment(
     HOME: os.homedir(),
     CI: "true",
     GITHUB_ACTIONS: "true",
+    // The nightly workflow uses this number as a seed.
+    GITHUB_RUN_NUMBER: "1",
     GITHUB_REPOSITORY: githubContext["github.repository"] ?? "",
     GITHUB_REPOSITORY_OWNER: githubContext["github.repository_owner"] ?? "",
     ...interpolateValues(env, context),

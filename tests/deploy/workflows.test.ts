@@ -38,7 +38,8 @@ afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 const permissions: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "check.yml/test": { contents: "read" },
   "check.yml/quick-starts": { contents: "read" },
-  "deploy.yml/address": { pages: "read" },
+  "deploy.yml/address": { contents: "read", pages: "read" },
+  "deploy.yml/prose": { contents: "read" },
   "deploy.yml/check": { contents: "read" },
   "deploy.yml/runs": { contents: "read" },
   "deploy.yml/second": { contents: "read" },
@@ -48,6 +49,7 @@ const permissions: Readonly<Record<string, Readonly<Record<string, string>>>> = 
   "deploy.yml/verify": { attestations: "read", contents: "read" },
   "pull-request.yml/results": { contents: "read" },
   "pull-request.yml/comment": { "pull-requests": "write" },
+  "mutation.yml/mutation": { contents: "read" },
   "nightly.yml/live": { contents: "read", pages: "read" },
   "nightly.yml/rebuild": { contents: "read", pages: "read" },
   "nightly.yml/ledger": { contents: "read" },
@@ -55,7 +57,6 @@ const permissions: Readonly<Record<string, Readonly<Record<string, string>>>> = 
   "nightly.yml/oldest-node": { contents: "read", pages: "read" },
   "nightly.yml/postgres": { contents: "read" },
   "nightly.yml/simulation": { contents: "read" },
-  "nightly.yml/mutation": { contents: "read" },
   "nightly.yml/report": { issues: "write" },
 };
 
@@ -163,32 +164,38 @@ test("the check workflow installs the same linter version as the test command", 
 describe("the deploy workflow", () => {
   const { workflow } = readWorkflow("deploy.yml");
 
-  test("is never cancelled midway, and runs check, build, attest, deploy and verify in that order", () => {
+  test("is never cancelled midway, builds beside the tests, and then attests, deploys and verifies", () => {
     expect(workflow.concurrency).toEqual({ group: "pages", "cancel-in-progress": false });
     const needs = Object.fromEntries(
       Object.entries(workflow.jobs).map(([name, job]) => [name, job.needs]),
     );
     expect(needs).toEqual({
       address: undefined,
-      check: undefined,
-      runs: ["check"],
-      second: ["check"],
-      build: ["address", "check", "runs", "second"],
-      attest: ["build"],
+      check: ["address"],
+      prose: ["address"],
+      runs: ["address"],
+      second: ["address"],
+      build: ["address", "runs", "second"],
+      attest: ["check", "prose", "build"],
       deploy: ["attest"],
-      verify: ["address", "attest", "deploy"],
+      verify: ["address", "build", "attest", "deploy"],
     });
   });
 
   // Evaluates the committed conditions for each way that the earlier jobs can end.
   test.for([
-    ["build", { address: "success", check: "success", runs: "skipped", second: "success" }, true],
-    ["build", { address: "success", check: "success", runs: "success", second: "failure" }, true],
-    ["build", { address: "success", check: "success", runs: "failure", second: "success" }, false],
-    ["build", { address: "success", check: "failure", runs: "skipped", second: "skipped" }, false],
-    ["build", { address: "failure", check: "success", runs: "skipped", second: "success" }, false],
-    ["attest", { build: "success" }, true],
-    ["attest", { build: "failure" }, false],
+    ["build", { address: "success", runs: "skipped", second: "skipped" }, true],
+    ["build", { address: "success", runs: "success", second: "failure" }, true],
+    ["build", { address: "success", runs: "failure", second: "success" }, false],
+    ["build", { address: "failure", runs: "skipped", second: "skipped" }, false],
+    ["build", { address: "skipped", runs: "skipped", second: "skipped" }, false],
+    ["attest", { check: "success", prose: "skipped", build: "success" }, true],
+    ["attest", { check: "skipped", prose: "success", build: "success" }, true],
+    ["attest", { check: "failure", prose: "skipped", build: "success" }, false],
+    ["attest", { check: "cancelled", prose: "skipped", build: "success" }, false],
+    ["attest", { check: "skipped", prose: "failure", build: "success" }, false],
+    ["attest", { check: "skipped", prose: "skipped", build: "success" }, false],
+    ["attest", { check: "success", prose: "skipped", build: "failure" }, false],
     ["deploy", { attest: "success" }, true],
     ["deploy", { attest: "failure" }, false],
     ["deploy", { attest: "skipped" }, false],
@@ -425,11 +432,23 @@ describe("the committed scripts of workflow steps", () => {
     ]);
   });
 
-  test("the verify job audits the live site for this commit's manifest and this repository's signature", () => {
-    const digest = sha256(readFileSync(path.join(root, "deploy-manifest.json")));
+  test("the verify job audits the live site for this build's digest and this repository's signature", () => {
+    const directory = mkdtempSync(path.join(scratch, "verify-"));
+    mkdirSync(path.join(directory, "dist"));
+    writeFileSync(path.join(directory, "dist/execution.json"), "{}");
+    const digest = sha256(Buffer.from("{}"));
+    const audit = findStep("deploy.yml", "build", "npm run audit");
+    expect(runAndRecord(audit, directory).calls).toEqual(["npm run audit -- dist"]);
+    expect(readFileSync(path.join(scratch, "files/output.txt"), "utf8")).toBe(
+      `execution=${digest}\n`,
+    );
+    expect(getJob("deploy.yml", "build").outputs?.["execution"]).toContain(
+      `steps.${audit?.id}.outputs.execution`,
+    );
     const step = findStep("deploy.yml", "verify", "npm run audit");
-    expect(runAndRecord(step, root, liveSiteEnv).calls).toEqual([
-      `npm run audit -- ${liveSiteEnv.LIVE} --wait 20 --manifest ${digest} ${signatureFlags}`,
+    expect(step?.env?.["EXECUTION"]).toContain("needs.build.outputs.execution");
+    expect(runAndRecord(step, root, { ...liveSiteEnv, EXECUTION: digest }).calls).toEqual([
+      `npm run audit -- ${liveSiteEnv.LIVE} --wait 20 --execution ${digest} ${signatureFlags}`,
     ]);
   });
 
@@ -552,7 +571,12 @@ describe("the committed scripts of workflow steps", () => {
     },
   );
 
-  test.for([["check.yml", 2], ["deploy.yml", 4], ...nightly(["nightly.yml", 11])] as const)(
+  test.for([
+    ["check.yml", 2],
+    ["deploy.yml", 6],
+    ["mutation.yml", 1],
+    ...nightly(["nightly.yml", 10]),
+  ] as const)(
     "every npm script that a step of %s runs accepts the step's arguments",
     ([file, count]) => {
       const scripts = JSON.parse(readFileSync(path.join(root, "package.json"), "utf8")).scripts;
@@ -564,6 +588,7 @@ describe("the committed scripts of workflow steps", () => {
               runAndRecord(step, root, {
                 ...liveSiteEnv,
                 SHARD: "1/2",
+                EXECUTION: "0".repeat(64),
                 TARGET: "money",
                 GITHUB_RUN_NUMBER: "7",
               }).calls,
@@ -611,10 +636,11 @@ test("a dry run skips the jobs that need GitHub and those that depend on them", 
     log: (line) => logLines.push(line),
   });
   expect(Object.fromEntries(results)).toEqual({
-    address: "not asked for",
-    check: "not asked for",
+    address: "skipped",
+    check: "skipped",
+    prose: "skipped",
     runs: "skipped",
-    second: "not asked for",
+    second: "skipped",
     build: "skipped",
     attest: "needs GitHub",
     deploy: "needs GitHub",
