@@ -572,7 +572,7 @@ describe("the committed scripts of workflow steps", () => {
   );
 
   test.for([
-    ["check.yml", 2],
+    ["check.yml", 3],
     ["deploy.yml", 6],
     ["mutation.yml", 1],
     ...nightly(["nightly.yml", 10]),
