@@ -596,6 +596,8 @@ describe("the committed scripts of workflow steps", () => {
       );
       const commands = new Set(calls.filter((call) => call.startsWith("npm run")));
       expect(commands.size).toBe(count);
+      // This script takes no arguments, and would run every static check despite --help.
+      commands.delete("npm run check");
       for (const command of commands) {
         const [, name = "", , args = ""] = /^npm run (\S+)( -- (.*))?$/.exec(command) ?? [];
         const [tool, ...script] = String(scripts[name]).split(" ");
