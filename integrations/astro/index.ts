@@ -16,6 +16,7 @@ import { servePublishedFiles } from "./integration/published-files.ts";
 import { resolveSettings, type Settings } from "./integration/settings.ts";
 import { formatUnshownWarning } from "./integration/unshown-runs.ts";
 import { createVirtualModules } from "./integration/virtual-modules.ts";
+import { withoutTimeLimit } from "./reading/highlight.ts";
 
 export type { Options };
 
@@ -72,6 +73,7 @@ export default function receipts(options: Options = {}): AstroIntegration {
         }
         updateConfig({
           integrations: [appendLast([publishIntegration, ...copySteps])],
+          markdown: { shikiConfig: { transformers: [withoutTimeLimit] } },
           vite: createViteConfig([
             createVirtualModules(resolved, layout),
             servePublishedFiles(resolved),

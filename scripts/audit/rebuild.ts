@@ -42,7 +42,7 @@ export async function rebuildSite(location: string): Promise<string> {
   const env = getRebuildEnvironment(settings, process.env);
   printError(`Rebuilding into ${rebuildDirectory}/ with the settings that the site states:`);
   for (const [name] of settingPatterns) printError(`  ${name}: ${settings[name] ?? "not set"}`);
-  // The build takes minutes, so the reviewer learns now what would make the audit incomplete.
+  // The build takes minutes, so the reviewer learns now what could make its files differ.
   if (commit !== null && commit.sha !== getCommit(inRoot())?.sha)
     printError(`warning: the site names the commit ${JSON.stringify(commit.sha)}. Check it out.`);
   if (settings.node !== process.versions.node)

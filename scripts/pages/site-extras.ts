@@ -2,15 +2,20 @@ import { readFile } from "node:fs/promises";
 import { documentSchemas } from "@receipts/formats/documents.ts";
 import { renderJsonSchemas } from "@receipts/formats/json/published-schema.ts";
 import { addVersion } from "@receipts/formats/site/downloads.ts";
+import { formerVersions } from "@receipts/formats/site/former-downloads.ts";
 import { movedSources } from "@receipts/formats/site/moved-sources.ts";
 import type { ProjectFiles } from "receipts/publish/index.ts";
 import { inRoot } from "../common/paths.ts";
 
-/**
- * The versions in the download URLs of releases up to 0.7.0. Those URLs serve the current packages. Add no version:
- * each one is another copy of every package, which the site must publish forever.
- */
-const formerVersions = ["0.1.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"];
+/** Returns the copies of the packages under their old names. */
+export function listFormerDownloads(
+  downloads: ReadonlyMap<string, Buffer>,
+): readonly (readonly [name: string, bytes: Buffer])[] {
+  const packages = [...downloads].filter(([name]) => name.startsWith("programs/"));
+  return formerVersions.flatMap((version) =>
+    packages.map(([name, bytes]) => [addVersion(name, version), bytes] as const),
+  );
+}
 
 /**
  * Returns the files that this site publishes in addition to its run results: the JSON Schemas, the downloads, and
@@ -27,17 +32,13 @@ export async function collectSiteExtras(
     async ([formerPath, currentPath]) =>
       [`sources/${formerPath}`, await readFile(inRoot(currentPath))] as const,
   );
-  const packages = [...downloads].filter(([name]) => name.startsWith("programs/"));
-  const formerDownloads = formerVersions.flatMap((version) =>
-    packages.map(([name, bytes]) => [addVersion(name, version), bytes] as const),
-  );
   return {
     name: "Receipts",
     files: new Map([
       [pythonCheckerFile, await readFile(inRoot("scripts", "audit", pythonCheckerFile))],
       ...schemas,
       ...downloads,
-      ...formerDownloads,
+      ...listFormerDownloads(downloads),
     ]),
     formerFiles: new Map(await Promise.all(movedSourceFiles)),
     // It depends on the publisher's browser, which a rebuild does not need.

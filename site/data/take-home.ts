@@ -15,7 +15,7 @@ import { readRepositoryFile } from "./repository.ts";
 
 /** The shell commands with which readers reproduce a run on their own machines. */
 type TakeHomeCommands = {
-  /** Installs the run's program, so that it can be started by name. Undefined unless the site has its package. */
+  /** Installs the run's program and npm packages. Undefined unless the site has the program's package. */
   readonly install: string | undefined;
   /** Repeats the run and reports whether the output is identical. It works without running `install` first. */
   readonly rerun: string;
@@ -32,7 +32,7 @@ export function getTakeHomeCommands(run: Run, siteUrl: string): TakeHomeCommands
   if (digest === undefined) return undefined;
   const packages = listArchivePackages(run) ?? [];
   return {
-    install: isDownloadable(program) ? formatInstallCommand(siteUrl, program) : undefined,
+    install: isDownloadable(program) ? formatInstallCommand(siteUrl, run) : undefined,
     rerun: formatRerunCommand(siteUrl, run, { packages, digest }),
   };
 }
@@ -58,6 +58,11 @@ export function getNpxCommand(program: string, siteUrl: string): string | undefi
   const file = getProgramPath(program);
   const digest = readDigests()[file];
   return digest && `${formatNpxCommand(siteUrl, { file, digest })} ${program}`;
+}
+
+/** Returns the total size of the copies of packages under old names, which the browser audit skips. */
+export function getFormerDownloadBytes(): number {
+  return JSON.parse(readRepositoryFile("build/deploy/former-download-bytes.json") ?? "0");
 }
 
 function readDigests(): Readonly<Record<string, string>> {

@@ -2,18 +2,8 @@ import { parseObject, toObjectList } from "../standalone/bytes.ts";
 import type { PublishedCopy } from "../standalone/copy.ts";
 import { executionName, formatNames } from "../standalone/names.ts";
 
-/** The facts that decide a build's bytes, each with the word for it in a message. */
-const factLabels = {
-  commit: "commit",
-  tree: "working tree",
-  repository: "repository",
-  branch: "branch",
-  address: "address",
-  basePath: "base path",
-  node: "Node version",
-} as const;
-
-type Fact = keyof typeof factLabels;
+/** The facts that decide a build's bytes. */
+export type Fact = "commit" | "tree" | "repository" | "branch" | "address" | "basePath" | "node";
 
 /** The part of `execution.json` that the comparison uses. A value that is absent or malformed is left out. */
 export type BuildRecord = {
@@ -57,17 +47,6 @@ export async function readBuildRecord(copy: PublishedCopy): Promise<BuildRecord>
     records: [records].flat().flatMap((name) => toText(name) ?? []),
     files: [...listFiles(files, ""), ...listFiles(Object(site).files, "/")],
   };
-}
-
-/** Returns a sentence for each fact in which two builds differ. */
-export function listCauses(published: BuildRecord, rebuilt: BuildRecord): string[] {
-  return (Object.keys(factLabels) as Fact[]).flatMap((fact) => {
-    const [theirs, ours] = [published.facts[fact], rebuilt.facts[fact]];
-    if (theirs === ours) return [];
-    const advice =
-      fact === "tree" ? "Only builds of a clean tree can be compared" : "Rebuild with the same one";
-    return `The ${factLabels[fact]} differs: ${theirs ?? "none"} in the published build, ${ours ?? "none"} in the rebuild. ${advice}.`;
-  });
 }
 
 /** Returns a sentence for each build that could not execute some of its runs. */

@@ -1,18 +1,21 @@
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { createProblem } from "../published-copy.ts";
+import { ownDirectories } from "../standalone/check-files.ts";
 import { type PublishedCopy, readEach, readOrReport } from "../standalone/copy.ts";
 import { type AuditReport, type Gap, type Problem, statusOf } from "../standalone/index.ts";
-import { executionName, formatNames, siteLinkName } from "../standalone/names.ts";
+import { executionName, formatNames, manifestName, siteLinkName } from "../standalone/names.ts";
 import { isFromHost, isSavedFile } from "../standalone/saved-files.ts";
-import { type BuildRecord, listCauses, listUnavailable, readBuildRecord } from "./build-record.ts";
+import { type BuildRecord, readBuildRecord } from "./build-record.ts";
 import { compareAddresses } from "./compare-addresses.ts";
 import { describeChange } from "./describe-change.ts";
 import type { DigestedCopy } from "./digested-copy.ts";
+import { listHints } from "./hints.ts";
 import { isBuildRecord, isHostFile, type Rebuild, toPath } from "./rebuild.ts";
 import { findRetainedAssets } from "./retained-assets.ts";
+import { judgeDifferences } from "./verdict.ts";
 
 // The publisher controls every byte of the copy, so the rebuild alone decides which files are compared. The copy's
-// `execution.json` can add files to look for, and turn a failure into an incomplete audit, but never into a pass.
+// `execution.json` can add files to look for, but its word alone excuses no difference.
 
 /** The questions that a matching rebuild answers. */
 const closedGaps: readonly Gap[] = ["origin", "pages not held"];
@@ -45,7 +48,7 @@ export async function compareWithRebuild(
     await findExtraFiles(copy, rebuild, record, findings);
     await compareAddresses(copy, rebuild, allowedLinks, findings);
   }
-  const own = explain(findings.problems, record, rebuild);
+  const own = judgeDifferences(findings.problems, record, rebuild);
   const problems = [
     ...report.problems,
     ...own.map((each) => ({ ...each, level: "rebuild" as const })),
@@ -55,6 +58,8 @@ export async function compareWithRebuild(
     .map((name) => toPath(name, rebuild))
     .sort();
   const differing = findings.problems.filter(({ kind }) => kind !== "could not check");
+  const reproduced = files > 0 && !findings.problems.some(concernsRuns) ? rebuild.executedRuns : 0;
+  const coversReruns = reproduced > 0 && reproduced + rebuild.recordedRuns.size === report.runs;
   const sentence = `The records of the publisher's build, which differ in every build: ${records.join(", ")}. What a page shows from them is the publisher's word.`;
   return {
     ...report,
@@ -63,6 +68,7 @@ export async function compareWithRebuild(
     notChecked: [
       ...report.notChecked
         .filter(({ gap }) => own.length > 0 || !closedGaps.includes(gap))
+        .filter(({ gap }) => gap !== "rerun" || report.reran !== undefined || !coversReruns)
         .map((each) => (each.gap === "unlisted" ? { ...each, sentence: unfindable } : each)),
       ...findings.notChecked,
       { gap: "records", sentence },
@@ -73,8 +79,15 @@ export async function compareWithRebuild(
       differing: new Set(differing.map(({ name }) => name)).size,
       commit: rebuild.record.facts.commit ?? null,
       claimedCommit: record.facts.commit ?? null,
+      reproduced,
+      hints: differing.length > 0 ? listHints(record, rebuild.record) : [],
     },
   };
+}
+
+/** With another manifest, input or output, the rebuild's runs say nothing about the published ones. */
+function concernsRuns({ name }: Problem): boolean {
+  return name === manifestName || ownDirectories.test(name);
 }
 
 function describeOtherLayout(copy: PublishedCopy, rebuild: Rebuild): Problem {
@@ -163,20 +176,4 @@ async function findExtraFiles(
     const sentence = `${formatCount(retained.size, "asset")} retained from earlier deploys, to which no file of the rebuild refers: ${formatNames([...retained])}.`;
     notChecked.push({ gap: "retained", sentence });
   }
-}
-
-/** Puts the known causes of a difference first. With one of them, a difference proves nothing. */
-function explain(found: readonly Problem[], record: BuildRecord, rebuild: Rebuild): Problem[] {
-  const problems = found.toSorted((left, right) =>
-    left.name < right.name ? -1 : Number(left.name > right.name),
-  );
-  const causes = [
-    ...(statusOf(problems) === 1 ? listCauses(record, rebuild.record) : []),
-    ...listUnavailable(record, rebuild),
-  ];
-  if (causes.length === 0) return problems;
-  return [
-    ...causes.map((cause) => createProblem("could not check", "--against", cause)),
-    ...problems.map((each) => ({ ...each, kind: "could not check" as const })),
-  ];
 }

@@ -30,6 +30,8 @@ export type Rebuild = {
   readonly digests: ReadonlyMap<string, string>;
   readonly executionDigest: string;
   readonly record: BuildRecord;
+  /** The number of runs that the rebuild executed. */
+  readonly executedRuns: number;
   /** The IDs of the recorded runs, which no build executes. */
   readonly recordedRuns: ReadonlySet<string>;
   /** The IDs of the runs with a withheld input. */
@@ -69,6 +71,7 @@ export async function openRebuild(directory: string): Promise<Rebuild> {
     digests,
     executionDigest: await sha256Of(execution),
     record,
+    executedRuns: runs.filter((run) => !run.recorded && !record.notRun.includes(run.id)).length,
     recordedRuns: new Set(runs.flatMap((run) => (run.recorded ? run.id : []))),
     withheldRuns: new Set(runs.flatMap((run) => (run.withheld.length > 0 ? run.id : []))),
   };

@@ -25,6 +25,7 @@ export function auditText(report: AuditReport): string {
       formatReruns(report),
       formatRebuild(report),
     ],
+    (report.rebuild?.hints ?? []).map((hint) => `hint: ${hint}`),
     formatProblems(problems),
     formatCoverage(report),
     gaps.length === 0 ? [] : ["Not checked:", ...gaps.map(({ sentence }) => `- ${sentence}`)],
@@ -46,8 +47,12 @@ function withoutRepeats(problems: readonly Problem[]): Problem[] {
 }
 
 function formatVerdict({ status, problems, rebuild, trusted }: AuditReport): string {
-  if (status === 2) return "incomplete: the audit could not finish";
-  if (status === 1) return `failed: ${formatCount(listWrong(problems).length, "problem")} found`;
+  const count = rebuild?.differing ?? 0;
+  const difference = `${formatCount(count, "file")} ${count === 1 ? "differs" : "differ"} from your rebuild`;
+  const suffix = count === 0 ? "" : `; ${difference}`;
+  if (status === 2) return `incomplete: the audit could not finish${suffix}`;
+  if (status === 1)
+    return `failed: ${formatCount(listWrong(problems).length, "problem")} found${suffix}`;
   return rebuild === undefined ? cleanLines[trusted] : "clean: the site matches your rebuild";
 }
 
@@ -60,10 +65,18 @@ function formatFiles(report: AuditReport): string {
 }
 
 function formatReruns(report: AuditReport): string {
-  const { reran, reproduced = 0, runs, recorded } = report;
-  if (reran === undefined) return formatLine("reruns", 2, "use receipts audit --rerun");
-  const details = `${reproduced} of ${formatCount(runs, "run")} reproduced${recorded ? ` (${recorded} recorded)` : ""}`;
-  return formatLine("reruns", getStatus(report, "reruns") || (reran === 0 ? 2 : 0), details);
+  const { reran, runs, recorded = 0, rebuild } = report;
+  const reproduced = report.reproduced ?? rebuild?.reproduced ?? 0;
+  const tally = `${reproduced} of ${formatCount(runs, "run")} reproduced`;
+  const note = recorded > 0 ? ` (${recorded} recorded)` : "";
+  if (reran !== undefined)
+    return formatLine("reruns", getStatus(report, "reruns") || (reran === 0 ? 2 : 0), tally + note);
+  if (reproduced === 0) return formatLine("reruns", 2, "use receipts audit --rerun");
+  return formatLine(
+    "reruns",
+    reproduced + recorded === runs ? 0 : 2,
+    `${tally} by your rebuild${note}`,
+  );
 }
 
 function formatRebuild(report: AuditReport): string {

@@ -96,6 +96,10 @@ export type AuditReport = {
     commit: string | null;
     /** The commit that the copy names. */
     claimedCommit: string | null;
+    /** The number of runs that the rebuild executed, or 0 unless its manifest, inputs and outputs are the published ones. */
+    reproduced: number;
+    /** If files differ: the settings that differ too, according to the copy, and how to match them. */
+    hints: string[];
   };
 };
 

@@ -120,10 +120,10 @@ export const englishMessages = {
   auditSums: "You can also use any SHA-256 tool in a copy of {directory}:",
   auditRerunsTitle: "2. Reruns",
   auditRerun:
-    "The published commands produce the published outputs on your machine. They are the publisher’s code, so read them first.",
+    "The published commands produce the published outputs on your machine. They are the publisher’s code, so read them first. A clone of the site’s repository provides the receipts program.",
   auditRebuildTitle: "3. Rebuild",
   auditRebuild:
-    "Every word, number, script and picture is the one that the sources produce. First build them into dist, with the commit, settings and Node version in the build record.",
+    "Every word, number, script and picture is the one that the sources produce. Continue in the clone, with the Node version in the build record.",
   auditWithheld: "These inputs are withheld, so you cannot repeat the runs that read them: {names}",
   buildRecord: "Build record",
   buildRecordLede:

@@ -10,6 +10,14 @@ const knownExtensions = new Set(
   php ps1 py r rb rs scala sh sql swift tex toml ts tsv tsx xml yaml yml zig zsh`.split(/\s+/),
 );
 
+/** A Shiki transformer. By default, Shiki gives up on a line after 500 ms, so a busy machine builds another page. */
+export const withoutTimeLimit = {
+  name: "receipts:without-time-limit",
+  preprocess(_code: string, options: { tokenizeTimeLimit?: number }): void {
+    options.tokenizeTimeLimit = 0;
+  },
+};
+
 /** Returns Shiki's name for the language of a file. */
 export function getLanguage(name: string): string {
   const extension = posix.extname(name).slice(1).toLowerCase();
@@ -23,10 +31,7 @@ export function getLanguage(name: string): string {
 export function createTokenTransformer(range: LineRange | undefined) {
   let html = "";
   return {
-    preprocess(_code: string, options: { tokenizeTimeLimit?: number }): void {
-      // With Shiki's time limit, the tokens would depend on the load of the machine.
-      options.tokenizeTimeLimit = 0;
-    },
+    ...withoutTimeLimit,
     tokens(lines: readonly (readonly Token[])[]): void {
       const shown = range === undefined ? lines : lines.slice(range[0] - 1, range[1]);
       html = shown.map((tokens) => tokens.map(renderToken).join("")).join("\n");

@@ -1,4 +1,5 @@
 import type { Run } from "../engine/manifest.ts";
+import { getNpmRequirements } from "./run-requirements.ts";
 import { isSiteProgram, listUnpublishedNeeds, sitePrograms } from "./run-tools.ts";
 
 // Paths and commands for the site's downloads. Both programs are offered as npm packages, and each run is offered as
@@ -56,12 +57,18 @@ export function listArchivePackages(run: Run): readonly string[] | undefined {
 }
 
 /**
- * Returns the commands that install a program in the current directory, which needs no root, and put it on `PATH`.
- * `baseUrl` is the site's base URL, ending in a slash.
+ * Returns the commands that install a run's program and npm packages in the current directory, which needs no root,
+ * and put the program on `PATH`. `baseUrl` is the site's base URL, ending in a slash.
+ *
+ * The archive changes with each deploy, so a lock file must not pin it. A second `npm install` would remove the unsaved
+ * packages of the first.
  */
-export function formatInstallCommand(baseUrl: string, program: string): string {
-  const url = `${baseUrl}${getProgramPath(program)}`;
-  return `npm install --prefix . ${allowRemoteFlag} ${url}\nPATH="$PWD/node_modules/.bin:$PATH"`;
+export function formatInstallCommand(baseUrl: string, run: Run): string {
+  const packages = [
+    `${baseUrl}${getProgramPath(run.command[0])}`,
+    ...getNpmRequirements(run).map(({ name, version }) => `${name}@${version}`),
+  ];
+  return `npm install --prefix . --no-save ${allowRemoteFlag} ${packages.join(" ")}\nPATH="$PWD/node_modules/.bin:$PATH"`;
 }
 
 /** Returns the start of a command that runs a program of the package `file` without installing it. */

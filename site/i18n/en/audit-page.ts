@@ -7,7 +7,7 @@ const messages = {
   title: ["Don’t trust the green light.", "Make it turn red."],
   description:
     "Change one character of a published result and watch your browser detect it. Then audit the files, rerun the programs and rebuild the pages.",
-  claim: "Change one character in any file on this site, and this page detects it.",
+  claim: "Change one character in any result on this site, and this page detects it.",
   invitation: "Try it on this one.",
 };
 

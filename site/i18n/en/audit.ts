@@ -118,6 +118,8 @@ const messages = {
     "kept by the host": () =>
       "_headers or 404.html: like many hosts, this one does not serve the file, so it cannot be compared.",
     pages: () => "Pages, scripts and styles: their digest list is missing.",
+    "former downloads": () =>
+      "Copies of the packages under old names in programs/. The command-line audit checks them.",
     skipped: () => "Pages, scripts and styles: you excluded them.",
   },
   copyText: "Copy the report as text",
@@ -125,7 +127,7 @@ const messages = {
   copied: "Copied.",
   clipboardBlocked: "The browser blocked clipboard access. The report is selected below:",
   downloadNotice: (siteSize: string | undefined, databaseSize: string) =>
-    `The audit downloads every published file (${siteSize === undefined ? "size not available" : `${siteSize} before compression`}), and PostgreSQL for the ledger runs (${databaseSize}). It reruns programs in this tab, which can take several minutes. You can stop it at any time, or leave parts out under “Audit options”.`,
+    `The audit downloads the published files (${siteSize === undefined ? "size not available" : `${siteSize} before compression`}), and PostgreSQL for the ledger runs (${databaseSize}). It skips the copies of packages under old names. It reruns programs in this tab, which can take several minutes. You can stop it at any time, or leave parts out under “Audit options”.`,
   skipped: "skipped",
   runsSkipped: (count: number) =>
     `${count === 1 ? "1 ledger run was" : `${count} ledger runs were`} skipped, as you chose.`,

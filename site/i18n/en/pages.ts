@@ -27,7 +27,7 @@ const messages = {
   audit: {
     browserTitle: "How the in-browser audit works",
     browserFiles:
-      "The audit answers two questions. First, does the server deliver the files that the build produced? The page fetches every published file, bypassing caches, and compares its digest with the manifest and the checksum list. It uses audit.mjs, which you can also download.",
+      "The audit answers two questions. First, does the server deliver the files that the build produced? The page fetches every published file except the copies of packages under old names, bypassing caches, and compares its digest with the manifest and the checksum list. It uses audit.mjs, which you can also download.",
     browserRuns:
       "Second, do the programs produce these results? The page reruns every command that works in a browser on the published inputs, and compares the output with the digest in the manifest. Nothing leaves your machine.",
     browserVerdicts: [
@@ -59,12 +59,12 @@ const messages = {
     rebuildTitle: "3. Rebuild",
     rebuildProves:
       "Every word, number, script and picture is the one that the sources produce, even if the server forged its digests.",
-    rebuildNeeds: "Use the commit and the Node version of the published build:",
+    rebuildNeeds: "Use the Node version of the published build:",
     limitsTitle: "What a passing audit does not prove",
     limitProgram:
-      "It shows that a program is reproducible, not that the program or the prose is correct. After step 1, a script that shares no code with the programs can check every admission decision and ledger balance:",
+      "It shows that a program is reproducible, not that the program or the prose is correct. In the clone, a script that shares no code with the programs can check every admission decision and ledger balance that step 1 saved:",
     limitPublisher:
-      "It does not identify the publisher. In the clone, this command accepts only a Sigstore signature from the repository that you name:",
+      "It does not identify the publisher. In the clone, this command accepts only a Sigstore signature from the named repository. Check that it is the one you trust:",
     limitsPerformance: "It does not cover time or memory, which are measured separately:",
     manual: "All options are in the audit manual",
     showRuns: "Show every run with its command and digests",

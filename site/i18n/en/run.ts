@@ -22,9 +22,8 @@ const messages = {
   rerunNeedsTools: (tools: readonly string[]) => `It also needs ${tools.join(", ")}.`,
   rerunNeedsServer: "This run also needs PostgreSQL 15 or newer.",
   rerunNeedsBubblewrap: "It starts processes, inside bubblewrap where that works.",
-  installPackages:
-    "The inputs use npm packages, which the rerun includes. To install them beside your own copy of the inputs:",
-  installProgram: (program: string) => `To install ${program} in the current directory:`,
+  installProgram: (packages: readonly string[]) =>
+    `To install ${packages.join(" and ")} in the current directory:`,
   installFromRepository:
     "You need Git, Node and npm. Run these commands in a clone of the repository to put its programs on your PATH:",
   measureInRepository:

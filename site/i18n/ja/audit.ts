@@ -101,6 +101,8 @@ export const messages: AuditMessages = {
     "kept by the host": () =>
       "_headers か 404.html。多くのサーバーと同じく、このサーバーもこれを配信しないので、ここからは比べられません。",
     pages: () => "ページとそのスクリプト、スタイル。ダイジェストの一覧が置かれていませんでした。",
+    "former downloads": () =>
+      "programs/に古い名前で残しているパッケージのコピー。コマンドラインの監査では検査します。",
     skipped: () => "ページとそのスクリプト、スタイル。対象から外しました。",
   },
   copyText: "報告をテキストでコピー",
@@ -108,7 +110,7 @@ export const messages: AuditMessages = {
   copied: "コピーしました。",
   clipboardBlocked: "ブラウザーがコピーを許可しませんでした。下の報告を選択しました。",
   downloadNotice: (siteSize, databaseSize) =>
-    `公開中のすべてのファイル（${siteSize === undefined ? "サイズは取得できていません" : `圧縮前で${siteSize}`}）と、台帳の実行に使うPostgreSQL（${databaseSize}）をダウンロードします。このタブでプログラムを再実行するため、数分かかることがあります。いつでも中止でき、「検証する範囲を選ぶ」で対象を減らすこともできます。`,
+    `公開中のファイル（${siteSize === undefined ? "サイズは取得できていません" : `圧縮前で${siteSize}`}）と、台帳の実行に使うPostgreSQL（${databaseSize}）をダウンロードします。古い名前で残しているパッケージのコピーは除きます。このタブでプログラムを再実行するため、数分かかることがあります。いつでも中止でき、「検証する範囲を選ぶ」で対象を減らすこともできます。`,
   skipped: "スキップ",
   runsSkipped: (count) => `台帳の実行${count}件は、指定どおりスキップしました。`,
 };

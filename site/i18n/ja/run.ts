@@ -20,10 +20,8 @@ export const messages: RunMessages = {
   rerunNeedsTools: (tools) => `${tools.join("、")}も必要です。`,
   rerunNeedsServer: "PostgreSQL 15以降も必要です。",
   rerunNeedsBubblewrap: "プロセスを起動します。bubblewrapが使える環境では、その中で実行します。",
-  installPackages:
-    "入力が使うnpmパッケージは、再実行用のアーカイブに含まれています。ダウンロードした入力を使う場合は、同じディレクトリにインストールしてください。",
-  installProgram: (program) =>
-    `次のコマンドで、${program}を現在のディレクトリにインストールします。`,
+  installProgram: (packages) =>
+    `次のコマンドで、${packages.join("と")}を現在のディレクトリにインストールします。`,
   installFromRepository:
     "Git、Node、npmが必要です。リポジトリをクローンし、次の行を実行すると、プログラムを使えるようになります。",
   measureInRepository:

@@ -30,8 +30,8 @@ const messages = auditMessages[pageLanguage];
 const limitMilliseconds = 120_000;
 
 /**
- * `<audit-here data-base="…" data-titles="…">` checks every published file and repeats every run that a
- * browser can repeat.
+ * `<audit-here data-base="…" data-skipped-bytes="…" data-titles="…">` checks the published files and repeats every
+ * run that a browser can repeat.
  */
 defineWidget("audit-here", (host) => {
   const base = new URL(host.dataset["base"] ?? "/", location.href).href;
@@ -53,7 +53,8 @@ defineWidget("audit-here", (host) => {
   const notice = element("p", "soft notice", messages.downloadNotice(undefined, form.databaseSize));
   void fetchSiteSize(base).then((bytes) => {
     if (bytes === undefined) return;
-    setContent(notice, messages.downloadNotice(formatMegabytes(bytes), form.databaseSize));
+    const size = formatMegabytes(bytes - Number(host.dataset["skippedBytes"] ?? 0));
+    setContent(notice, messages.downloadNotice(size, form.databaseSize));
   });
   setContent(
     host,

@@ -1,3 +1,4 @@
+import { isFormerDownload } from "@receipts/formats/site/former-downloads.ts";
 import { rerun } from "../rerun/rerun.ts";
 import { createRerunPlan } from "../rerun/rerun-plan.ts";
 import type { runInWorker } from "../rerun/run-in-worker.ts";
@@ -56,8 +57,13 @@ export type BrowserAuditContext = {
 
 const progressUpdatesMax = 50;
 
+const formerDownloadsGap = {
+  gap: "former downloads",
+  sentence: "Copies of the packages under old names in programs/. node audit.mjs checks them.",
+};
+
 /**
- * Checks every published file against the checksum lists, then repeats every run that a browser can repeat. A file
+ * Checks the published files against the checksum lists, then repeats every run that a browser can repeat. A file
  * that cannot be fetched is reported as a problem, and does not reject the promise.
  */
 export async function runBrowserAudit(
@@ -76,7 +82,7 @@ export async function runBrowserAudit(
   const report = await module.audit(site, {
     ...(options.manifest === undefined ? {} : { manifest: options.manifest }),
     ...(options.execution === undefined ? {} : { execution: options.execution }),
-    ...(options.withPages ? {} : { skip: isPageFile }),
+    skip: options.withPages ? isFormerDownload : isPageFile,
     onFile: (name, total) => {
       filesRead.push(name);
       // Redrawing the progress bar for each of a thousand files would slow down the audit.
@@ -86,6 +92,11 @@ export async function runBrowserAudit(
       if (shouldReport) context.onProgress("fileProgress", filesRead.length, total);
     },
   });
+  // The audit program attributes every skipped file to the reader.
+  if (options.withPages)
+    report.notChecked = report.notChecked.map((each) =>
+      each.gap === "skipped" ? formerDownloadsGap : each,
+    );
   const files = checkServedFiles(
     report,
     [...filesRead, ...getUnreportedFiles(report, filesRead)],
