@@ -11,6 +11,8 @@ import { getProgramPath } from "@receipts/formats/site/downloads.ts";
 import type { Execution } from "receipts/runs/index.ts";
 import { saveShard, sha256 } from "receipts/runs/index.ts";
 import { afterAll, describe, expect, test } from "vitest";
+import { findOrInstallBrowser } from "../../scripts/install/browser.ts";
+import type { AccessibilityReport } from "../../scripts/pages/accessibility-report.ts";
 import { writeBundle } from "../../scripts/programs/bundle-cache.ts";
 import { findFreePort } from "../../scripts/servers/free-port.ts";
 import { loadAcceptedExecution } from "../support/accepted-execution.ts";
@@ -25,6 +27,7 @@ const copy = copyRepository("an author 著者", {
   TZ: "Pacific/Chatham",
   LC_ALL: "ja_JP.UTF-8",
   RECEIPTS_BASE: base,
+  CHROME_PATH: await findOrInstallBrowser(),
   ...(RECEIPTS_REPOSITORY === undefined ? {} : { RECEIPTS_REPOSITORY }),
 });
 let port = 0;
@@ -212,7 +215,7 @@ describe("a newly accepted demo in another checkout", () => {
     writeInCopy("artifacts/admission/escrow/admission.json", "{}");
     writeInCopy("dist/artifacts/admission/yesterday/admission.json", "{}");
     writeInCopy(".astro/data-store.json", "[]");
-    const { status, output } = copy.run("build.ts", "--joined", "build/shards");
+    const { status, output } = copy.run("build.ts", "--joined", "build/shards", "--evidence");
     expect(output).toMatch(/^\d+ runs, \d+ good, 1 recorded(?:$|;)/m);
     expect(status, output).toBe(0);
     for (const page of ["demos/fruit-shelf", "blog/a-note", "runs/fruit-shelf/sample"]) {
@@ -220,6 +223,17 @@ describe("a newly accepted demo in another checkout", () => {
         expect(existsSync(resolveInCopy(`dist/${language}/${page}/index.html`))).toBe(true);
       }
     }
+  });
+
+  test("publishes the accessibility report of --evidence, with its digest", () => {
+    const bytes = readFileSync(resolveInCopy("dist/evidence/accessibility.json"));
+    const { pages }: AccessibilityReport = JSON.parse(bytes.toString());
+    const variants = new Set(pages.map(({ page, colours }) => `${page.slice(0, 2)} ${colours}`));
+    expect([...variants].sort()).toEqual(["en dark", "en light", "ja dark", "ja light"]);
+    expect(pages.filter(({ passes, violations }) => passes === 0 || violations.length > 0)).toEqual(
+      [],
+    );
+    expect(readFileSync(resolveInCopy("dist/execution.json"), "utf8")).toContain(sha256(bytes));
   });
 
   test("shows the Python scripts' numbers, tools, binary output and inexact comparison", () => {

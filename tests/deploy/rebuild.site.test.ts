@@ -1,41 +1,64 @@
 import { execFileSync } from "node:child_process";
-import { cpSync, globSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { listBuiltFiles } from "../../scripts/pages/built-pages.ts";
-import { dist, listSiteFiles, readSiteFile } from "../support/built-site.ts";
+import { runScript } from "../packages/pages-runner.ts";
+import { serveSite } from "../site/support/static-server.ts";
+import { base, dist, listSiteFiles, readSiteFile } from "../support/built-site.ts";
 import { type Forgery, forgeFile } from "../support/forge-site.ts";
+import { includesNightly } from "../support/nightly.ts";
+import { listCommandBlocks } from "../support/page-commands.ts";
 import { copyRepository } from "../support/repository-copy.ts";
 
-// A reviewer rebuilds the site in another directory, time zone and locale, without caches and without its settings.
+// A reviewer types the audit page's commands in an empty directory, with another time zone and locale, without caches
+// and without the site's settings.
 
-const copy = copyRepository(
-  "a reviewer 査読者",
-  { TZ: "Pacific/Chatham", LC_ALL: "ja_JP.UTF-8" },
-  { hasOwnPackages: true },
-);
+const copy = copyRepository("repository");
 const published = path.join(copy.directory, "build/published");
-const rebuilt = path.join(copy.directory, "build/rebuild");
-let audit: ReturnType<typeof copy.run>;
+const reviewer = path.join(copy.directory, "../a reviewer 査読者");
+const rebuilt = path.join(reviewer, "receipts/build/rebuild");
+// The site has no signature here. `take-home.test.ts` runs the second step on a sample of the runs.
+const blocks = listCommandBlocks(readSiteFile("en/audit/index.html").toString()).filter(
+  (block) => !block.includes("--repository") && (includesNightly || !block.includes("--rerun")),
+);
+let output = "";
 
-beforeAll(() => {
+beforeAll(async () => {
   const git = (...args: string[]) =>
     execFileSync("git", args, { cwd: copy.directory, encoding: "utf8" }).trim();
   git("init", "--quiet");
   git("add", "--all");
+  git("rm", "--cached", "--quiet", "--ignore-unmatch", "*/node_modules");
   git("-c", "user.name=Test", "-c", "user.email=test@example.org", "commit", "--quiet", "-mCopy");
   // The site was built from this working tree, which may have had uncommitted changes.
   cpSync(dist, published, { recursive: true });
   const execution = JSON.parse(readSiteFile("execution.json").toString());
   const commit = { sha: git("rev-parse", "HEAD"), clean: true };
   writeFileSync(path.join(published, "execution.json"), JSON.stringify({ ...execution, commit }));
-  audit = copy.run("audit.ts", published, "--rebuild");
+  mkdirSync(reviewer);
+  const server = await serveSite(published, base);
+  const script = blocks
+    .join("\n")
+    .replace(/^git clone https:\S+/m, 'git clone "$REPOSITORY"')
+    .replaceAll(/https?:\/\/[^/]+/g, server.origin);
+  const variables = { REPOSITORY: copy.directory, TZ: "Pacific/Chatham", LC_ALL: "ja_JP.UTF-8" };
+  output = await runScript(reviewer, script, variables).finally(() => server.close());
 });
-afterAll(() => copy.remove());
+afterAll(() => {
+  copy.remove();
+  rmSync(reviewer, { recursive: true, force: true });
+});
 
-test("a rebuild differs from the site only in the records of a build, and the audit passes", () => {
+test("the audit page's commands pass in the order shown", () => {
+  expect(output.match(/^clean: /gm), output).toHaveLength(includesNightly ? 3 : 2);
+  expect(output).toMatch(/reruns +passed .* by your rebuild/);
+  expect(output).toContain(" 0 objections.");
+});
+
+test("a rebuild differs from the site only in the records of a build", () => {
   const names = listSiteFiles().filter((name) => name !== "evidence/accessibility.json");
-  expect(listBuiltFiles(rebuilt), audit.output).toEqual(names);
+  expect(listBuiltFiles(rebuilt), output).toEqual(names);
   const differing = names.filter(
     (name) => !readSiteFile(name).equals(readFileSync(path.join(rebuilt, name))),
   );
@@ -45,7 +68,6 @@ test("a rebuild differs from the site only in the records of a build, and the au
     "history.json",
     "ro-crate-metadata.json",
   ]);
-  expect(audit.status, audit.output).toBe(0);
 });
 
 const findFile = (pattern: string) => globSync(pattern, { cwd: dist }).sort()[0] ?? pattern;

@@ -20,9 +20,9 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { findFigures } from "../../engine/audit/standalone/find-figures.ts";
 import { hasBubblewrap } from "../../engine/runs/execution/sandbox/bubblewrap.ts";
 import { inRoot } from "../../scripts/common/paths.ts";
-import { decodeEntities } from "../../site/build/entities.ts";
 import { openBrowser } from "../site/support/browser.ts";
 import { serveSite } from "../site/support/static-server.ts";
+import { listCommandBlocks } from "../support/page-commands.ts";
 import { getPackage } from "./packed.ts";
 
 // Builds the Astro example outside the repository, with the engine and the integration installed from their packages.
@@ -240,10 +240,9 @@ describe('a site built with --root, an adapter that copies it, a base path and b
     const cwd = mkdtempSync(path.join(directory, ".reader-"));
     const commands = ["runs/pendulum/gravity.html", "audit.html"]
       .map((name) => readFileSync(deployedPath(`receipts/${name}`), "utf8"))
-      .flatMap((page) => page.match(/<pre class="receipts-command".*?<\/pre>/gs) ?? [])
-      .map((block) => decodeEntities(block.replaceAll(/<[^>]*>/g, "")))
+      .flatMap(listCommandBlocks)
       // This reader has no clone, and init-site.test.ts covers the rebuild.
-      .filter((command) => !command.includes("npx astro build --base /docs/\n"))
+      .filter((command) => !/^git clone |astro build --base \/docs\/\n/.test(command))
       .join("\n");
     expect(commands).toContain("node audit.mjs");
     expect(commands).not.toContain("localhost");

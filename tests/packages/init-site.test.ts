@@ -10,6 +10,7 @@ import { readWorkflow } from "../../scripts/workflow/workflow-file.ts";
 import { openBrowser } from "../site/support/browser.ts";
 import { serveSite } from "../site/support/static-server.ts";
 import { type Forgery, forgeFile } from "../support/forge-site.ts";
+import { listCommandBlocks } from "../support/page-commands.ts";
 import { getPackage } from "./packed.ts";
 import { type Host, runScript, runWorkflow, userEnvironment } from "./pages-runner.ts";
 
@@ -219,23 +220,38 @@ test.for([
   },
 );
 
-test("the deployed starter equals a rebuild elsewhere, which exposes forgeries with matching digests", async () => {
+/** Makes a second pass whenever Shiki's tokenizer reads the clock. */
+const slowTokenizerClock = `const { now } = Date;
+let late = 0;
+Date.now = () => now() + (/tokenizeString/.test(new Error().stack) ? (late += 1000) : 0);`;
+
+test("the commands of the starter's audit page pass on a slow machine, and the rebuild exposes forgeries with matching digests", async () => {
   const host = await startHost();
   const addAssets = `mkdir -p public; echo 'let total = 5;' > public/total.js; echo '<svg width="5"/>' > public/bar.svg
-printf '\\nAll 5 trials agree on $$x^2$$.\\n' >> src/posts/primes.mdx`;
+printf '\\nAll 5 trials agree on $$x^2$$.\\n\\n~~~js\\nMath.max(1, 2);\\n~~~\\n' >> src/posts/primes.mdx`;
   await runScript(starter, `${addAssets}; git init --quiet; ${commit}`);
   await runWorkflow(starter, "receipts-pages.yml", host);
   const execution = readFileSync(path.join(host.served, "receipts/execution.json"), "utf8");
   const { address, basePath } = JSON.parse(execution).settings;
   expect([address, basePath]).toEqual(["https://owner.invalid", "/my-site/"]);
 
-  const clone = path.join(scratch, "a reviewer");
-  const rebuild = `git clone --quiet starter "$clone"; cd "$clone"; npm ci
-npm run build -- --site "$address" --base "$basePath"`;
-  await runScript(scratch, rebuild, { clone, address, basePath, TZ: "Pacific/Chatham" });
+  // The repository is ahead of the site.
+  await runScript(starter, `echo 'More follows.' >> src/posts/primes.mdx; ${commit}`);
+  const reviewer = mkdtempSync(path.join(scratch, "a reviewer "));
+  const clone = path.join(reviewer, "clone");
+  const page = readFileSync(path.join(host.served, "receipts/audit/index.html"), "utf8");
+  const script = listCommandBlocks(page)
+    .join("\n")
+    .replaceAll(address + basePath, host.url.href);
+  const output = await runScript(reviewer, script, {
+    REPOSITORY: starter,
+    TZ: "Pacific/Chatham",
+    NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(slowTokenizerClock)}`,
+  });
+  expect(output.match(/^clean: /gm)).toHaveLength(3);
+  expect(output).toMatch(/reruns +passed .* by your rebuild/);
   const audit = (options: string) =>
     runScript(clone, `npx --no -- receipts audit ${host.url} ${options} 2>&1 || echo "exit $?"`);
-  expect(await audit("--against dist")).not.toMatch(/^exit \d$/m);
 
   const forgeries: readonly Forgery[] = [
     ["word", "posts/primes/index.html", "trials agree", "trials differ"],

@@ -169,15 +169,29 @@ test("an audit that is started by keyboard passes, and its report can be copied 
   expect(consoleErrors).toEqual([]);
 });
 
-test("the page states the size of the site before the audit starts", async () => {
+test("the page states the size of the download before the audit starts", async () => {
   await page.goto(`${fullSite.origin}${base}en/audit/`);
-  const bytes = listSiteFiles().reduce(
-    (sum, name) => sum + statSync(path.join(dist, name)).size,
-    0,
-  );
+  const bytes = listSiteFiles()
+    .filter((name) => !/^programs\/.*-\d/.test(name))
+    .reduce((sum, name) => sum + statSync(path.join(dist, name)).size, 0);
   await expect
     .poll(() => page.locator("audit-here .notice").textContent())
     .toContain(`(${(bytes / 1e6).toFixed(1)} MB before compression)`);
+});
+
+test("the audit reads a package only under its current name, and says so", async () => {
+  const names = ["programs/yichus-0.7.0.tgz", "programs/bosatsu-0.1.0.vsix", "programs/yichus.tgz"];
+  editSiteFiles(
+    ["SHA256SUMS"],
+    (text) => text + names.map((name) => `${"0".repeat(64)}  ${name}\n`).join(""),
+  );
+  const requested = new Set<string>();
+  page.on("request", (request) => requested.add(new URL(request.url()).pathname));
+  await openAndAudit();
+  expect(names.filter((name) => requested.has(base + name))).toEqual(["programs/yichus.tgz"]);
+  const gaps = await page.locator("audit-here .not-checked").textContent();
+  expect(gaps).toContain("under old names");
+  expect(gaps).not.toContain("you excluded");
 });
 
 // The next test changes an artifact too, and a later one changes a file on the host.

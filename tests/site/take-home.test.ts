@@ -24,6 +24,7 @@ import { loadAcceptedExecution } from "../support/accepted-execution.ts";
 import { createPathWithBlockedBubblewrap, namespaceError } from "../support/blocked-bubblewrap.ts";
 import { base, dist, readSiteFile } from "../support/built-site.ts";
 import { includesNightly, nightly } from "../support/nightly.ts";
+import { listCommandBlocks } from "../support/page-commands.ts";
 import { type SiteServer, serveSite } from "./support/static-server.ts";
 
 /**
@@ -170,15 +171,26 @@ test.for(["en/audit", "ja/audit"])(
   },
 );
 
-test("the audit page's commands download the site and check it", async () => {
-  const html = readPage("en/audit");
-  const commands = [/curl -fLO [^<]+/, /python3 [^<]+/].map(
-    (pattern) => pattern.exec(html)?.[0] ?? "false",
-  );
-  const script = ["set -e", ...commands].join("\n").replaceAll("&amp;", "&");
-  const { output, status } = await runInCleanShell(script);
-  expect([output, status]).toEqual([expect.stringContaining(" 0 objections."), 0]);
+test("a run page's install command provides the program, and leaves the reader's package files unchanged", async () => {
+  const [install] = listInstallCommands("admission/escrow");
+  const { output, status } = await runInCleanShell(`set -e; mkdir project; cd project
+echo '{"name": "project"}' > package.json; npm install; cat package*.json > before
+${install}
+yichus --version; cat package*.json | cmp - before`);
+  expect(status, output).toBe(0);
 });
+
+test("a run page installs the program and the run's npm packages with one command", () => {
+  expect(listInstallCommands("race/shop/last-ticket")).toEqual([
+    expect.stringMatching(/yichus\.tgz pg@[\d.]+\n/),
+  ]);
+});
+
+function listInstallCommands(id: string): readonly string[] {
+  return listCommandBlocks(readPage(`en/runs/${id}`)).filter((block) =>
+    block.includes("npm install"),
+  );
+}
 
 test("rerunning a downloaded archive reports the first line at which an output differs", async () => {
   const home = path.join(scratch, "changed");

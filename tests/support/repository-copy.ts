@@ -42,13 +42,11 @@ let scratch: string | undefined;
 /**
  * Copies the working tree's tracked files to a temporary directory called `name`, in place of an earlier copy with that
  * name. Node's compile cache is keyed by path, so scripts start sooner in a copy that reuses a name. `environment` is
- * added to a minimal environment, to simulate another machine. With `hasOwnPackages`, the installed packages are
- * copied without their caches instead of linked, so that bundles name them by the same paths as in this checkout.
+ * added to a minimal environment, to simulate another machine.
  */
 export function copyRepository(
   name: string,
   environment: Readonly<Record<string, string>> = {},
-  { hasOwnPackages = false } = {},
 ): RepositoryCopy {
   scratch ??= realpathSync(createTemporaryDirectory(path.join(os.tmpdir(), "receipts-copy-")));
   const directory = path.join(scratch, name);
@@ -66,8 +64,7 @@ export function copyRepository(
     ...options,
     input: files.join("\0"),
   });
-  if (hasOwnPackages) copyPackages(directory);
-  else linkPackages(directory);
+  linkPackages(directory);
   return {
     directory,
     run(script, ...args) {
@@ -107,17 +104,6 @@ export function readFileTree(directory: string): ReadonlyMap<string, string> {
   return new Map(
     names.sort().map((name) => [name, readFileSync(path.join(directory, name), "utf8")]),
   );
-}
-
-function copyPackages(directory: string): void {
-  const installed = [".", ...workspaces.values()]
-    .map((workspace) => path.join(workspace, "node_modules"))
-    .filter((name) => existsSync(path.join(root, name)));
-  const caches = [".cache", ".astro", ".vite"].map((name) => `--exclude=node_modules/${name}`);
-  const script = 'tar -c -f - "$@" | tar -x -f - -C "$0"';
-  execFileSync("bash", ["-o", "pipefail", "-c", script, directory, ...caches, ...installed], {
-    cwd: root,
-  });
 }
 
 function linkPackages(directory: string): void {

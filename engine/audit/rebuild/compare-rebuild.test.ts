@@ -5,6 +5,7 @@ import { createServer } from "node:http";
 import { promisify } from "node:util";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { runReceipts } from "../../command-line.testing.ts";
+import { git } from "../../git/repository.testing.ts";
 import { publishInto, type Rerun, refresh } from "../../index.ts";
 import { inRoot } from "../../project.ts";
 import {
@@ -109,7 +110,7 @@ describe.for([{}, { path: "receipts" }])("a site published with %j", (options) =
     for (const location of [inRoot("live"), await serve()]) {
       const { status, text } = await compare(location);
       expect(text).toMatch(
-        /^clean: the site matches your rebuild\n {2}files +passed .*\n {2}reruns +not done .*\n {2}rebuild +passed /,
+        /^clean: the site matches your rebuild\n {2}files +passed .*\n {2}reruns +passed +1 of 1 run reproduced by your rebuild\n {2}rebuild +passed /,
       );
       expect(text).toMatch(/records.*execution\.json.*ro-crate-metadata\.json/);
       expect(text).not.toMatch(/accessibility|attestations\//);
@@ -169,7 +170,9 @@ test.for([
   async ([from, to, shown]) => {
     await publishBoth({ "post/index.html": sources["post/index.html"]?.replace(from, to) });
     const { text } = await compare();
-    expect(text).toMatch(/^failed: 1 problem found\n {2}files +passed .*\n.*\n {2}rebuild +failed/);
+    expect(text).toMatch(
+      /^failed: 1 problem found; 1 file differs from your rebuild\n {2}files +passed .*\n.*\n {2}rebuild +failed/,
+    );
     expect(text).toContain(shown);
   },
 );
@@ -239,25 +242,73 @@ describe("two builds with other facts", () => {
   const commit = { sha: "a".repeat(40), clean: true };
   const settings = { repository: null, branch: null, address: null, basePath: "/", node: "24.1.0" };
   test.for([
-    ["commit differs", { commit: { ...commit, sha: "b".repeat(40) } }],
+    [`git checkout ${"b".repeat(40)}`, { commit: { ...commit, sha: "b".repeat(40) } }],
     ["commit differs: none", { commit: null }],
     ["working tree differs", { commit: { ...commit, clean: false } }],
-    ["address differs", { settings: { ...settings, address: "https://example.org" } }],
-    ["base path differs: /blog/", { settings: { ...settings, basePath: "/blog/" } }],
-    ["Node version differs: 26.0.0", { settings: { ...settings, node: "26.0.0" } }],
+    [
+      "RECEIPTS_REPOSITORY=https://git.example/r",
+      { settings: { ...settings, repository: "https://git.example/r" } },
+    ],
+    ["GITHUB_REF='refs/heads/a;b'", { settings: { ...settings, branch: "a;b" } }],
+    ["--site=https://example.org", { settings: { ...settings, address: "https://example.org" } }],
+    ["--base=/blog/", { settings: { ...settings, basePath: "/blog/" } }],
+    ["nvm install 26.0.0", { settings: { ...settings, node: "26.0.0" } }],
+  ] as const)("fail only if files differ, with the hint %s", async ([hint, facts]) => {
+    await publishBoth();
+    editRecord("rebuilt", (record) => Object.assign(record, { commit, settings }));
+    editRecord("live", (record) => Object.assign(record, { commit, settings }, facts));
+    expect(await compare()).toMatchObject({
+      status: 0,
+      text: expect.not.stringContaining("hint:"),
+    });
+    write("rebuilt/post/index.html", "<h1>Six</h1>");
+    const { status, text } = await compare();
+    expect(text).toMatch(/^failed: .*1 file differs from your rebuild\n/);
+    expect(text.match(/^hint: .*/gm)).toContainEqual(expect.stringContaining(hint));
+    expect(status).toBe(1);
+  });
+
+  test.for([
+    ["an earlier commit", 2, () => git("rev-parse", "HEAD~")],
+    ["the same commit", 1, () => git("rev-parse", "HEAD")],
+    ["an abbreviation of the same commit", 1, () => git("rev-parse", "--short", "HEAD")],
+    ["a tag of the same commit", 1, () => git("rev-parse", "v1")],
+    ["a commit that the clone lacks", 1, () => "5e".repeat(20)],
   ] as const)(
-    "are incomplete only if files differ, and the report says that the %s",
-    async ([cause, facts]) => {
-      await publishBoth();
-      editRecord("rebuilt", (record) => Object.assign(record, { commit, settings }));
-      editRecord("live", (record) => Object.assign(record, { commit, settings }, facts));
-      expect((await compare()).status).toBe(0);
-      write("rebuilt/post/index.html", "<h1>Six</h1>");
-      const { status, text } = await compare();
-      expect(text).toMatch(/^incomplete.*\n.*\n.*\n {2}rebuild +not done/);
-      expect(text).toContain(cause);
-      expect(text).toContain("post/index.html differs from the rebuild");
-      expect(status).toBe(2);
+    "with a changed page, of which one names %s, exit with %i",
+    async ([, status, claim]) => {
+      await publishBoth({ "post/index.html": "<h1>Eight</h1>" });
+      git("init", "--quiet");
+      for (const message of ["One", "Two"]) git("commit", "--allow-empty", "--message", message);
+      git("tag", "--force", "--message", "Release", "v1");
+      for (const [directory, sha] of Object.entries({
+        rebuilt: git("rev-parse", "HEAD"),
+        live: claim(),
+      }))
+        editRecord(directory, (record) =>
+          Object.assign(record, { commit: { ...commit, sha: sha.trim() } }),
+        );
+      expect(await compare()).toMatchObject({
+        status,
+        text: expect.stringMatching(/^.*1 file differs/),
+      });
+    },
+  );
+
+  test.for([
+    ["live", 1, "passed"],
+    ["rebuilt", 2, "not done"],
+  ] as const)(
+    "with a changed page and a run that %s lacks exit with %i, and the reruns are %s",
+    async ([directory, status, reruns]) => {
+      await publishBoth({ "post/index.html": "<h1>Eight</h1>" });
+      editRecord(directory, (record) =>
+        Object.assign(record, { runs: [], notRun: [{ id: "a/b", reason: "no sh" }] }),
+      );
+      expect(await compare()).toMatchObject({
+        status,
+        text: expect.stringMatching(`^.*1 file differs.*\n.*\n +reruns +${reruns}`),
+      });
     },
   );
 
@@ -287,6 +338,15 @@ test.for([
     output: expect.stringContaining(message),
   });
 });
+
+test.for(["deploy-manifest.json", "artifacts/a/b/stdout.txt"])(
+  "a rebuild with another %s does not count as a rerun",
+  async (name) => {
+    await publishBoth();
+    write(`rebuilt/${name}`, `${read(`rebuilt/${name}`)}\n`);
+    expect((await compare()).text).toMatch(/reruns +not done/);
+  },
+);
 
 test("a harmless first difference does not hide the others, and the rest are counted", async () => {
   const page = (time: string, script: string, value: number) =>
