@@ -74,7 +74,6 @@ const benchmarks: Benchmark[] = [
 
 test.each(benchmarks)(
   "$script is recorded beside settings and warm caches, with its tools and without build products",
-  { timeout: 300_000 },
   async ({ script, files, tools, says }) => {
     newRepository({ ...files, ...settings });
     // rustup finds its toolchains through the real home directory.

@@ -184,7 +184,6 @@ test.each([
     console.log(JSON.stringify([failed.problem?.code, later.problem?.code, journals, findings]));`;
     const output = execFileSync(process.execPath, toNodeArguments(copyLedger(), script), {
       encoding: "utf8",
-      timeout: 120_000,
     });
     expect(JSON.parse(output)).toEqual(["database", "database", 2, []]);
   },
