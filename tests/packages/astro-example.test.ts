@@ -341,6 +341,6 @@ test("the built example shows the script's outputs and withholds an ignored inpu
   );
   expect(build()).toMatchObject({
     status: 1,
-    output: expect.stringContaining(`/gravity: ${gravity} → `),
+    output: expect.stringContaining("summary.json changed (the run reads the withheld swings.csv"),
   });
 });
