@@ -24,8 +24,8 @@ test.each(names)("the sources and tests of the target %s exist", (name) => {
   expect(() => loadTarget(name)).not.toThrow();
 });
 
-test("the nightly workflow runs every target", () => {
-  const { jobs } = parse(readFileSync(".github/workflows/nightly.yml", "utf8"));
+test("the mutation workflow runs every target", () => {
+  const { jobs } = parse(readFileSync(".github/workflows/mutation.yml", "utf8"));
   expect(jobs.mutation.strategy.matrix.target).toEqual(names);
 });
 
