@@ -47,7 +47,7 @@ export async function settleBatch(
     for (const submission of batch) submission.reject(error);
     return allSettled;
   }
-  const settlePart = (part: readonly Submission[]) => settleBatch(target, part, fundingWaits, true);
+  const settlePart = (part: readonly Submission[]) => settleWithRetries(target, part, fundingWaits);
   if (!isScreened && batch.length > 2 && error.id === undefined) {
     const suspects = await screenBatch(
       target,
@@ -89,6 +89,22 @@ async function commitAndDeliver(
   const retried = deliverVerdicts(batch, outcome, target, fundingWaits);
   announceWarnings(target, outcome);
   return retried;
+}
+
+/** Settles a part of a failed batch. Its retries go before the next part, which may have failed for lack of their rows. */
+async function settleWithRetries(
+  target: AdmitterTarget,
+  part: readonly Submission[],
+  fundingWaits: FundingWaits,
+): Promise<Unsettled> {
+  const timedOut: (readonly Submission[])[] = [];
+  let remaining = part;
+  while (remaining.length > 0) {
+    const unsettled = await settleBatch(target, remaining, fundingWaits, true);
+    timedOut.push(...unsettled.timedOut);
+    remaining = unsettled.retried;
+  }
+  return { retried: [], timedOut };
 }
 
 type SettlePart = (part: readonly Submission[]) => Promise<Unsettled>;
