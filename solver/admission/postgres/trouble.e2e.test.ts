@@ -8,6 +8,7 @@ import {
   transfer,
   useTestServer,
 } from "./database.testing.ts";
+import type { WriteCallback } from "./index.ts";
 
 const { server, createDatabase } = await useTestServer();
 const pgbouncer = findPgbouncer();
@@ -90,6 +91,50 @@ describe.for(["directly", "behind PgBouncer"])("an admitter that connects %s", (
     expect(await collectOutcomes(submitted)).toEqual(indexes.map(() => "admitted"));
     expect(await db.sql("select taken from shops order by account")).toEqual([[64], [60], [4]]);
   });
+
+  it("sets a further operation on a locked row of a second table aside without waiting for the lock", async () => {
+    const { db, database } = await prepare("create sequence first_wait");
+    const recordWait = `select setval('first_wait', setting::int) from admitted, first_wait, pg_settings
+      where operation_id = 'further' and not is_called and name = 'lock_timeout'`;
+    const sources = [createRulesFile({ writes: [recordWait, take] })];
+    const { submit } = await db.open({ database, sources });
+    const holder = await db.connect();
+    await holder.query("begin; select from shops where account = 'cy' for update");
+    const blocked = [];
+    for (const id of ["first", "further"]) {
+      blocked.push(submit(transfer(id, "ann", "cy", 1)));
+      await submit(transfer(`after ${id}`, "ann", "bo", 1));
+    }
+    await holder.query("commit");
+    expect(await collectOutcomes(blocked)).toEqual(["admitted", "admitted"]);
+    expect(await db.sql("select last_value::int, is_called from first_wait")).toEqual([[1, true]]);
+    expect(await db.sql("select taken from shops order by account")).toEqual([[4], [2], [2]]);
+  });
+
+  it.for(["a write", "the callback"])(
+    "admits an operation that needs the row of one that an earlier credit funds, in %s",
+    async (place) => {
+      const { db, database } = await prepare(
+        "create table holds (id text primary key, parent text references holds)",
+      );
+      const hold =
+        "insert into holds select operation_id, case operation_id when 'capture' then 'reserve' end from";
+      const write: WriteCallback = (operations, { query }) =>
+        query(`${hold} unnest($1::text[]) as operation_id`, [operations.map(({ id }) => id)]);
+      const sources = [createRulesFile({ writes: [`${hold} admitted where leg = 1`] })];
+      const { submit } = await db.open({
+        database,
+        ...(place === "a write" ? { sources } : { write }),
+      });
+      const batch = [
+        transfer("fund", "ann", "cy", 50),
+        transfer("reserve", "cy", "bo", 80),
+        transfer("capture", "bo", "ann", 1),
+        transfer("other", "bo", "ann", 1),
+      ];
+      expect(await collectOutcomes(batch.map(submit))).toEqual(Array(4).fill("admitted"));
+    },
+  );
 
   it.for([
     ["deferred", "ann", 999],

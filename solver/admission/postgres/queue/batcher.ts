@@ -7,6 +7,7 @@ import {
   createLockWaits,
   hasLockWaits,
   probeIntervalMs,
+  screenIfBlocked,
   selectUnblocked,
   setAside,
   takeRetry,
@@ -77,9 +78,13 @@ function createCommitQueue(
   const putFirst = (submissions: readonly Submission[]): void => {
     if (submissions.length > 0) queue = [...submissions, ...queue];
   };
-  const commitNext = async (submissions: readonly Submission[]): Promise<void> => {
+  const takeBatch = (submissions: readonly Submission[]): readonly Submission[] => {
     const { batch, rest } = split(submissions);
     putFirst(rest);
+    return batch;
+  };
+  const commitNext = async (submissions: readonly Submission[]): Promise<void> => {
+    const batch = takeBatch(submissions);
     const startedAt = performance.now();
     const { retried, timedOut } = await settleBatch(admitterTarget, batch, fundingWaits);
     const freed: (readonly Submission[])[] = [];
@@ -91,7 +96,7 @@ function createCommitQueue(
   /** Alternates between the operations that can go ahead and those that were blocked. */
   const commitAroundLocks = async (): Promise<void> => {
     const unblocked = await selectUnblocked(waits, queue.splice(0));
-    await commitNext(unblocked);
+    await commitNext(await screenIfBlocked(waits, takeBatch(unblocked)));
     const retry = takeRetry(waits);
     await commitNext(retry);
     if (unblocked.length + retry.length + queue.length > 0) return;
