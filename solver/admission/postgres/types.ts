@@ -118,7 +118,7 @@ export type Deferral = {
   /** The name of the limit or the property. */
   readonly limit: string;
   readonly key?: string;
-  /** How far the balance would be beyond the limit, with the decimal places of `scale`. */
+  /** How far the balance would be beyond the limit once the operations decided with this one are applied, with the decimal places of `scale`. */
   readonly amount?: string;
 };
 

@@ -27,8 +27,8 @@ test.for([
       { ann: "8.75", bo: "2.75" },
       { bo: "2.75" },
     ]);
-    const [large, small, retry] = await Promise.all(
-      [transfer("d", "ann", "bo", 10), transfer("e", "ann", "bo", 1), first].map(submit),
+    const [small, large, retry] = await Promise.all(
+      [transfer("e", "ann", "bo", 1), transfer("d", "ann", "bo", 9), first].map(submit),
     );
     expect(large).toEqual({
       id: "d",
@@ -44,6 +44,36 @@ test.for([
     expect(retry).toEqual({ id: "a", verdict: "already applied", reasons: [] });
   },
 );
+
+test.for([
+  ["an earlier credit", [-100, 150], "10"],
+  ["a later credit", [150, -100], "10"],
+  ["a credit and a later debit", [-100, 130, 20], "10"],
+  ["an earlier debit", [30, 25], "15"],
+] as const)(
+  "deferredBy has the amount that is missing after a batch with %s",
+  async ([, debits, amount]) => {
+    const { submit } = await (await createDatabase()).open({ details: true });
+    const batch = debits.map((debit) =>
+      debit > 0
+        ? transfer(`t${debit}`, "cy", "bo", debit)
+        : transfer("credit", "ann", "cy", -debit),
+    );
+    const verdicts = await Promise.all(batch.map(submit));
+    expect(verdicts.flatMap(({ deferredBy = [] }) => deferredBy)).toEqual([
+      { limit: "no overdraft", key: "cy", amount },
+    ]);
+  },
+);
+
+test("deferredBy omits a limit under which the batch has made room", async () => {
+  const limits = { floor: { atLeast: 0 }, cap: { atMost: 100, key: "bo" } };
+  const db = await createDatabase();
+  const { submit } = await db.open({ sources: [createRulesFile({ limits })], details: true });
+  const batch = [transfer("fund", "ann", "cy", 10), transfer("pay", "cy", "bo", 45)];
+  const [, pay] = await Promise.all(batch.map(submit));
+  expect(pay?.deferredBy).toEqual([{ limit: "cap", key: "bo", amount: "5" }]);
+});
 
 test.for([1, 999])(
   "without details, the verdict on a transfer of %i has no further field",

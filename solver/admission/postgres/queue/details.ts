@@ -1,17 +1,21 @@
 import type { AdmissionOperation } from "@receipts/formats/solver/admission.ts";
 import { formatUnits } from "@receipts/formats/solver/admission-messages.ts";
 import type { Int } from "../../../bosatsu/evaluate/int.ts";
+import type { BatchDecision } from "../../decide-batch.ts";
 import { getWitnessOrder } from "../../replay/orders.ts";
 import { type EncodedOperation, listAdmittedOperations } from "../commit/admitted-operations.ts";
 import type { BatchEntry } from "../commit/model.ts";
 import type { DecidedStep } from "../commit/steps.ts";
 import type { CommitTarget } from "../commit/target.ts";
 import type { Deferral, Verdict } from "../types.ts";
+import { listBalancesAfterWrite, listBreaches } from "./retry-deferred.ts";
 
 // The fields that the option `details` adds to a verdict.
 
 /** The balances that each admitted operation left, by id. */
 export type BalancesById = ReadonlyMap<string, NonNullable<Verdict["balances"]>>;
+
+type DeferredEntry = Extract<AdmissionOperation, { verdict: "deferred" }>;
 
 export function indexBalances(operations: readonly EncodedOperation[]): BalancesById {
   return new Map(
@@ -46,10 +50,31 @@ export function computeStepBalances(
   );
 }
 
-export function listDeferrals(
-  { why }: Extract<AdmissionOperation, { verdict: "deferred" }>,
-  scale: number,
-): readonly Deferral[] {
+/**
+ * Returns a function that lists the limits that a deferred operation would break after its step. The explanation's own
+ * amounts are those of escrow, which counts no credit of the batch.
+ */
+export function createDeferralLister(batchDecision: BatchDecision, scale: number) {
+  const { problem, decision } = batchDecision;
+  const balances = listBalancesAfterWrite(batchDecision);
+  return (index: number, entry: DeferredEntry): readonly Deferral[] => {
+    const operation = problem.operations[index];
+    if (operation === undefined) throw new RangeError(`no operation ${index}`);
+    // The balances are then unchanged. Only the explanation knows a limit that the operation's own writes moved.
+    if (!decision.admitted.includes(true)) return listExplainedDeferrals(entry, scale);
+    const { bounds, properties } = listBreaches(problem, balances, operation);
+    return [
+      ...bounds.map(({ name, key, shortfall }) => ({
+        limit: name,
+        key,
+        amount: formatUnits(String(shortfall), scale),
+      })),
+      ...properties.map(({ name }) => ({ limit: name })),
+    ];
+  };
+}
+
+function listExplainedDeferrals({ why }: DeferredEntry, scale: number): readonly Deferral[] {
   return why.map((reason) =>
     "bound" in reason
       ? { limit: reason.bound, key: reason.key, amount: formatUnits(reason.shortfall, scale) }

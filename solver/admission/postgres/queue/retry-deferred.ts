@@ -1,5 +1,5 @@
 import { add, type Int, subtract } from "../../../bosatsu/evaluate/int.ts";
-import { breaksLimit, getReserved } from "../../decide/escrow.ts";
+import { breaksLimit, getLimitHeadroom, getReserved } from "../../decide/escrow.ts";
 import type { AdmissionProblem, ProblemOperation } from "../../decide/question.ts";
 import type { BatchDecision } from "../../decide-batch.ts";
 
@@ -37,18 +37,37 @@ export function listBalancesAfterWrite({
   );
 }
 
-function fitsWithin(
+/** Lists the bounds and properties that an operation would break if it were applied alone to these balances. */
+export function listBreaches(
   { keys, properties }: AdmissionProblem,
   balances: readonly Int[],
   { effects }: ProblemOperation,
-): boolean {
+) {
   const getBalanceAfter = (key: number): Int =>
     add(balances[key] ?? 0, effects.find((effect) => effect.key === key)?.delta ?? 0);
-  return effects.every(
-    ({ key, delta }) =>
-      keys[key]?.limits.every((limit) => !breaksLimit(limit, delta, getBalanceAfter(key))) &&
-      properties.every(
-        (each) => !each.keys.includes(key) || each.holds(each.keys.map(getBalanceAfter)),
-      ),
-  );
+  return {
+    bounds: effects.flatMap(({ key, delta }) =>
+      (keys[key]?.limits ?? [])
+        .filter((limit) => breaksLimit(limit, delta, getBalanceAfter(key)))
+        .map((limit) => ({
+          name: limit.name,
+          key: keys[key]?.key ?? "",
+          shortfall: subtract(0, getLimitHeadroom(getBalanceAfter(key), limit)),
+        })),
+    ),
+    properties: properties.filter(
+      (each) =>
+        effects.some(({ key }) => each.keys.includes(key)) &&
+        !each.holds(each.keys.map(getBalanceAfter)),
+    ),
+  };
+}
+
+function fitsWithin(
+  problem: AdmissionProblem,
+  balances: readonly Int[],
+  operation: ProblemOperation,
+): boolean {
+  const { bounds, properties } = listBreaches(problem, balances, operation);
+  return bounds.length + properties.length === 0;
 }

@@ -6,7 +6,7 @@ import { toReplayEntry } from "../../result/result.ts";
 import type { DecidedStep } from "../commit/steps.ts";
 import type { CommitTarget } from "../commit/target.ts";
 import type { Verdict } from "../types.ts";
-import { type BalancesById, computeStepBalances, listDeferrals } from "./details.ts";
+import { type BalancesById, computeStepBalances, createDeferralLister } from "./details.ts";
 
 export function createAdmittedVerdict(
   id: string,
@@ -46,14 +46,15 @@ function createExplainer(
     batchDecision,
     indexHolders(batchDecision.problem, batchDecision.decision.admitted),
   );
+  const listDeferrals = options.details && createDeferralLister(batchDecision, scale);
   const replay = toReplayEntry(batchDecision, false);
   const drift = replay.drift === null ? [] : [formatDrift(replay.drift)];
   return (index) => {
     const entry = getEntry(index);
     const reasons = [...explainOperation(entry, { replay, scale }), ...drift];
     const verdict = { id: entry.id, verdict: entry.verdict, reasons };
-    return options.details && entry.verdict === "deferred"
-      ? { ...verdict, deferredBy: listDeferrals(entry, scale) }
+    return listDeferrals && entry.verdict === "deferred"
+      ? { ...verdict, deferredBy: listDeferrals(index, entry) }
       : verdict;
   };
 }
