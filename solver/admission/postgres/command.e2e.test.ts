@@ -71,7 +71,9 @@ describe("yichus admit --database", () => {
     await (await db.connect()).query("begin; select from accounts for update");
     const run = await db.admit(batch, { "dry-run": true, carry: "queue.json" });
     expect(run).toMatchObject({ exitCode: 0, stderr: "", files: [] });
-    expect(run.stdout).toMatch(/1 admitted, 1 deferred.*Dry run: nothing was written/s);
+    expect(run.stdout).toMatch(
+      /1 admitted, 1 deferred.*Dry run: nothing was written.*still fail a constraint/s,
+    );
     expect(await db.readBalances()).toEqual(initialBalances);
     expect(await db.sql("select to_regclass('yichus_applied_accounts_balance')")).toEqual([[null]]);
   });

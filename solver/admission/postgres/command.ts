@@ -208,7 +208,8 @@ function formatSummary({ flags, target, outcome }: CompletedRun, admission: Lazy
   const { alreadyApplied = [], failed = [] } = admission.database ?? {};
   const failedIds = failed.map(({ id }) => id);
   const lists = `${formatIds("Already applied", alreadyApplied)}${formatIds("Failed", failedIds)}`;
-  if (flags.dryRun) return `${lists}Dry run: nothing was written.`;
+  if (flags.dryRun)
+    return `${lists}Dry run: nothing was written. An admitted operation can still fail a constraint, a trigger or a write.`;
   if (!outcome.isCommitted) return `${lists}Nothing was written.`;
   const { length } = admission.admitted;
   return `${lists}Committed ${formatCount(length, "operation")} to ${target.table.sql}.`;

@@ -90,7 +90,7 @@ export async function inspectTarget(
   // A dry run may lack the privileges to plan the writes.
   const unplanned =
     isDryRun && readsRows && rules?.writes.length
-      ? "the writes may change what the rules read"
+      ? "a dry run does not check whether your writes change what the rules read"
       : undefined;
   const cause = dependencies.serialCause ?? unplanned;
   if (cause !== undefined) noticeOnce("serial", formatSerialNotice(table, cause, isDryRun));
