@@ -16,6 +16,7 @@ export function findPgbouncer(): string | undefined {
 export type Pooler = {
   /** Returns the connection URL. No password is required. */
   readonly url: (database?: string) => string;
+  readonly socketPath: string;
   readonly stop: () => Promise<void>;
 };
 
@@ -58,6 +59,7 @@ default_pool_size = ${connections}
   });
   return {
     url: (database = "postgres") => `postgresql://${user}@/${database}?host=${directory}&port=6432`,
+    socketPath: join(directory, ".s.PGSQL.6432"),
     stop: async () => {
       pooler.kill("SIGINT");
       await exited;

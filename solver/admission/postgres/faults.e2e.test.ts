@@ -7,11 +7,13 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
+import { findPgbouncer, startPooler } from "../../../scripts/servers/pgbouncer.ts";
 import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
 import { createRulesFile, transfer, useTestServer } from "./database.testing.ts";
 import { runJob } from "./fault-worker.testing.ts";
 
 const { server, createDatabase } = await useTestServer();
+const pgbouncer = findPgbouncer();
 
 let seed = Number(process.env["TEST_SEED"] ?? 1) + 1000;
 
@@ -70,12 +72,26 @@ const openingTransfers = [0, 1, 2].map((worker) =>
 
 const operations = [...openingTransfers.flat(), ...contendedTransfers];
 
+// A prepared statement is sent by name. Behind a pooler it has none, and its text is sent each time.
+const isWrite = (bytes: Buffer) => bytes.includes("write\0") || bytes.includes("with recorded as");
+const isGuardedWrite = (bytes: Buffer) =>
+  bytes.includes("guarded\0") || bytes.includes("verdict as materialized");
+
+/** Returns the socket of the server, or of a new pooler in front of it. */
+async function openRoute(route: string, user: string): Promise<string> {
+  if (route === "directly") return join(server.directory, ".s.PGSQL.5432");
+  // Each worker needs a second connection to check a silent one.
+  const pooler = await startPooler(pgbouncer ?? "", server, { connections: 6, user });
+  onTestFinished(pooler.stop);
+  return pooler.socketPath;
+}
+
 /**
- * Starts a proxy to the server that drops the connection in some batches: before the write, before COMMIT or after
+ * Starts a proxy to a socket that drops the connection in some batches: before the write, before COMMIT or after
  * COMMIT. It also drops it before or after some guarded writes. At the first batch's COMMIT, the connection stays
  * open but falls silent.
  */
-async function startFaultyProxy(directory: string) {
+async function startFaultyProxy(directory: string, socketPath: string) {
   const disconnectCounts = { beforeWrite: 0, beforeCommit: 0, afterCommit: 0 };
   const silence = { silentConnections: 0 };
   const guardedFaults = createGuardedFaults();
@@ -84,7 +100,7 @@ async function startFaultyProxy(directory: string) {
   const nextCyclePosition = () =>
     includesNightly || Math.min(...Object.values(disconnectCounts)) < 3 ? batches++ % 9 : undefined;
   const proxy = createServer((client) => {
-    const backend = connect(join(server.directory, ".s.PGSQL.5432"));
+    const backend = connect(socketPath);
     const disconnect = (): void => {
       client.destroy();
       backend.destroy();
@@ -95,21 +111,21 @@ async function startFaultyProxy(directory: string) {
     let isGuarded = false;
     let hasWritten = false;
     client.on("data", (bytes: Buffer) => {
-      hasWritten ||= bytes.includes("write\0");
+      hasWritten ||= isWrite(bytes);
       if (silence.silentConnections > 0 || !hasWritten || !bytes.includes("commit\0")) return;
       silence.silentConnections += 1;
       // Nothing that is written from now on is sent.
       backend.cork();
     });
     client.on("data", (bytes: Buffer) => {
-      isGuarded = bytes.includes("guarded\0");
+      isGuarded = isGuardedWrite(bytes);
       // The next listener then writes to a closed socket.
       if (isGuarded && guardedFaults.dropsStatement()) disconnect();
     });
     client.on("data", (bytes: Buffer) => {
       if (bytes.includes("begin isolation")) cyclePosition = nextCyclePosition();
       const isCommit = bytes.includes("commit\0");
-      if (cyclePosition === 2 && bytes.includes("write\0")) disconnectCounts.beforeWrite += 1;
+      if (cyclePosition === 2 && isWrite(bytes)) disconnectCounts.beforeWrite += 1;
       else if (cyclePosition === 5 && isCommit) disconnectCounts.beforeCommit += 1;
       else {
         isCommitting = cyclePosition === 8 && isCommit;
@@ -278,17 +294,26 @@ async function runPlainTransfer(client: pg.Client): Promise<void> {
   }
 }
 
-test.for([
+const workloads = [
   ["in transactions, with its history and outbox rows", { newKeys: 0, writes }, 240, true],
   ...nightly(["under a shared limit", sharedLimit, 150, true]),
   ["in guarded writes and their fallback, with its history", { newKeys: 0, writes }, 120, false],
-] as const)(
-  "despite killed workers, dropped and silent connections and concurrent SQL writers, each id is applied exactly once %s",
-  async ([, rules, transferCount, hasOutbox]) => {
+] as const;
+
+const routes = ["directly", "behind PgBouncer"];
+
+test.for(routes.flatMap((route) => workloads.map((workload) => [route, ...workload] as const)))(
+  "despite killed workers, dropped and silent connections and concurrent SQL writers, admitters that connect %s apply each id exactly once %s",
+  async ([route, , rules, transferCount, hasOutbox], { skip }) => {
+    skip(route !== "directly" && pgbouncer === undefined);
     const db = await createDatabase(schema);
     const directory = mkdtempSync(join(tmpdir(), "yichus-faults-"));
     onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
-    const { disconnectCounts, silence, guardedCounts } = await startFaultyProxy(directory);
+    const socketPath = await openRoute(route, db.role);
+    const { disconnectCounts, silence, guardedCounts } = await startFaultyProxy(
+      directory,
+      socketPath,
+    );
     const options = {
       sources: [createRulesFile({ limits, ...rules })],
       // Small batches often fit.

@@ -168,6 +168,22 @@ describe("an operation that would be deferred after overtaking a blocked one", (
     expect(await outcomes).toEqual(["admitted", "admitted"]);
   });
 
+  test("under a subquery, waits for a change to its own balance, but not to its bound", async () => {
+    const atMost = { sql: "60 - (select balance from accounts o where o.account = 'bo')" };
+    const limits = { floor: { atLeast: 0 }, shared: { atMost, key: "eve" } };
+    const { submit, release } = await openWithLock({ sources: [createRulesFile({ limits })] });
+    const waiting = [
+      transfer("room", "bo", "cy", 60),
+      transfer("fund", "cy", "dee", 30),
+      transfer("pay", "dee", "fay", 20),
+    ].map(submit);
+    const fill = transfer("fill", "ann", "eve", 5);
+    expect(await submit(fill)).toMatchObject({ verdict: "deferred" });
+    await release();
+    expect(await collectOutcomes(waiting)).toEqual(Array(3).fill("admitted"));
+    expect(await submit(fill)).toMatchObject({ verdict: "admitted" });
+  });
+
   test("is deferred as soon as the blocked operation is aborted", async () => {
     const { submit } = await openWithLock();
     const controller = new AbortController();
