@@ -1,16 +1,15 @@
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { findProjectBoundary } from "../git/repositories.ts";
-import { readInside } from "../ownership/files.ts";
 import { findGitIgnored } from "../privacy/git-ignored.ts";
 import { root } from "../project.ts";
 import { isVirtualenv } from "../runs/inputs/dependencies.ts";
+import { readPagesWorkflow } from "./pages-workflow.ts";
 
 /** Warns about what a run needs, and the Pages workflow of `init --site` does not provide. */
 export function formatWorkflowWarnings(run: Run): readonly string[] {
-  const workflow = readInside(findProjectBoundary(root), ".github/workflows/receipts-pages.yml");
+  const workflow = readPagesWorkflow();
   if (workflow === undefined || run.recorded) return [];
-  return [...formatVirtualenvs(run, String(workflow)), ...formatIgnoredInputs(run)];
+  return [...formatVirtualenvs(run, workflow), ...formatIgnoredInputs(run)];
 }
 
 function formatVirtualenvs({ dependencies = [] }: Run, workflow: string): readonly string[] {

@@ -246,7 +246,7 @@ async function auditRerun(
     log(`withheld   ${run.id}`);
     // "Not checked" lists withheld inputs in every audit.
     if (allowPartial) return noFindings;
-    const message = `${run.id} was not rerun: the publisher withheld ${withheld.join(", ")}. ${partialAdvice}`;
+    const message = `${run.id} was not rerun: the publisher withheld ${withheld.join(", ")}. ${partialAdvice} The publisher can include a file with \`receipts accept --publish FILE\`.`;
     return { ...noFindings, problems: [createProblem("could not check", run.id, message)] };
   }
   const unpublished = findUnpublishedRequirement(run);

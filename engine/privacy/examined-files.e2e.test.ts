@@ -19,7 +19,9 @@ test.each([{ recorded: true }, {}])(
   "a file that a run with %o only examines is withheld, and its outputs are published",
   async (options) => {
     newBlog();
-    expect(await addOutput("bench", script, options)).not.toContain("reads the withheld");
+    const output = await addOutput("bench", script, options);
+    expect(output).not.toContain("reads the withheld");
+    expect(output.includes("`audit --rerun` is incomplete")).toBe(!("recorded" in options));
     await acceptWith();
     await printed(() => publish("site", { allowUnavailable: false }));
     expect(read("site/artifacts/bench/stdout.txt")).toBe("12\n");

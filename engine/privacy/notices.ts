@@ -10,6 +10,9 @@ import { findPrivateSource, findWithheldFiles, type Withholding } from "./withhe
 /** `add` names at most this many withheld inputs. */
 const shownMax = 20;
 
+const rerunNote =
+  "Until you publish all of its inputs, readers cannot repeat this run, and `audit --rerun` is incomplete.";
+
 /** Returns the lists that `publish` prints. `aged` are the inputs of which only recorded runs have an earlier version. */
 export function formatFileLists(
   runs: readonly Run[],
@@ -64,6 +67,7 @@ export function formatWithheldInputs(run: Run, runs: readonly Run[]): readonly s
     ...lines,
     ...(names.length > shownMax ? [`${names.length - shownMax} more inputs are withheld.`] : []),
     `A withheld input is not published. ${manifestPath} will contain its digest, from which anyone who can read your repository can guess a short secret. To publish one: ${formatAcceptCommand(run.id, "--publish")} FILE`,
+    ...(run.recorded ? [] : [rerunNote]),
     ...formatPublicStreams(run, { inputs, outputs, exposed }),
   ];
 }

@@ -208,6 +208,12 @@ describe("a site with its copy in a subdirectory", () => {
   });
 });
 
+test("a dotfile gets no warning if the generated workflow uploads the site", async () => {
+  await prepare();
+  await runReceipts(inRoot(), ["init", "--site"]);
+  expect(await publishDist({ ".well-known/a": "" })).toEqual([]);
+});
+
 test("a generator's dotfile may be absent but not changed, and any other dotfile gets a warning", async () => {
   await prepare();
   expect(await publishDist({ ".nojekyll": "", ".buildinfo": "1", ".well-known/a": "" })).toEqual([

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import path from "node:path";
+import { readPagesWorkflow } from "../add/pages-workflow.ts";
 import { ownDirectories } from "../audit/standalone/check-files.ts";
 import { isInside } from "../audit/standalone/copy.ts";
 import { isHtml } from "../audit/standalone/find-figures.ts";
@@ -49,9 +50,11 @@ export async function publishSite(
     throw new ResultMismatchError([...errors, advice].join("\n"));
   }
   const published = await publish(top, rerun, build, warn);
-  for (const name of listNeededDotfiles(top, copyPath)) {
+  // The generated workflow packs the site itself, with its dotfiles.
+  const uploadsDotfiles = readPagesWorkflow()?.includes("artifact.tar");
+  for (const name of uploadsDotfiles ? [] : listNeededDotfiles(top, copyPath)) {
     warn(
-      `${path.relative(".", path.join(top, name))}: warning: the upload to GitHub Pages leaves out dotfiles, and the audit would then fail. Rename it, or upload hidden files too.`,
+      `${path.relative(".", path.join(top, name))}: warning: GitHub's upload-pages-artifact action leaves out dotfiles, and the audit would then fail. Rename it, or upload hidden files too, as the workflow of \`receipts init --site\` does.`,
     );
   }
   for (const [file, message] of listUncoveredPaths(top, copyPath))
