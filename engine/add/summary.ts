@@ -15,6 +15,7 @@ import { formatCacheWarnings } from "../runs/inputs/committed-caches.ts";
 import { formatGlobAdvice } from "../runs/recorded/warnings.ts";
 import type { Proposal } from "./propose-run.ts";
 import { formatScriptAdvice } from "./script-advice.ts";
+import { formatUnlistedLibraries } from "./unlisted-libraries.ts";
 import { formatWorkflowWarnings } from "./workflow-warnings.ts";
 
 const shownNamesMax = 20;
@@ -63,7 +64,7 @@ export function formatRunSummary(
     ...formatProducerWarnings([run], runs),
     ...formatVariableWarnings(run, proposal.execution, runs),
     ...formatCacheWarnings([run]),
-    ...formatUnlistedLibraries(proposal),
+    ...formatUnlistedLibraries(proposal.unlistedLibraries),
     ...formatWorkflowWarnings(run),
     ...formatProcessNotes(proposal),
     ...formatBuildHint(proposal),
@@ -146,11 +147,4 @@ function formatProcessNotes({ run, observation, execution }: Proposal): readonly
     observation.hadLeftovers &&
       "The command left background processes, which were stopped. If they produce results, make the command wait for them.",
   ].filter((note) => typeof note === "string");
-}
-
-function formatUnlistedLibraries({ unlistedLibraries = [] }: Proposal): readonly string[] {
-  if (unlistedLibraries.length === 0) return [];
-  return [
-    `warning: the command imports libraries that no requirements file lists, so a deploy will lack them. Add to requirements.txt: ${unlistedLibraries.join(" ")}`,
-  ];
 }

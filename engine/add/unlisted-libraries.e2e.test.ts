@@ -24,3 +24,15 @@ test("add names an imported library, but none that Python loads at start-up", as
   ]);
   expect(output).toContain("Add to requirements.txt: charts==1.0\n");
 });
+
+test("add advises a virtualenv, and no version, for a library of the system's Python", async () => {
+  newRepository({ "count.py": "import kiwisolver\nprint(1)\n" });
+  const { output } = await runReceipts(root, [
+    "add",
+    "count",
+    "--",
+    "/usr/bin/python3",
+    "count.py",
+  ]);
+  expect(output).toContain("python3 -m venv .venv && .venv/bin/pip install kiwisolver && ");
+});

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
 import { listParents } from "../paths/globs.ts";
 import { inRoot } from "../project.ts";
 import type { Accesses } from "../runs/execution/tracing/accesses.ts";
@@ -20,10 +21,14 @@ const requirementsFile =
 /** Python imports these at every start, through their `.pth` files. */
 const startupModules = ["_distutils_hack", "_virtualenv"];
 
+/** The versions of a system's own packages need not exist on PyPI: Debian 12 has a kiwisolver 0.0.0. */
+const systemDirectory = /^\/usr\/lib(?:64)?\//;
+
 const interpreterName = /^(?:python|pypy)[\d.]*$/;
 
 /**
  * Returns the pins of the Python libraries that a traced command imported, and that a deploy would not install.
+ * A system package has only its name.
  * What an interpreter loads without a script, through a `.pth` file or `sitecustomize`, belongs to this machine.
  */
 export async function findUnlistedLibraries(
@@ -41,6 +46,19 @@ export async function findUnlistedLibraries(
   return listMissingPins(run, { ...accesses, machine, project });
 }
 
+/** Returns the warning about the result of `findUnlistedLibraries`. */
+export function formatUnlistedLibraries(pins: readonly string[] = []): readonly string[] {
+  if (pins.length === 0) return [];
+  const problem =
+    "warning: the command imports libraries that no requirements file lists, so a deploy will lack them.";
+  if (pins.every((pin) => pin.includes("==")))
+    return [`${problem} Add to requirements.txt: ${pins.join(" ")}`];
+  return [
+    `${problem} System packages cannot be pinned, so create a virtualenv, and add the run again with .venv/bin/python:`,
+    `  python3 -m venv .venv && .venv/bin/pip install ${pins.map(quoteArgument).join(" ")} && .venv/bin/pip freeze >> requirements.txt`,
+  ];
+}
+
 /** Returns the interpreters that the command started, as paths that work in the run's directory. */
 function listInterpreters({ directory }: Run, { machine, project }: Accesses): readonly string[] {
   return [...machine, ...project]
@@ -54,6 +72,7 @@ function listMissingPins(run: Run, accesses: Accesses): readonly string[] {
   const installed = [...imports].flatMap(([directory, modules]) =>
     readLibraries(directory).map((library) => ({
       ...library,
+      pin: systemDirectory.test(directory) ? library.name : `${library.name}==${library.version}`,
       isImported: [...modules].some((name) => library.modules.has(name)),
     })),
   );
@@ -64,7 +83,7 @@ function listMissingPins(run: Run, accesses: Accesses): readonly string[] {
   }
   const missing = installed.filter(({ name, isImported }) => isImported && !provided.has(name));
   const direct = missing.filter(({ name }) => !missing.some((it) => it.requires.includes(name)));
-  return (direct.length > 0 ? direct : missing).map((it) => `${it.name}==${it.version}`).sort();
+  return (direct.length > 0 ? direct : missing).map(({ pin }) => pin).sort();
 }
 
 /** Returns the top-level modules that were read, by their `site-packages` directory. */
