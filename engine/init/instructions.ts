@@ -40,7 +40,6 @@ export function describeStarterSteps(project: SiteProject): readonly string[] {
 
 To write, run \`${name} run dev\` and open src/posts/. The blog's title is in src/blog.js.
 The example's timing was recorded here, so the site names this machine's processor and system.`,
-    ...(name === "npm" ? [] : [lockFileAdvice]),
   ];
 }
 
@@ -56,7 +55,8 @@ export function describeOldNode(version: string): readonly string[] {
 export function describeProjectSteps(project: SiteProject): readonly string[] {
   const { runs, directory, entries } = project;
   const paragraphs = [...describeInstall(project)];
-  if (!entries.includes("package-lock.json")) paragraphs.push(lockFileAdvice);
+  if (findPackageManager(project).name === "npm" && !entries.includes("package-lock.json"))
+    paragraphs.push(lockFileAdvice);
   if (runs.length === 0) paragraphs.push(addRunInstructions);
   const id = runs[0]?.id ?? "cities/people";
   const config = findAstroConfig(project);
@@ -90,7 +90,7 @@ export function describeDeploy(
   const paragraphs = [...describeMissingInClones(project)];
   if (existingPages === undefined) {
     if (!endsWithAstroBuild(project))
-      paragraphs.push(`receipts-pages.yml runs \`npm run build\` and deploys dist/. If your site is built differently, change that
+      paragraphs.push(`receipts-pages.yml runs \`${findPackageManager(project).name} run build\` and deploys dist/. If your site is built differently, change that
 step and SITE_DIRECTORY. Set the site's address and base path in your generator.`);
     paragraphs.push(
       'To deploy, set Settings → Pages → Source to "GitHub Actions" on GitHub, then commit and push.',

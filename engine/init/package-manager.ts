@@ -1,3 +1,4 @@
+import { readInside } from "../ownership/files.ts";
 import type { PlannedFile } from "./planned-files.ts";
 import type { SiteProject } from "./site-project.ts";
 
@@ -9,7 +10,8 @@ const npm = { name: "npm", add: "npm install", exec: "npx --no --" };
 const byLockFile: Readonly<Record<string, PackageManager>> = {
   "package-lock.json": npm,
   "pnpm-lock.yaml": { name: "pnpm", add: "pnpm add", exec: "pnpm exec" },
-  "yarn.lock": { name: "yarn", add: "yarn add", exec: "yarn run" },
+  // Yarn 1 otherwise prints its own lines around a JSON report.
+  "yarn.lock": { name: "yarn", add: "yarn add", exec: "yarn run --silent" },
 };
 
 /** Returns the package manager whose lock file the project has, or else npm. */
@@ -23,6 +25,19 @@ export function listInstallCommands(project: SiteProject): readonly string[] {
   const usesPlugAndPlay = project.entries.includes(".pnp.cjs");
   const setup = usesPlugAndPlay ? ["yarn config set nodeLinker node-modules"] : [];
   return [...setup, `${findPackageManager(project).name} install`];
+}
+
+/** Returns the commands that install pnpm or Yarn, and then exactly the locked packages. */
+export function listLockedInstallCommands(project: SiteProject): readonly string[] {
+  const { name } = findPackageManager(project);
+  // A package manager tells the programs that it starts its version, as in "pnpm/10.4.1 npm/? node/v24.1.0".
+  const [, agent, version] =
+    /^(\w+)\/([\w.-]+)/.exec(process.env["npm_config_user_agent"] ?? "") ?? [];
+  const pin = agent === name ? `@${version}` : "";
+  // Yarn 2 and later have their own package, flag and lock file format.
+  return name === "yarn" && readInside(project.directory, "yarn.lock")?.includes("__metadata:")
+    ? [`npm install --global @yarnpkg/cli-dist${pin}`, "yarn install --immutable"]
+    : [`npm install --global ${name}${pin}`, `${name} install --frozen-lockfile`];
 }
 
 /** Plans pnpm's settings for the starter, unless the project has its own. */

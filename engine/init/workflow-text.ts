@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
 import { inRoot, manifestPath } from "../project.ts";
+import { findPackageManager, listLockedInstallCommands } from "./package-manager.ts";
 import { findPythonSetup, laterPythonSetup, listPythonCommands } from "./python-setup.ts";
 import { endsWithAstroBuild, type SiteProject } from "./site-project.ts";
 
@@ -19,7 +20,7 @@ const actions = {
  * `npm ci` refuses a lock file that lacks optional packages of other platforms, as one from npm 11.6 does.
  * `npm install` also follows the lock file, but departs from an outdated one, which the second step detects.
  */
-const packageSteps = `
+const npmSteps = `
       - run: npm install --no-save
       - name: Check that the installed versions are the locked ones
         run: |
@@ -31,11 +32,11 @@ const packageSteps = `
               process.exitCode = 1;
             }'`;
 
-const installSteps = `
+const setupSteps = `
       - uses: ${actions.checkout}
         with: { fetch-depth: 2, lfs: true, submodules: recursive, persist-credentials: false }
       - uses: ${actions.setupNode}
-        with: { node-version: 24, package-manager-cache: false }${packageSteps}`;
+        with: { node-version: 24, package-manager-cache: false }`;
 
 /** The kernel setting applies to the whole machine, so only a runner that is discarded after the job gets it. */
 const sandboxStep = `
@@ -46,18 +47,6 @@ const sandboxStep = `
           sudo apt-get install --yes -qq bubblewrap strace
           sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0`;
 
-const astroBuildSteps = `
-      - run: npm run build -- --site "$ORIGIN" --base "$BASE_PATH/"
-        env:
-          ORIGIN: \${{ steps.pages.outputs.origin }}
-          BASE_PATH: \${{ steps.pages.outputs.base_path }}`;
-
-const otherBuildSteps = `
-      - run: npm run build
-      - run: |
-          [ -d "$SITE_DIRECTORY" ] || { echo "::error::Set SITE_DIRECTORY to the directory of the built site."; exit 1; }
-          npx --no -- receipts publish "$SITE_DIRECTORY"`;
-
 const saveDigestCommand = `node -p '"digest=" + require(process.argv[1]).execution' "$RUNNER_TEMP/audit.json" >> "$GITHUB_OUTPUT"`;
 
 /**
@@ -65,6 +54,7 @@ const saveDigestCommand = `node -p '"digest=" + require(process.argv[1]).executi
  * the site itself, because GitHub's upload action drops dotfiles, and breaks the deploy when all jobs are rerun.
  */
 export function renderPagesWorkflow(project: SiteProject): string {
+  const { exec } = findPackageManager(project);
   return `# Reruns every result, deploys the site to GitHub Pages, and audits the live site.
 name: pages
 on:
@@ -82,15 +72,15 @@ jobs:
       SITE_DIRECTORY: dist
     outputs:
       digest: \${{ steps.pack.outputs.digest }}
-    steps:${installSteps}${sandboxStep}${renderToolSteps(project)}
+    steps:${setupSteps}${renderPackageSteps(project)}${sandboxStep}${renderToolSteps(project)}
       - id: pages
         uses: ${actions.configurePages}
-      - run: npx --no -- receipts rerun${endsWithAstroBuild(project) ? astroBuildSteps : otherBuildSteps}
+      - run: ${exec} receipts rerun${renderBuildSteps(project)}
       - id: pack
         name: Audit and pack the built site
         shell: bash
         run: |
-          npx --no -- receipts audit "$SITE_DIRECTORY" --format json | tee "$RUNNER_TEMP/audit.json"
+          ${exec} receipts audit "$SITE_DIRECTORY" --format json | tee "$RUNNER_TEMP/audit.json"
           ${saveDigestCommand}
           tar --dereference --hard-dereference -C "$SITE_DIRECTORY" -cf "$RUNNER_TEMP/artifact.tar" .
       - uses: ${actions.uploadArtifact}
@@ -111,10 +101,10 @@ jobs:
     needs: [build, deploy]
     runs-on: ubuntu-24.04
     permissions: { contents: read }
-    steps:${installSteps}
+    steps:${setupSteps}${renderPackageSteps(project)}
       # With the digest, only the site that was just built passes. GitHub Pages may keep the first deploy of a
       # commit, so to deploy again, push a new commit, which can be empty.
-      - run: npx --no -- receipts audit "$URL" --execution "$DIGEST" --wait 15
+      - run: ${exec} receipts audit "$URL" --execution "$DIGEST" --wait 15
         env:
           URL: \${{ needs.deploy.outputs.url }}
           DIGEST: \${{ needs.build.outputs.digest }}
@@ -122,8 +112,9 @@ jobs:
 }
 
 export function renderCheckWorkflow(project: SiteProject): string {
+  const { name, exec } = findPackageManager(project);
   // In Astro, only the build finds a figure whose pointer is broken.
-  const buildStep = endsWithAstroBuild(project) ? "\n      - run: npm run build" : "";
+  const buildStep = endsWithAstroBuild(project) ? `\n      - run: ${name} run build` : "";
   return `# Reruns every result of a pull request, and comments with the changes.
 name: receipts
 on: pull_request
@@ -132,8 +123,8 @@ jobs:
   results:
     runs-on: ubuntu-24.04
     permissions: { contents: read, pull-requests: write }
-    steps:${installSteps}${sandboxStep}${renderToolSteps(project)}
-      - run: npx --no -- receipts pull-request
+    steps:${setupSteps}${renderPackageSteps(project)}${sandboxStep}${renderToolSteps(project)}
+      - run: ${exec} receipts pull-request
         env:
           GITHUB_TOKEN: \${{ github.token }}${buildStep}
 `;
@@ -141,23 +132,48 @@ jobs:
 
 /** Returns the lines to add to a Pages workflow of the user's. */
 export function renderMissingSteps(project: SiteProject): string {
+  const { exec } = findPackageManager(project);
   const publishStep = `
       # Between the build and the upload, with the directory of the built site:
-      - run: npx --no -- receipts publish dist`;
-  return `      # Before the build, with Node and the tools of your runs installed:${sandboxStep}${packageSteps}
+      - run: ${exec} receipts publish dist`;
+  return `      # Before the build, with Node and the tools of your runs installed:${sandboxStep}${renderPackageSteps(project)}
       - run: echo RECEIPTS_DEPLOY=1 >> "$GITHUB_ENV"
-      - run: npx --no -- receipts rerun${endsWithAstroBuild(project) ? "" : publishStep}
+      - run: ${exec} receipts rerun${endsWithAstroBuild(project) ? "" : publishStep}
       # Just before the upload, with the directory of the built site:
       - id: receipts
         shell: bash
         run: |
-          npx --no -- receipts audit dist --format json | tee "$RUNNER_TEMP/audit.json"
+          ${exec} receipts audit dist --format json | tee "$RUNNER_TEMP/audit.json"
           ${saveDigestCommand}
       # After the deploy, with the packages installed and the address of your site. Without the digest, the previous
       # deploy would pass too. If this step is in another job, pass the digest to it as a job output.
-      - run: npx --no -- receipts audit https://OWNER.github.io/REPOSITORY/ --execution "$DIGEST" --wait 15
+      - run: ${exec} receipts audit https://OWNER.github.io/REPOSITORY/ --execution "$DIGEST" --wait 15
         env:
           DIGEST: \${{ steps.receipts.outputs.digest }}`;
+}
+
+function renderPackageSteps(project: SiteProject): string {
+  if (findPackageManager(project).name === "npm") return npmSteps;
+  return listLockedInstallCommands(project)
+    .map((command) => `\n      - run: ${command}`)
+    .join("");
+}
+
+function renderBuildSteps(project: SiteProject): string {
+  const { name, exec } = findPackageManager(project);
+  if (endsWithAstroBuild(project)) {
+    // pnpm and Yarn would pass the separator on to Astro.
+    return `
+      - run: ${name} run build${name === "npm" ? " --" : ""} --site "$ORIGIN" --base "$BASE_PATH/"
+        env:
+          ORIGIN: \${{ steps.pages.outputs.origin }}
+          BASE_PATH: \${{ steps.pages.outputs.base_path }}`;
+  }
+  return `
+      - run: ${name} run build
+      - run: |
+          [ -d "$SITE_DIRECTORY" ] || { echo "::error::Set SITE_DIRECTORY to the directory of the built site."; exit 1; }
+          ${exec} receipts publish "$SITE_DIRECTORY"`;
 }
 
 function renderDefaults({ repository, directory }: SiteProject): string {

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { getPackageFileName } from "@receipts/formats/site/downloads.ts";
@@ -13,7 +13,7 @@ test.for([
   ["yarn@1.22.22", "yarn", "yarn run"],
   ["@yarnpkg/cli-dist@4.19.0", "yarn", "yarn run"],
 ] as const)(
-  "after an install with %s, init --site writes a blog that builds and passes its audit",
+  "after an install with %s, init --site writes a blog that its workflow installs, builds and audits",
   async ([release, manager, exec]) => {
     const scratch = mkdtempSync(path.join(tmpdir(), "package-manager-"));
     onTestFinished(() => rmSync(scratch, { recursive: true, force: true }));
@@ -31,9 +31,21 @@ test.for([
 
     await run(`echo {} > package.json; ${manager} add ./*.tgz`);
     const output = await run(`${exec} receipts init --site`);
-    const [, steps = ""] = /terminal:\n(.* run) preview\n/s.exec(output) ?? [];
+    const [, steps = ""] = /terminal:\n(.*\n).* run preview\n/s.exec(output) ?? [];
     expect(steps, output).toContain(`  ${manager} install\n`);
-    await run(`${steps} build`);
-    expect(await run(`${exec} receipts audit dist`)).toMatch(/^clean/m);
+    await run(steps);
+
+    const workflow = readFileSync(path.join(site, ".github/workflows/receipts-pages.yml"), "utf8");
+    const [job = ""] = workflow.split("\n  deploy:");
+    const [setup, ...commands] = job.match(/(?<=- run: ).*/g) ?? [];
+    expect(setup).toBe(`npm install --global ${release}`);
+    await run(
+      `rm -r node_modules; ORIGIN=https://example.org; BASE_PATH=/blog; ${commands.join(" && ")}`,
+    );
+    expect(readFileSync(path.join(site, "dist/index.html"), "utf8")).toContain('href="/blog/');
+    await run(`SITE_DIRECTORY=dist; ${/.* --format json/.exec(job)} > audit.json`);
+    expect(JSON.parse(readFileSync(path.join(site, "audit.json"), "utf8"))).toMatchObject({
+      problems: [],
+    });
   },
 );
