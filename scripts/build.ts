@@ -24,6 +24,7 @@ import {
   createProgress,
   escapeWorkflowCommands,
   formatExplanation,
+  formatRecordedWarnings,
   formatSandboxLines,
   formatTally,
   joinShards,
@@ -248,6 +249,8 @@ async function reportRuns(rerun: RerunResult): Promise<boolean> {
   );
   for (const comparison of failed)
     printLine(escapeWorkflowCommands(`\n${formatExplanation(comparison)}`));
+  for (const line of formatRecordedWarnings(rerun.comparisons, rerun.before.runs))
+    printLine(escapeWorkflowCommands(line));
   // `sameText` is true if the committed manifest is identical to the regenerated one.
   if (!canPublish(rerun.comparisons) || !rerun.sameText) {
     if (failed.length === 0) {

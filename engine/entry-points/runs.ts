@@ -16,6 +16,7 @@ export { defaultSettings } from "../runs/execution/settings.ts";
 export { getContentBytes, type InputContent } from "../runs/inputs/content.ts";
 export { readInputs } from "../runs/inputs/read-inputs.ts";
 export { readManifest } from "../runs/manifest/manifest-file.ts";
+export { formatRecordedWarnings } from "../runs/recorded/warnings.ts";
 export { replaceArtifacts } from "../runs/report/artifacts.ts";
 export { createProgress } from "../runs/report/progress.ts";
 export {
