@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
 import { readFileSync } from "node:fs";
-import { discardsStderr } from "@receipts/formats/engine/manifest.ts";
+import { discardsStderr, type Run } from "@receipts/formats/engine/manifest.ts";
 import { mapRecordedSources } from "@receipts/formats/engine/recorded-sources.ts";
 import { findFrozenDirectory } from "../markdown/frozen-pages.ts";
 import { listMarkdownFiles } from "../markdown/markdown-files.ts";
@@ -14,6 +14,7 @@ import type { MarkerProblem, UnfilledMarker } from "../markdown/pair-comments.ts
 import { saveUserFile } from "../ownership/edit-file.ts";
 import { listWithheldNames } from "../paths/outputs.ts";
 import { inRoot } from "../project.ts";
+import { expandMarkerFile, findNamedOutputs } from "../results/file-names.ts";
 import { readAcceptedOutputs } from "../runs/comparison/accepted-files.ts";
 import { getOutputFiles } from "../runs/execution/execution.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
@@ -129,17 +130,26 @@ function describeEncodingError(
 
 /** Returns the files that a marker can name: the outputs of a run, or else its inputs. */
 export function getRunFiles(id: string, results: Results) {
-  const outputs = getOutputs(id, results);
-  if (typeof outputs === "string") return outputs;
   const { runs } = results.after;
   const run = runs.find((each) => each.id === id);
-  return { get: (file: string) => outputs.get(file) ?? (run && readShownInput(run, runs, file)) };
+  if (run === undefined) return "unknown run";
+  const outputs = getOutputs(run, results);
+  if (typeof outputs === "string") return outputs;
+  return {
+    expand: (file: string) => expandMarkerFile(run, file),
+    get: (file: string) =>
+      outputs.get(file) ?? readShownInput(run, runs, file) ?? refuseAmbiguousOutput(run, file),
+  };
 }
 
-function getOutputs(id: string, { executions, unavailable, after }: Results) {
-  const run = after.runs.find((each) => each.id === id);
-  if (run === undefined) return "unknown run";
-  const outputs = executions.get(id) ?? unavailable.get(id) ?? readAcceptedOutputs(run);
+function refuseAmbiguousOutput(run: Run, file: string) {
+  const names = findNamedOutputs(run, file).map(({ name }) => name);
+  if (names.length < 2) return undefined;
+  return { reason: `several outputs are named ${file}. Write one of: ${names.join(", ")}` };
+}
+
+function getOutputs(run: Run, { executions, unavailable }: Results) {
+  const outputs = executions.get(run.id) ?? unavailable.get(run.id) ?? readAcceptedOutputs(run);
   if (outputs === undefined) return "not accepted";
   // `accept` marks an output as withheld before it writes a figure.
   return new Map<string, Buffer | "withheld">([

@@ -3,7 +3,7 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { sha256 } from "../bytes.ts";
 import { findWithheldInputs } from "../privacy/withheld-inputs.ts";
 import { inRoot, root } from "../project.ts";
-import { findNamedInputs } from "../results/listing.ts";
+import { findNamedInputs } from "../results/file-names.ts";
 import { getKindOnDisk } from "../runs/inputs/project-view.ts";
 
 /** The reason why no page can show an input. `isStale` means that accepting the run can remove it. */

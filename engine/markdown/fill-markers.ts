@@ -19,7 +19,11 @@ const shownMax = 60;
 type Refusal = { readonly reason: string; readonly isStale?: true };
 
 /** Looks up an output of a run, or else an input. */
-type RunFiles = { readonly get: (file: string) => Uint8Array | "withheld" | Refusal | undefined };
+type RunFiles = {
+  /** Returns the full name of an abbreviated output. */
+  readonly expand?: (file: string) => string;
+  readonly get: (file: string) => Uint8Array | "withheld" | Refusal | undefined;
+};
 
 type MarkerOutputs = RunFiles | "unknown run" | "not accepted";
 
@@ -172,7 +176,8 @@ function readContent(marker: CommentPair, outputs: MarkerOutputs, page: string):
 function readFile(marker: CommentPair, outputs: RunFiles | "unknown run"): ReadResult {
   if (outputs === "unknown run")
     return { ok: false, reason: "deploy-manifest.json has no such run" };
-  const bytes = outputs.get(marker.file);
+  const file = outputs.expand?.(marker.file) ?? marker.file;
+  const bytes = outputs.get(file);
   if (bytes === undefined)
     return { ok: false, reason: `the run has no output ${marker.file}, and no such input` };
   if (bytes === "withheld") {
@@ -180,13 +185,13 @@ function readFile(marker: CommentPair, outputs: RunFiles | "unknown run"): ReadR
       "To publish it, pass its path in the project, or the name of a stream, to `receipts accept ID --publish`";
     return {
       ok: false,
-      reason: `the output ${marker.file} is withheld, so no page can show it. ${advice}`,
+      reason: `the output ${file} is withheld, so no page can show it. ${advice}`,
     };
   }
   if ("reason" in bytes) return { ok: false, ...bytes };
   try {
-    const csv = marker.table ? getTableDialect(marker.file, bytes, marker) : marker.csv;
-    return selectCheckedContent({ ...marker, csv }, bytes);
+    const csv = marker.table ? getTableDialect(file, bytes, marker) : marker.csv;
+    return selectCheckedContent({ ...marker, file, csv }, bytes);
   } catch (error) {
     if (!(error instanceof UnreadableResultError)) throw error;
     return { ok: false, reason: error.message };

@@ -1,6 +1,7 @@
 import { hash } from "node:crypto";
 import { posix } from "node:path";
 import type { Run, RunOutput } from "@receipts/formats/engine/manifest.ts";
+import { findNamedOutputs } from "../results/file-names.ts";
 import { failBuild } from "./fail-build.ts";
 import { memoizeByBytes } from "./memoize.ts";
 
@@ -95,12 +96,3 @@ export function getBaseName(path: string): string {
  * asynchronous hashing would make a page's HTML depend on thread timing.
  */
 const computeDigest = memoizeByBytes((bytes) => hash("sha256", bytes));
-
-/** Returns the output with exactly this name, or else those whose path in the project ends with it. */
-export function findNamedOutputs({ directory, products }: Run, name: string): readonly RunOutput[] {
-  const exact = products.filter((output) => output.name === name);
-  if (exact.length > 0) return exact;
-  return products.filter((output) =>
-    posix.join("/", directory, output.name).endsWith(`/${posix.normalize(name)}`),
-  );
-}

@@ -1,11 +1,9 @@
 import { discardsStderr, type Run } from "@receipts/formats/engine/manifest.ts";
-import { findNamedInputs } from "../results/listing.ts";
-import { isStreamName } from "../results/result-text.ts";
+import { findNamedInputs, findNamedOutputs, findNamedStream } from "../results/file-names.ts";
 import { failBuild } from "./fail-build.ts";
 import { getFigureMediaFilter, isJson, isTable, isText } from "./media.ts";
 import type { ProjectReader } from "./project-reader.ts";
 import {
-  findNamedOutputs,
   type LoadedFile,
   type LoadedOutput,
   loadFile,
@@ -78,7 +76,7 @@ function loadNamedFile(lookup: Lookup, name: string, purpose: Purpose): RunFile 
   if (name === "stdout.txt") return loadStream(lookup, name);
   if (outputs.length > 0)
     return loadOutput(project.readBytes, run, getOnly(outputs, lookup), usage);
-  const stream = [name, `${name}.txt`].find(isStreamName);
+  const stream = findNamedStream(name);
   if (stream !== undefined) return loadStream(lookup, stream);
   if (inputs.length > 0) return loadPublicInput(lookup, inputs);
   return failBuild(

@@ -3,7 +3,7 @@ import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import type { Results } from "../accept/marked-files.ts";
-import { compareFigure, getSource } from "../audit/standalone/compare-figure.ts";
+import { compareFigure, getSource, withFullName } from "../audit/standalone/compare-figure.ts";
 import { findFigures, isHtml } from "../audit/standalone/find-figures.ts";
 import { findCopyOf, isRunFileOf, type OtherCopy } from "../audit/standalone/other-copies.ts";
 import { sha256 } from "../bytes.ts";
@@ -121,7 +121,10 @@ function findOldFigures(
   results: Results,
   findArchived?: (output: string) => string | undefined,
 ): readonly OldResult[] {
-  return findFigures(readFileSync(file, "utf8")).flatMap((figure) => {
+  return findFigures(readFileSync(file, "utf8")).flatMap((written) => {
+    const source = getSource(written);
+    const isArchived = findArchived?.(`${source.run}/${source.output}`) !== undefined;
+    const figure = isArchived ? written : withFullName(written, results.after.runs);
     const { run, output } = getSource(figure);
     const current = readShownFile(figure, results, findArchived !== undefined);
     if (current === "unknown") return [];

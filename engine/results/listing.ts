@@ -20,17 +20,3 @@ export function readListing(name: string, bytes: Uint8Array, isInput: boolean): 
 export function formatShellCommand(command: readonly string[]): string {
   return command.map(quoteArgument).join(" ");
 }
-
-/** Returns the inputs that a name can mean: a path from the run's directory or from the project root, or the end of one. */
-export function findNamedInputs<Input extends { readonly name: string }>(
-  { directory, materials }: { readonly directory: string; readonly materials: readonly Input[] },
-  file: string,
-): readonly Input[] {
-  const path = file.replace(/^\.\//, "");
-  const candidates = [
-    materials.filter(({ name }) => name === `${directory}/${path}`),
-    materials.filter(({ name }) => name === path),
-    materials.filter(({ name }) => name.endsWith(`/${path}`)),
-  ];
-  return candidates.find((inputs) => inputs.length > 0) ?? [];
-}

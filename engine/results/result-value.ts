@@ -47,7 +47,7 @@ export function getResultValue(
       document.length === 1 ? "only the pointer /0" : `the pointers /0 to /${document.length - 1}`;
     return {
       ok: false,
-      reason: `${subject} is read as lines, and has ${range}. To select a JSON value, make the command write a .json file, as in sh -c 'COMMAND > result.json'`,
+      reason: `${subject} is read as lines, and has ${range}. To select a JSON value, make the command write a .json file, as in sh -c 'COMMAND > result.json'. To read it as CSV, set headerLine to 1`,
     };
   }
   const parts = pointer.split("/");

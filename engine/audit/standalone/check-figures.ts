@@ -1,7 +1,8 @@
-import { findNamedInputs, formatShellCommand } from "../../results/listing.ts";
+import { findNamedInputs } from "../../results/file-names.ts";
+import { formatShellCommand } from "../../results/listing.ts";
 import { type Bytes, sha256Of } from "./bytes.ts";
 import type { Claims } from "./claims.ts";
-import { compareFigure, getSource, getSourceKind } from "./compare-figure.ts";
+import { compareFigure, getSource, getSourceKind, withFullName } from "./compare-figure.ts";
 import { isInside, type PublishedCopy, readOrReport } from "./copy.ts";
 import type { PageFigure } from "./find-figures.ts";
 import type { ManifestRun } from "./manifest.ts";
@@ -99,7 +100,12 @@ function groupByFile(
   published: Published,
 ): Map<string, LocatedFigure[]> {
   const groups = new Map<string, LocatedFigure[]>();
-  for (const each of figures) {
+  for (const written of figures) {
+    // In another copy, the name as written may be an output's full name.
+    const isFound = locateFile(written, otherCopies, published) !== "";
+    const each = isFound
+      ? written
+      : { ...written, figure: withFullName(written.figure, published.runs) };
     const name = locateFile(each, otherCopies, published);
     const group = groups.get(name) ?? [];
     groups.set(name, group);

@@ -1,6 +1,7 @@
 import { escapePointerToken } from "@receipts/formats/json/json-pointer.ts";
 import { type CsvDialect, isReadAsCsv, parseCsv } from "../../results/csv.ts";
 import { formatFigureValue, isNumeric } from "../../results/figure-format.ts";
+import { expandMarkerFile, type NamedFiles } from "../../results/file-names.ts";
 import { readListing } from "../../results/listing.ts";
 import type { ListingMark, MarkFormat } from "../../results/marks.ts";
 import { fillLayout } from "../../results/number-layout.ts";
@@ -24,6 +25,18 @@ export function getSource(figure: PageFigure): { run: string; output: string } {
   if (figure.kind === "marker") return { run: figure.target.id, output: figure.target.file };
   if (figure.kind !== "mark") return { run: "", output: "" };
   return { output: "command", ...figure.mark };
+}
+
+/** Returns a marker with the full name of its output. A component's mark already has it. */
+export function withFullName(
+  figure: PageFigure,
+  runs: readonly (NamedFiles & { readonly id: string })[],
+): PageFigure {
+  if (figure.kind !== "marker") return figure;
+  const { target } = figure;
+  const run = runs.find(({ id }) => id === target.id);
+  if (run === undefined) return figure;
+  return { ...figure, target: { ...target, file: expandMarkerFile(run, target.file) } };
 }
 
 /** Returns the part of a run that a figure shows. A marker's name can mean an output or an input. */
