@@ -56,7 +56,8 @@ export default function receipts(options: Options = {}): AstroIntegration {
   return {
     name: "@receipts/astro",
     hooks: {
-      "astro:config:setup": ({ config, injectRoute, updateConfig, logger }) => {
+      "astro:config:setup": ({ config, addMiddleware, injectRoute, updateConfig, logger }) => {
+        addMiddleware(middleware);
         const resolved = openSettings(options, config, logger);
         settings = resolved;
         const copySteps = takeCopySteps(config.integrations);
@@ -114,7 +115,8 @@ function configureComponents(options: Options): AstroIntegration {
   return {
     name: "@receipts/astro",
     hooks: {
-      "astro:config:setup": ({ config, updateConfig, logger }) => {
+      "astro:config:setup": ({ config, addMiddleware, updateConfig, logger }) => {
+        addMiddleware(middleware);
         const settings = openSettings(options, config, logger);
         updateConfig({ vite: createViteConfig([createVirtualModules(settings)]) });
       },
@@ -172,3 +174,14 @@ const routes = [
   ["/build-record", "./pages/build-record.astro"],
   ["/runs/[...id]", "./pages/run.astro"],
 ] as const;
+
+/** The module has the extension of this one, which is `.mjs` in the packed package. */
+const middleware = {
+  order: "post",
+  entrypoint: fileURLToPath(
+    new URL(
+      `./integration/middleware${path.extname(fileURLToPath(import.meta.url))}`,
+      import.meta.url,
+    ),
+  ),
+} as const;

@@ -135,7 +135,9 @@ test("a site with its own build gets linked transcripts and grouped figures, whi
     "src/pages/index.mdx",
     `${imports.replace("Chart", "BuildRecord, Figure")}
 <Transcript run="sorts" lines="9" />
-<Figure run="days" at="/0/rides" />
+
+It had <Figure run="days" at="/0/rides" /> rides.
+
 <BuildRecord />
 `,
   );
@@ -144,7 +146,7 @@ test("a site with its own build gets linked transcripts and grouped figures, whi
   expect(status, stdout).toBe(0);
   const page = read("dist/index.html");
   expect(page).toContain('see <a href="/inputs/sorts.mjs/#L4">sorts.mjs:4</a>, not other.mjs:1<');
-  expect(page).toContain(">12,000</a>");
+  expect(page).toContain('>12,000</a> rides.<small class="receipts-recorded"');
   expect(page).toContain('data-url="/execution.json"');
   expect(fs.readdirSync(path.join(project, "dist")).sort()).toEqual([
     "_astro",

@@ -71,7 +71,7 @@ afterAll(() => fs.rmSync(project, { recursive: true, force: true }));
 
 test("a post shows a unit before its label, only the lines of a region, and columns as series", () => {
   const page = read("built/index.html");
-  expect(page).toContain('>118</a> ms<small class="receipts-recorded"');
+  expect(page).toContain('>118</a> ms.<small class="receipts-recorded"');
   expect(page).toContain(">cp towns.csv copy.csv</code>");
   expect(page).toContain("<li>heap</li><li>merge</li>");
 });

@@ -1,6 +1,5 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { moveRecordedLabels } from "./move-labels.ts";
 import type { Settings } from "./settings.ts";
 
 // The patterns here read HTML as Astro writes it, before any minifier has run.
@@ -15,7 +14,7 @@ const unlistedPattern = /<meta\b(?=[^>]*name="robots")[^>]*noindex/;
 
 /**
  * Completes the generated pages with what is known only after rendering: the pages that show each run, and whether
- * the site's layout has already shown the title. Also moves the labels of recorded figures behind their units.
+ * the site's layout has already shown the title.
  * Returns the IDs of the runs that the site's own pages show.
  */
 export function finishPages(directory: string, settings: SiteSettings): ReadonlySet<string> {
@@ -28,7 +27,7 @@ export function finishPages(directory: string, settings: SiteSettings): Readonly
   const linksByRunUrl = new Map<string, Set<string>>();
   for (const name of names.sort()) {
     const file = path.join(directory, name);
-    const html = placeLabels(file);
+    const html = readFileSync(file, "utf8");
     const pageUrl = getPageUrl(name, settings);
     if (ownTitlePattern.test(html) || html.match(placeholderPattern)) {
       generated.push(file);
@@ -54,14 +53,6 @@ export function finishPages(directory: string, settings: SiteSettings): Readonly
     writeFileSync(file, html.replaceAll(placeholderPattern, renderList));
   }
   return new Set([...markedIds, ...shownUrls.flatMap((url) => parseRunId(url, settings) ?? [])]);
-}
-
-/** Moves the labels of a page's recorded figures, and returns its HTML. */
-function placeLabels(file: string): string {
-  const rendered = readFileSync(file, "utf8");
-  const html = moveRecordedLabels(rendered);
-  if (html !== rendered) writeFileSync(file, html);
-  return html;
 }
 
 /** Returns the ID in the URL of a run's page, in any language. */

@@ -9,12 +9,22 @@ const toHtml = (text: string) =>
     .replaceAll("*", renderRecordedLabel("a", ["a"], builtInMessages.en));
 
 test.for([
-  ["#*&nbsp;ms. Next.", "#&nbsp;ms*. Next."],
-  ["#* million rows per 1.5 s</p>", "# million rows per 1.5 s*</p>"],
-  ["#* ms against # ms.", "# ms* against # ms."],
-  ["#*% and #*%, so", "#%* and #%*, so"],
-  ["<b>#*</b> m<sup>2</sup>.", "<b>#</b> m<sup>2</sup>*."],
-  ["#*ミリ秒です。次", "#ミリ秒です*。次"],
+  ["<p>#*&nbsp;ms. Next.</p><p># ms</p>", "<p>#&nbsp;ms. Next.*</p><p># ms</p>"],
+  ["<p>#* ± #* ms</p><p>#*%</p>", "<p># ± # ms*</p><p>#%*</p>"],
+  ["#*, #* or # sq. ft", "#, # or # sq. ft*"],
+  [
+    '<b>#*</b> <a title="<p>">m<sup>2</sup></a></p>',
+    '<b>#</b> <a title="<p>">m<sup>2</sup></a>*</p>',
+  ],
+  ["#*ミリ秒です。</p>", "#ミリ秒です。*</p>"],
+  ["<li>#* ms\n<ul><li>a", "<li># ms*\n<ul><li>a"],
+  ['#* ms<script>"<p>"</script></p>', '# ms*<script>"<p>"</script></p>'],
+  [
+    "#* <!-- receipts a b /0 -->s<!-- /receipts --></p>",
+    "# <!-- receipts a b /0 -->s<!-- /receipts -->*</p>",
+  ],
+  ["#* <!-- receipts a b --><table>", "#* <!-- receipts a b --><table>"],
+  ["<p>#* s</p><p><a>a.csv</a>* in a caption</p>", "<p># s*</p><p><a>a.csv</a>* in a caption</p>"],
   ["#*</td><td>ms</td>", "#*</td><td>ms</td>"],
 ] as const)("the label * of the figure # in %s is placed as in %s", ([before, after]) => {
   expect(moveRecordedLabels(toHtml(before))).toBe(toHtml(after));

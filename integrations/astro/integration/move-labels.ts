@@ -1,21 +1,45 @@
-/** A figure, its label, the text and emphasis after that, and whether a block ends there. */
-const labelledFigure =
-  /(<a class="receipts-figure"(?:[^>"]|"[^"]*")*>[^<]*<\/a>)(<small class="receipts-recorded"[^>]*>[^<]*<\/small>)((?:[^<]+|<\/(?:strong|em|b|i)>|<(?:su[bp]|abbr|em|code)\b[^>]*>[^<]*<\/\w+>)*)(?=(<\/|$)|)/g;
+const attributes = `(?:[^>"]|"[^"]*")*`;
 
-/** Matches punctuation that ends a clause, in its group. Tags and character references match so that they are skipped. */
-const clauseEnd = /<[^>]*>|&#?\w+;|([.,;:!?](?=[\s<]|$)|\s\(|[)。、，（）—])/g;
+/** Matches a figure with its label, a comment, an element without visible prose, a tag, or a word. */
+const token = new RegExp(
+  [
+    `(?<figure><a class="receipts-figure"${attributes}>[^<]*</a>)(?<label><small class="receipts-recorded"[^>]*>[^<]*</small>)`,
+    "<!--.*?-->",
+    String.raw`<(?<raw>script|style|textarea|template|svg)[\s>].*?</\k<raw>>`,
+    `</?[a-z]${attributes}>`,
+    String.raw`[^<\s]+`,
+  ].join("|"),
+  "gs",
+);
+
+const blockTag =
+  /^<\/?(?:p|div|h[1-6r]|li|[dou]l|d[dt]|t[dhr]|table|pre|blockquote|figure|(?:fig)?caption|summary|details|dialog|section|article|aside|header|footer|nav|main|body)[\s/>]/;
+
+/** A start tag or an opening marker, which may belong to the next block. */
+const opening = /^<(?!\/|!--\s*\/receipts)/;
 
 /**
- * Moves the label of each recorded figure to the end of its clause, because a unit may follow the number. A component
- * cannot do this, as it does not see the text after it. A label never passes another figure, which it would seem to describe.
+ * Moves the labels of recorded figures to the end of their paragraph, cell or other block, and shows each once. No
+ * earlier place is certain to follow the unit, as in "3 ± 1 sq. ft". A component does not see the text after it.
  */
 export function moveRecordedLabels(html: string): string {
-  return html.replaceAll(labelledFigure, (_, ...[figure, label, text = "", blockEnd]: string[]) => {
-    const firstWord =
-      /^(?:<[^>]*>|\s)*(?:<(?!\/)[^>]*>[^<]*|<[^>]*>|[^\s<])*/.exec(text)?.[0] ?? "";
-    const end =
-      [...text.matchAll(clauseEnd)].find(([, sign]) => sign !== undefined)?.index ??
-      (blockEnd === undefined ? firstWord : text).trimEnd().length;
-    return figure + text.slice(0, end) + label + text.slice(end);
-  });
+  if (!html.includes('</a><small class="receipts-recorded"')) return html;
+  const labels = new Set<string>();
+  let [result, copied, textEnd] = ["", 0, 0];
+  const endBlock = () => {
+    result += html.slice(copied, textEnd) + [...labels].join("");
+    copied = textEnd;
+    labels.clear();
+  };
+  for (const { 0: text, index, groups: { figure, label } = {} } of html.matchAll(token)) {
+    if (label !== undefined) {
+      labels.add(label);
+      result += html.slice(copied, index) + figure;
+      copied = index + text.length;
+      textEnd = copied;
+    } else if (blockTag.test(text)) endBlock();
+    else if (!opening.test(text)) textEnd = index + text.length;
+  }
+  endBlock();
+  return result + html.slice(copied);
 }
