@@ -88,6 +88,10 @@ describe("npm run bench with invalid arguments", () => {
     [["--compare", toTempPath("old.json")], "is not a benchmark result file"],
     [["--onto", toTempPath("old.json")], "is not a benchmark result file"],
     [["--out", toTempPath("no/where.json")], "is not writable"],
+    [
+      ["admission/postgres-history-hot", "--quick", "--out", "bench/results/published.json"],
+      "admission/throughput --record",
+    ],
   ])("rejects %j with exit code 2 before measuring anything", async (args, expectedError) => {
     const { status, stdout, stderr } = await runBench(...args);
     expect(stderr).toContain(expectedError);

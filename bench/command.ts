@@ -19,6 +19,7 @@ import { compareResults, formatComparison } from "./harness/compare.ts";
 import { measureAll } from "./harness/measure.ts";
 import { mergeResults } from "./harness/merge-results.ts";
 import { createProgressReporter } from "./harness/progress.ts";
+import { isPublishedFile, omitRecorded } from "./harness/recorded.ts";
 import { formerBenchmarks, type SubjectSelection, selectBenchmarks } from "./harness/subjects.ts";
 import { formatFigureTable, formatTally } from "./harness/table.ts";
 
@@ -101,7 +102,15 @@ async function runBenchCommand(args: BenchArgs): Promise<number> {
   // This check comes last because it imports the benchmarks.
   const selection = await selectBenchmarks(args.names.map(replaceFormerName));
   if (!selection.ok) return fail(selection.error);
-  return measureAndReport(selection.value, {
+  const isPublishing = args.out !== undefined && isPublishedFile(args.out);
+  if (isPublishing) {
+    printError(
+      "bench: published.json omits the figures of admission.json. To measure those, run `npm run accept -- admission/throughput --record`.",
+    );
+  }
+  const selected = isPublishing ? omitRecorded(selection.value) : selection.value;
+  if (selected.length === 0) return fail("nothing is left to measure");
+  return measureAndReport(selected, {
     rounds,
     quick: args.quick,
     out: args.out,

@@ -2,16 +2,32 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { benchmarkSubjects, decodeBenchmark } from "@receipts/formats/site/benchmark.ts";
 import { expect, test } from "vitest";
+import { omitRecorded } from "../harness/recorded.ts";
 import { loadBenchmarks } from "../harness/subjects.ts";
 
-const file = path.join(import.meta.dirname, "published.json");
-const { figures, curves } = decodeBenchmark(readFileSync(file, "utf8"));
+const readReport = (name: string) =>
+  decodeBenchmark(readFileSync(path.join(import.meta.dirname, name), "utf8"));
+const { figures: ownFigures, curves } = readReport("published.json");
+const { figures: recordedFigures } = readReport("admission.json");
+const figures = [...ownFigures, ...recordedFigures];
+
+test("published.json repeats no figure of the recorded run", () => {
+  const ids = figures.map(({ id }) => id);
+  expect(ids.filter((id, index) => ids.indexOf(id) !== index)).toEqual([]);
+});
+
+test("publishing measures every admission benchmark but those of the recorded run", async () => {
+  const benchmarks = await loadBenchmarks("admission");
+  const [kept] = omitRecorded([{ subject: "admission", benchmarks }]);
+  const omitted = benchmarks.filter((benchmark) => !kept?.benchmarks.includes(benchmark));
+  expect(omitted.map(({ name }) => name)).toEqual(["postgres-history-hot", "postgres-history-uniform"]);
+});
 
 /**
  * The published results may omit whole benchmarks, but must not contain figures (measured quantities) that have since
  * been removed.
  */
-test("published.json lists exactly the measurements that its benchmarks currently define", async () => {
+test("the published results list exactly the measurements that their benchmarks currently define", async () => {
   const publishedIds = new Set(figures.map(({ id }) => id));
   const benchmarks = (await Promise.all(benchmarkSubjects.map(loadBenchmarks))).flat();
   const publishedBenchmarks = benchmarks.filter((benchmark) =>
@@ -41,4 +57,8 @@ test("the README quotes the published results", () => {
   expect(readme).toContain(`${raceGain} times as fast as PostgreSQL's \`isolationtester\``);
   expect(readme).toContain(`commits ${gain} times as many`);
   expect(readme).toContain(`${hotGain} times with a hot account`);
+  expect(readme).toContain("with one in flight, it is slower");
+  for (const workload of ["uniform", "hot"]) {
+    expect(getMeasurement(`admission/postgres-history-${workload}-1`).ratio.median).toBeLessThan(1);
+  }
 });

@@ -1,27 +1,41 @@
 import {
   type BenchmarkReport,
   type BenchmarkSubject,
+  benchmarkSubjects,
   decodeBenchmark,
 } from "@receipts/formats/site/benchmark.ts";
 import { fileLink } from "../i18n/links.ts";
 import { failBuild } from "./fail-build.ts";
 import { readRepositoryFile } from "./repository.ts";
 
-/** The published results, which a maintainer produces with `npm run bench` and checks in. */
-const file = "bench/results/published.json";
-
-/** The path under which the site publishes that file. */
+/** The path under which the site publishes the results. */
 export const benchmarkPath = "bench.json";
 
-/** Returns the text of the results file. Fails the build if it is missing. */
-export function readBenchmarkText(): string {
-  return (
-    readRepositoryFile(file) ?? failBuild(file, "is missing: `npm run bench -- --out` writes it")
-  );
+/** The recorded run that measures the figures of the admission article. */
+export const throughputRunId = "admission/throughput";
+
+/**
+ * Returns the results that a maintainer checked in after `npm run bench`, together with the figures of the recorded run.
+ * The dates, the commit and the machine are those of the former.
+ */
+export function loadBenchmark(): BenchmarkReport {
+  const published = readReport("bench/results/published.json");
+  const figures = [...published.figures, ...loadRecordedBenchmark().figures];
+  return {
+    ...published,
+    figures: benchmarkSubjects.flatMap((subject) => figures.filter((it) => it.subject === subject)),
+  };
 }
 
-export function loadBenchmark(): BenchmarkReport {
-  return decodeBenchmark(readBenchmarkText());
+/** Returns the recorded run's output. A rerun fails if the file differs from the accepted one. */
+export function loadRecordedBenchmark(): BenchmarkReport {
+  return readReport("bench/results/admission.json");
+}
+
+function readReport(file: string): BenchmarkReport {
+  return decodeBenchmark(
+    readRepositoryFile(file) ?? failBuild(file, "is missing: bench/README.md says how to write it"),
+  );
 }
 
 /** The sections of the benchmarks page, and the subjects that each contains. */

@@ -1,6 +1,7 @@
-import { readBenchmarkText } from "../data/benchmark.ts";
+import { encodeBenchmark } from "@receipts/formats/site/benchmark.ts";
+import { loadBenchmark } from "../data/benchmark.ts";
 
-/** Serves the checked-in benchmark results unchanged. The audit does not cover this file. */
+/** Serves every result of the benchmarks page. The audit does not cover this file. */
 export function GET(): Response {
-  return new Response(readBenchmarkText());
+  return new Response(encodeBenchmark(loadBenchmark()));
 }

@@ -6,8 +6,12 @@ import { localize } from "@receipts/formats/site/languages.ts";
 import { describe, expect, test } from "vitest";
 import { base, listContentPages, readSiteFile } from "../support/built-site.ts";
 
-const text = readFileSync("bench/results/published.json", "utf8");
-const { figures, curves } = decodeBenchmark(text);
+const published = decodeBenchmark(readFileSync("bench/results/published.json", "utf8"));
+const recorded = decodeBenchmark(
+  readFileSync("accepted/admission/throughput/bench/results/admission.json", "utf8"),
+);
+const figures = [...published.figures, ...recorded.figures];
+const { curves } = published;
 
 /** Returns the HTML of the element with this tag and id. */
 function findElementHtml(html: string, tag: string, id: string): string {
@@ -27,6 +31,16 @@ describe.each(["en", "ja"] as const)("the benchmarks page in %s", (language) => 
     expect(row).not.toMatch(/\de\+|>0(\.0000\d+)?×/);
     if (outcome.status === "unavailable") expect(row).toContain("mark unavailable");
     else if (language === "en") expect(row).toContain(formatWithUnit(unit, outcome.value.median));
+  });
+
+  test("gives the recorded run's own commit and server, apart from those of the other results", () => {
+    const { runs } = decodeManifest(readFileSync("deploy-manifest.json", "utf8"));
+    const commit = runs.find(({ id }) => id === "admission/throughput")?.recorded?.commit;
+    const [ofRun, ofOthers] = html.match(/<dl class="receipts-facts">.*?<\/dl>/gs) ?? [];
+    expect(html).toContain(`${base}${language}/runs/admission/throughput/`);
+    expect(ofRun).toContain(commit?.sha);
+    expect(ofRun).toContain(recorded.machine.postgres);
+    expect(ofOthers).toContain(published.commit?.sha);
   });
 
   test("shows no internal target and no growth exponent", () => {
@@ -104,8 +118,12 @@ describe.each(["en", "ja"] as const)("the benchmarks page in %s", (language) => 
   });
 });
 
-test("bench.json is published as checked in, and is excluded from the checksums and run inputs", () => {
-  expect(readSiteFile("bench.json").toString()).toBe(text);
+test("bench.json has the checked-in and the recorded results, and is excluded from the checksums and run inputs", () => {
+  const served = decodeBenchmark(readSiteFile("bench.json").toString());
+  expect({ ...served, figures: new Set(served.figures) }).toEqual({
+    ...published,
+    figures: new Set(figures),
+  });
   expect(readSiteFile("SHA256SUMS").toString()).not.toMatch(/ bench/);
   const manifest = decodeManifest(readSiteFile("deploy-manifest.json").toString());
   const inputNames = manifest.runs.flatMap((run) =>

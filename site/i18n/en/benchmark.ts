@@ -14,11 +14,16 @@ const messages = {
   lede: "The speed of each program compared with an alternative, including where it loses.",
   recorded: "recorded",
   recordedNote:
-    "These results were measured at an earlier commit. No deploy reruns them, so you have only our word for them.",
+    "These results were measured at earlier commits. No deploy reruns them, so you have only our word for them.",
   notAudited:
     "These results were measured before the site was built. Timings are not reproducible, so the audit does not cover them.",
   auditLink: "See what the audit covers",
   downloadResults: "Download the results",
+  downloadNote:
+    "The file has every result of this page, but not the date, machine and commit of the recorded run.",
+  recordedRunFacts:
+    "The results for “JSON rules with history” beside one SQL statement per transfer are those of the admission article. They were measured separately, by the same method, in the recorded run",
+  otherFacts: "All other results:",
   facts: {
     measuredOn: "Measured on",
     machine: "Machine",

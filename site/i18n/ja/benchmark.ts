@@ -11,6 +11,11 @@ export const messages: BenchmarkMessages = {
     "サイトのビルドより前に計測した結果です。時間は毎回変わるため、監査の対象ではありません。",
   auditLink: "監査の対象は、監査ページにあります",
   downloadResults: "計測結果のファイル",
+  downloadNote:
+    "このページのすべての結果を含みます。記録した実行の計測日、マシン、コミットは含みません。",
+  recordedRunFacts:
+    "「履歴付きのJSONルール」を振替ごとのSQL文と比べた結果は、記事のグラフと同じものです。同じ方法で別に計測し、次の実行として記録しました：",
+  otherFacts: "そのほかの結果：",
   facts: {
     measuredOn: "計測日",
     machine: "マシン",

@@ -1,0 +1,25 @@
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { decodeBenchmark } from "@receipts/formats/site/benchmark.ts";
+import type { SubjectSelection } from "./subjects.ts";
+
+const resultsDirectory = path.join(import.meta.dirname, "../results");
+
+/** Returns whether a path names the checked-in results. */
+export function isPublishedFile(file: string): boolean {
+  return path.resolve(file) === path.join(resultsDirectory, "published.json");
+}
+
+/** Removes the benchmarks that the recorded run `admission/throughput` measures, so that none has two published results. */
+export function omitRecorded(selection: readonly SubjectSelection[]): readonly SubjectSelection[] {
+  const text = readFileSync(path.join(resultsDirectory, "admission.json"), "utf8");
+  const recordedIds = new Set(decodeBenchmark(text).figures.map(({ id }) => id));
+  return selection
+    .map(({ subject, benchmarks }) => ({
+      subject,
+      benchmarks: benchmarks.filter(
+        ({ figures }) => !figures.some(({ id }) => recordedIds.has(id)),
+      ),
+    }))
+    .filter(({ benchmarks }) => benchmarks.length > 0);
+}
