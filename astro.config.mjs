@@ -21,6 +21,7 @@ import { figureOrigins } from "./site/markdown/figure-origins.ts";
 import { rejectHardCodedNumbers } from "./site/markdown/hard-coded-numbers.ts";
 import { readingTime } from "./site/markdown/reading-time.ts";
 import { checkReceiptPlacement } from "./site/markdown/receipt-placement.ts";
+import { renderedExamples } from "./site/markdown/rendered-examples.ts";
 import { scrollableTables } from "./site/markdown/scrollable-tables.ts";
 import { unbrokenFlags } from "./site/markdown/unbroken-flags.ts";
 
@@ -69,6 +70,7 @@ export default defineConfig({
     processor: unified({
       remarkPlugins: [
         remarkCjkFriendly,
+        renderedExamples,
         rejectHardCodedNumbers,
         componentPositions,
         checkReceiptPlacement,

@@ -43,6 +43,8 @@ export function conceptToMarkdown(mdx: string, resolvers: ConceptResolvers): str
       index % 2 === 1
         ? piece
         : piece
+            .replaceAll(/^import .* from ".*";\n*/gm, "")
+            .replaceAll(/^<\/?Fold\b.*>$\n*/gm, "")
             .replaceAll(/(?<=\]\()\.{1,2}\/[^)]*/g, resolvers.resolve)
             .replaceAll(/<(Figure) [^>]*\/>/g, replaceComponent)
             .replaceAll(/^<([A-Z]\w*) .*\/>\n*/gm, replaceComponent),

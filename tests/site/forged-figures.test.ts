@@ -48,6 +48,21 @@ test("the audit reports each changed source and transcript of an article", async
   expect(problems.filter(({ sentence }) => sentence.includes("line 1 of"))).toHaveLength(count);
 });
 
+test.for(["en", "ja"])(
+  "the audit passes the %s gallery, and reports each changed figure and listing of its examples",
+  async (language) => {
+    const page = `${language}/notes/gallery/index.html`;
+    const html = readSiteFile(page).toString();
+    expect((await auditForged(page, html)).problems).toEqual([]);
+    for (const pattern of [/<a class="receipts-figure"[^>]*>/g, listingPattern]) {
+      const count = [...html.matchAll(pattern)].length;
+      expect(count).toBeGreaterThan(1);
+      const { problems } = await auditForged(page, html.replaceAll(pattern, "$&7"));
+      expect(problems.length).toBeGreaterThanOrEqual(count);
+    }
+  },
+);
+
 const pagesWithAmounts = [...pages, "en/blog/admission-without-locks/index.html"];
 
 test.each(pagesWithAmounts)("every amount in the tables and charts of %s has a mark", (page) => {
