@@ -51,7 +51,7 @@ const add = command({
     "staff/mean --withhold staff.csv -- python3 mean.py",
   ],
   details: `
-receipts runs it in a scratch copy of the project, and records the files that it
+receipts runs it in a scratch copy of the project, and observes the files that it
 reads and writes. It then runs it again in isolation with only those inputs, and
 adds it only if both results agree.`,
   notes: `
@@ -97,7 +97,7 @@ add it again with the same ID and all of its flags.`,
     },
     "secret-env": {
       valueName: "name",
-      description: "an environment variable to pass on, whose value is never recorded",
+      description: "an environment variable to pass on, whose value is never stored",
       many: "repeated",
     },
     publish: {
@@ -115,7 +115,7 @@ add it again with the same ID and all of its flags.`,
       description: "another program that the command starts",
       many: "repeated",
     },
-    stderr: { description: "record standard error as a result too" },
+    stderr: { description: "keep standard error as a result too" },
     normalize: {
       valueName: "regex",
       description:
@@ -191,7 +191,7 @@ project. accepted.html shows each change, and accepted.md has the same for a pul
 request; both are in .receipts/, or in build/ if the project has no .receipts/.
 Results cannot be accepted in CI.
 
-Updates the inputs and outputs of observed runs, records the installed tool
+Updates the inputs and outputs of observed runs, saves the installed tool
 versions, and resolves merge conflicts in the manifest. A run that reads a file
 which this command rewrites is accepted again.`,
   exitCodes:
@@ -271,7 +271,7 @@ const dev = command({
 const publish = command({
   name: "publish",
   description:
-    "rerun everything, then write the inputs, outputs and digests to a directory that anyone can audit",
+    "rerun all but recorded runs, then write the inputs, outputs and digests to a directory that anyone can audit",
   examples: ["public"],
   operands: { folder: { valueName: "directory", description: "a built site, or a new directory" } },
   flags: allowUnavailable,
@@ -339,7 +339,7 @@ const audit = command({
 
 const pullRequest = command({
   name: "pull-request",
-  description: "in GitHub Actions, rerun everything and report the changes on the pull request",
+  description: "in GitHub Actions, rerun all but recorded runs and report a pull request's changes",
   examples: [""],
   details: `
 The receipts GitHub Action runs this command. It posts a comment with

@@ -47,7 +47,7 @@ export function findStandardInput(): StandardInput | undefined {
       for (const _ of [1, 2]) await setTimeout(1);
       if (!hasData) return;
       throw new CannotRunError(
-        `add: a run cannot record standard input. ${pipeAdvice} If the command needs no input, append < /dev/null.\nNothing was added.`,
+        `add: a run cannot read standard input. ${pipeAdvice} If the command needs no input, append < /dev/null.\nNothing was added.`,
       );
     },
     isPending: () => stat.isFIFO() && stream?.readableEnded === false,

@@ -99,7 +99,7 @@ function formatNotes(run: Run, { observation }: Proposal, runs: readonly Run[]):
     );
   }
   if (discardsStderr(run) && stderr.length > 0) {
-    notes.push("The command prints to standard error, which is not recorded without --stderr.");
+    notes.push("The command prints to standard error, which is not kept without --stderr.");
   }
   return notes;
 }

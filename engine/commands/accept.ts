@@ -199,7 +199,7 @@ async function acceptReaders(
 
 function finishRun(run: Run): void {
   if (run.recorded) settleRecording(run);
-  else for (const change of findToolChanges(run)) printLine(`${run.id}: recorded ${change}`);
+  else for (const change of findToolChanges(run)) printLine(`${run.id}: accepted ${change}`);
 }
 
 /** Returns the runs for a flag that never applies to all. Throws `CannotRunError`. */

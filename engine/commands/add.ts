@@ -79,7 +79,7 @@ async function addRun(
   const provider = await loadProjectProvider();
   const { files, streams } = splitStreamChoices(options, [id]);
   if (!options.stderr && Object.values(streams).flat().includes(getStreamPath(id, "stderr.txt")))
-    throw new CannotRunError("add: stderr.txt is not recorded. Pass --stderr too.");
+    throw new CannotRunError("add: stderr.txt is not kept. Pass --stderr too.");
   const paths = resolveInputChoices(files);
   const chosen = [...paths.publish, ...paths.withhold.filter((name) => !isPattern(name))];
   const context = { runs: manifest.runs, provider, chosen, warn: printError, input };

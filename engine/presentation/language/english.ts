@@ -85,7 +85,7 @@ export const englishMessages = {
   normalized: "Text that matches {patterns} was replaced in the outputs before they were compared.",
   tolerance:
     "Decimal numbers may differ by a relative {tolerance}. Within that, the accepted numbers are shown.",
-  noStderr: "Standard error is not recorded.",
+  noStderr: "Standard error is not kept.",
   printed: "Standard output",
   stderr: "Standard error",
   noOutput: "No output.",

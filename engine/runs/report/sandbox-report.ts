@@ -22,7 +22,7 @@ type Executions = ReadonlyMap<string, Pick<Execution, "sandbox" | "failsWhenTrac
 /** Formats the number of runs in each sandbox, and the reason why this machine did not use bubblewrap. */
 export function formatSandboxLines(executions: Executions): readonly string[] {
   const used = [...executions.values()].map(({ sandbox }) => sandbox);
-  const parts = [...Object.entries(names), [undefined, "not recorded"]].flatMap(([key, name]) => {
+  const parts = [...Object.entries(names), [undefined, "unknown"]].flatMap(([key, name]) => {
     const count = used.filter((each) => each === key).length;
     return count === 0 ? [] : [`${name} (${formatCount(count, "run")})`];
   });

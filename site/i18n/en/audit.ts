@@ -10,7 +10,7 @@ const messages = {
   includeDatabaseRuns: (size: string) => `Include the ledger runs (loads PostgreSQL, ${size})`,
   manifestDigest: "Expected SHA-256 of the manifest (optional; take it from a checkout)",
   executionDigest:
-    "Expected SHA-256 of execution.json, which also covers the pages (optional; use a recorded or signed value)",
+    "Expected SHA-256 of execution.json, which also covers the pages (optional; use a saved or signed value)",
   invalidDigest: "A SHA-256 is 64 hexadecimal digits.",
   edit: "Edit an input first",
   editHelp:

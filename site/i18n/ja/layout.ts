@@ -12,7 +12,7 @@ export const messages: LayoutMessages = {
   audit: "監査",
   search: "検索",
   repository: "リポジトリ",
-  runs: "実行記録",
+  runs: "実行の一覧",
   engineering: "エンジニアリング",
   breadcrumb: "現在位置",
   contents: "このページの内容",

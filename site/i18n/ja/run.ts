@@ -9,7 +9,7 @@ export const messages: RunMessages = {
   permission: "権限",
   childProcesses:
     "この実行はプロセスを起動できます。そのため、Nodeのパーミッションモデルは適用されません。",
-  receipt: "実行記録",
+  receipt: "レシート",
   run: "実行",
   command: "コマンド",
   verdict: "判定",
