@@ -197,7 +197,13 @@ test("converting a concept page to Markdown replaces components outside code blo
     resolve: (url: string) => `https://x.example/${url.slice(3)}`,
   };
   const code = '```mdx\n<Receipt run="a" />\n```';
-  const mdx = ['import { A } from "a";', '<Formerly names="a" />', "[b](../b/)", '<Receipt run="a" />', `<Fold title="f">\n\n${code}\n\n</Fold>`];
+  const mdx = [
+    'import { A } from "a";',
+    '<Formerly names="a" />',
+    "[b](../b/)",
+    '<Receipt run="a" />',
+    `<Fold title="f">\n\n${code}\n\n</Fold>`,
+  ];
   expect(
     conceptToMarkdown([...mdx, '<Excerpt file="c.ts" from="d" to="e" />'].join("\n\n"), resolvers),
   ).toBe(["[b](https://x.example/b/)", "Run a", code, "```ts\nc.ts d e\n```"].join("\n\n"));

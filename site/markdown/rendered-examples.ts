@@ -12,9 +12,11 @@ export function renderedExamples(this: Parser): (tree: TreeNode) => void {
   return (tree) => {
     walk(tree, (parent) => {
       if (parent.children === undefined) return undefined;
-      parent.children = parent.children.flatMap((node) =>
-        node.lang === "mdx" && node.meta === "example" ? [node, parseExample(this, node)] : node,
-      );
+      parent.children = parent.children.flatMap((node) => {
+        if (node.lang !== "mdx" || node.meta !== "example") return node;
+        // The MDX grammar leaves these tags without colours.
+        return [{ ...node, lang: "jsx" }, parseExample(this, node)];
+      });
       return undefined;
     });
   };
