@@ -11,6 +11,8 @@ import { openBrowser } from "../site/support/browser.ts";
 import { serveSite } from "../site/support/static-server.ts";
 import { type Forgery, forgeFile } from "../support/forge-site.ts";
 import { listCommandBlocks } from "../support/page-commands.ts";
+import { parseCodeBlocks } from "./code-blocks.ts";
+import { followGuide } from "./follow-guide.ts";
 import { getPackage } from "./packed.ts";
 import { type Host, runScript, runWorkflow, userEnvironment } from "./pages-runner.ts";
 
@@ -18,10 +20,9 @@ import { type Host, runScript, runWorkflow, userEnvironment } from "./pages-runn
 
 const scratch = mkdtempSync(path.join(tmpdir(), "init-site-"));
 const [starter, existing] = [path.join(scratch, "starter"), path.join(scratch, "existing")];
-const manual = readFileSync(inRoot("docs/receipts/site.md"), "utf8");
-const commands = [...manual.matchAll(/```sh\n(.*?)\n```/gs)].flatMap(([, block = ""]) =>
-  block.split("\n"),
-);
+const readBlocks = (page: string) =>
+  parseCodeBlocks(readFileSync(inRoot(`docs/${page}.md`), "utf8"));
+const [installBlock, ...guideBlocks] = readBlocks("receipts/site");
 const commit =
   "git add --all; git -c user.name=Test -c user.email=test@example.org commit --quiet --allow-empty --message Site";
 
@@ -50,7 +51,8 @@ beforeAll(async () => {
     const { bytes } = await getPackage(name);
     writeFileSync(path.join(starter, getPackageFileName(name)), bytes);
   }
-  await runScript(starter, commands.slice(0, -2).join("\n"));
+  await runScript(starter, installBlock?.text ?? "");
+  await runScript(scratch, "cp -a starter guide; cp -a starter examples");
   await runScript(scratch, createExistingSite);
   await runScript(scratch, createPythonProject);
 });
@@ -59,11 +61,69 @@ afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 const listWorkflows = () =>
   globSync(["starter", "existing", "python"].map((top) => `${scratch}/${top}/.github/workflows/*`));
 
-test("the manual's five commands take an empty directory to a passing audit over HTTP", async () => {
-  expect(commands).toHaveLength(5);
-  const [serve = "", audit = ""] = commands.slice(-2);
-  const url = await startPreview(serve);
-  expect(await runScript(starter, audit.replace("http://localhost:4321/", url))).toMatch(/^clean/m);
+test("the blog guide takes an empty directory to a deployed post with a listing, a table, a chart and a timing", async () => {
+  const [directory, REPOSITORY] = [path.join(scratch, "guide"), path.join(scratch, "guide.git")];
+  await runScript(scratch, "git init --quiet --bare --initial-branch=main guide.git");
+  const GIT_CONFIG_GLOBAL = path.join(scratch, "gitconfig");
+  writeFileSync(GIT_CONFIG_GLOBAL, "[user]\nname = Test\nemail = test@example.org\n");
+  const shell = { directory, environment: { ...userEnvironment, REPOSITORY, GIT_CONFIG_GLOBAL } };
+  const previewIndex = guideBlocks.findIndex(({ section }) => section === "Preview the site");
+  const [serve = "", audit = ""] = guideBlocks.slice(previewIndex).map(({ text }) => text.trim());
+
+  followGuide(guideBlocks.slice(0, previewIndex), shell);
+  const url = await startPreview(serve, directory);
+  expect(await runScript(directory, audit.replace("http://localhost:4321/", url))).toMatch(
+    /^clean/m,
+  );
+  followGuide(guideBlocks.slice(previewIndex + 2), shell);
+
+  const host = await startHost();
+  await runScript(scratch, "git clone --quiet guide.git pushed");
+  expect(await runWorkflow(path.join(scratch, "pushed"), "receipts-pages.yml", host)).toMatch(
+    /^clean: .* you trust$/m,
+  );
+  expect(globSync("*", { cwd: `${host.served}/posts` })).toEqual(["sorting"]);
+
+  const browser = await openBrowser();
+  onTestFinished(() => browser.close());
+  const page = await browser.newPage();
+  await page.goto(new URL("posts/sorting/", host.url).href);
+  expect(await page.textContent("article pre")).toMatch(
+    /^export function insertionSort.*return swaps;\s+}\s*$/s,
+  );
+  expect(await page.textContent("article table")).toMatch(/Items\s*Swaps\s*100\s*4950/);
+  expect(await page.getByRole("img", { name: "The swaps grow" }).count()).toBe(1);
+  expect(await page.textContent("article")).toMatch(
+    /The longest list takes\s319,600 swaps\.\s+On my machine, that took\s[\d,.]+ ms\s\(recorded\)/,
+  );
+});
+
+test("the components' examples in the reference and in the guide to showing results build", async () => {
+  const directory = path.join(scratch, "examples");
+  const listExamples = (page: string) =>
+    readBlocks(page).filter(({ language }) => language === "mdx");
+  const addRun = readBlocks("receipts/quick-start").filter(
+    ({ section }) => section === "Add a run",
+  );
+  followGuide([...addRun, ...listExamples("receipts/markdown")], {
+    directory,
+    environment: userEnvironment,
+  });
+  const body = listExamples("receipts/components")
+    .map(({ text }) => text)
+    .join("\n");
+  writeFileSync(
+    `${directory}/src/posts/all.mdx`,
+    `---\ntitle: All\ndate: 2026-01-01\n---\n\n${body}`,
+  );
+  await runScript(directory, "npx --no -- receipts accept; npm run build");
+  expect(readFileSync(`${directory}/dist/cities/index.html`, "utf8")).toContain("3688575");
+  expect(readFileSync(`${directory}/dist/posts/all/index.html`, "utf8")).toContain("78,498");
+});
+
+test.for(["site", "components"])("the Japanese %s.md has the code that is tested", (name) => {
+  const listCode = (page: string) => readBlocks(page).map(({ fence, text }) => fence + text);
+  expect(listCode(`ja/receipts/${name}`)).toEqual(listCode(`receipts/${name}`));
 });
 
 test.skipIf(findActionlint() === undefined)("actionlint accepts the generated workflows", () => {
@@ -314,9 +374,9 @@ function writePost(name: string, fields: string, body: string): void {
 }
 
 /** Starts the preview server, and returns its URL. It takes another port if the usual one is in use. */
-function startPreview(command: string): Promise<string> {
+function startPreview(command: string, cwd = starter): Promise<string> {
   const server = spawn("bash", ["-c", `${command} 2>&1`], {
-    cwd: starter,
+    cwd,
     env: userEnvironment,
     detached: true,
   });

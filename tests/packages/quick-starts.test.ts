@@ -1,5 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
 import { psql } from "../../scripts/install/test-programs.ts";
 import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
@@ -44,7 +45,22 @@ test.for(["inputs", "publishing"])(
     ]),
 );
 
-test("docs/receipts/recorded.md records a benchmark and a download with the packed package", async () => {
+test("docs/receipts/markdown.md fills its markers from the quick start's run", async () => {
+  const setup = parseCodeBlocks(readFileSync("docs/receipts/quick-start.md", "utf8")).filter(
+    ({ section }) => section === "Install" || section === "Add a run",
+  );
+  // init-site.test.ts builds the Astro page.
+  checkQuickStart(
+    await getPackage("receipts"),
+    "docs/receipts/markdown.md",
+    ["docs/ja/receipts/markdown.md"],
+    {
+      selectBlocks: (blocks) => [...setup, ...blocks.filter(({ section }) => section !== "Astro")],
+    },
+  );
+});
+
+test("docs/receipts/recorded.md records a benchmark, a download and a private result with the packed package", async () => {
   // The guide's commands block this process, so the server needs its own.
   const script = `const server = require("node:http").createServer((_, response) => response.end("day,rides\\n1,40\\n"));
     server.listen(0, "127.0.0.1", () => console.log(String(server.address().port)));`;

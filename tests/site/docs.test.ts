@@ -95,10 +95,10 @@ describe("the built documentation", () => {
   });
 
   test.each(["race", "admit", "evenly", "receipts", "receipts/markdown"])(
-    "the first shell command on the page %s downloads only packages that the site publishes",
+    "the first install command on the page %s downloads only packages that the site publishes",
     (page) => {
       const blocks = parseCodeBlocks(readBuiltText(`en/docs/${page}.md`));
-      const install = blocks.find(({ language }) => language === "sh");
+      const install = blocks.find(({ text }) => text.includes("npm install"));
       expect(install?.text).toMatch(/^curl .* && npm install .*\n$/);
       const urls = install?.text.match(/https?:\S+/g) ?? [];
       const names = urls.map((url) => new URL(url).pathname.slice(base.length));
