@@ -2,6 +2,7 @@ import { parseOutline } from "@receipts/formats/site/markdown-outline.ts";
 import { expect, test } from "vitest";
 import { conceptToMarkdown } from "./concept-to-markdown.ts";
 import { addDownloadCommands, getEditUrl, rewriteLinks } from "./links.ts";
+import { addOriginalAnchors, listIds } from "./original-anchors.ts";
 import { parseFlowchart } from "./parse-flowchart.ts";
 import { getPagePath } from "./paths.ts";
 import { renderMarkdown } from "./render.ts";
@@ -118,6 +119,18 @@ test.for([
   const lines = [row.replaceAll(/[^|]+/g, " H "), row.replaceAll(/[^|]+/g, " --- "), row];
   const { html } = await renderMarkdown(lines.map((line) => `|${line}|`).join("\n"));
   expect(/<table class="stacked">.*<td data-column="H">/s.test(html)).toBe(isStacked);
+});
+
+test.for([
+  ["the same headings", "## 一\n\n## 二", "top one 一 two old 二"],
+  ["its own copy of an anchor", '## One\n\n## 二\n\n<a id="old"></a>文', "top one two 二 old"],
+  ["other headings", "## 一", "top one two old 一"],
+] as const)("a translation with %s gets each English anchor once", async ([, body, ids]) => {
+  const original = parseOutline(
+    '# T\n\n<a id="top"></a>A\n\n## One\n\n## Two\n\nB <a id="old"></a>C',
+  );
+  const html = addOriginalAnchors(await renderMarkdown(`# 題\n\n${body}`), original);
+  expect(listIds(html).join(" ")).toBe(ids);
 });
 
 test("flags are marked as unbreakable in inline code and shell blocks, but not in output", async () => {

@@ -14,6 +14,7 @@ import {
   linkArchiveNames,
   rewriteLinks,
 } from "./links.ts";
+import { addOriginalAnchors } from "./original-anchors.ts";
 import {
   getMarkdownVersionPath,
   getOriginalFile,
@@ -77,7 +78,8 @@ export async function renderDocsPage(page: DocsPage): Promise<RenderedMarkdown> 
   const markdown = prepareMarkdown(page, { page: relative, published: fileLink });
   const rendered = await render(JSON.stringify({ markdown, language: page.language }));
   if (page.language === defaultLanguage) return rendered;
-  return { ...rendered, html: addOriginalAnchors(rendered, page) };
+  const original = getOutline(readRepositoryFile(getOriginalFile(page.file)) ?? "");
+  return { ...rendered, html: addOriginalAnchors(rendered, original) };
 }
 
 /** Returns a page as plain Markdown, with links that point to the Markdown versions of other pages. */
@@ -117,21 +119,6 @@ function prepareMarkdown(
   const programs = downloads.filter((name) => name.startsWith("programs/"));
   const withArchives = linkArchiveNames(withLinks, programs.map(urls.published));
   return addDownloadCommands(withArchives, programs.map(toAbsoluteUrl));
-}
-
-/**
- * Adds the anchor of the English heading to each heading of a translated page, because untranslated pages link to the
- * English anchors. If the headings no longer correspond, the anchors lead to the top of the page.
- */
-function addOriginalAnchors({ html, headings }: RenderedMarkdown, { file }: DocsPage): string {
-  const originals = getOutline(readRepositoryFile(getOriginalFile(file)) ?? "").headings.slice(1);
-  const anchors = originals.map(({ anchor }) =>
-    headings.some(({ slug }) => slug === anchor)
-      ? ""
-      : `<span class="formerly" id="${anchor}"></span>`,
-  );
-  if (originals.length !== headings.length) return `${anchors.join("")}${html}`;
-  return html.replaceAll(/<h[2-6] id="/g, (tag) => `${anchors.shift()}${tag}`);
 }
 
 /** Reads all pages, with the index first. */

@@ -1,10 +1,14 @@
 // biome-ignore-all lint/performance/noBarrelFile: these tests import the repository through this file only.
 
+import { readFileSync } from "node:fs";
+import { parseOutline } from "@receipts/formats/site/markdown-outline.ts";
 import { receipts } from "../../engine/command-line.ts";
 import { evenlyInShell } from "../../ledger/shell-commands.ts";
 import { parseArguments } from "../../lib/command-line/parse-arguments.ts";
 import { findClientPrograms } from "../../scripts/servers/client-programs.ts";
 import { startServer } from "../../scripts/servers/postgres.ts";
+import { addOriginalAnchors, listIds } from "../../site/docs/original-anchors.ts";
+import { getOriginalFile } from "../../site/docs/paths.ts";
 import { shellProgram } from "../../solver/shell-commands.ts";
 
 // The only file in this directory that imports from the rest of the repository. When code moves, change this file
@@ -31,6 +35,16 @@ export function usageError(commandLine: readonly string[]): string | undefined {
 export function getHelp(command: readonly string[]): string | undefined {
   const parsed = parse([...command, "--help"]);
   return parsed.action === "text" ? parsed.text : undefined;
+}
+
+/** Renders a file of docs/ as the site does, and lists its anchors. */
+export async function listManualAnchors(file: string): Promise<readonly string[]> {
+  // Importing the renderer loads the syntax highlighter, which the other tests do not need.
+  const { renderMarkdown } = await import("../../site/docs/render.ts");
+  const rendered = await renderMarkdown(readFileSync(file, "utf8"));
+  const original = getOriginalFile(file);
+  if (original === file) return listIds(rendered.html);
+  return listIds(addOriginalAnchors(rendered, parseOutline(readFileSync(original, "utf8"))));
 }
 
 /** Starts an empty PostgreSQL server. Returns its superuser URL and a function that runs a psql script on it. */

@@ -1,5 +1,5 @@
 import { globSync, readFileSync } from "node:fs";
-import { parseOutline } from "@receipts/formats/site/markdown-outline.ts";
+import { listAnchors, parseOutline } from "@receipts/formats/site/markdown-outline.ts";
 import { movedPages } from "@receipts/formats/site/moved-pages.ts";
 import { expect, test } from "vitest";
 import {
@@ -34,10 +34,10 @@ test("every manual page has a current Japanese version, and no other page has on
   expect(outdated).toEqual([]);
 });
 
-test("every moved manual page is gone, and leads to a page or one of its headings", () => {
+test("every moved manual page is gone, and leads to a page or one of its anchors", () => {
   const targets = pages.flatMap((page) => [
     getPagePath(page),
-    ...parseOutline(read(page)).headings.map(({ anchor }) => `${getPagePath(page)}#${anchor}`),
+    ...listAnchors(parseOutline(read(page))).map((anchor) => `${getPagePath(page)}#${anchor}`),
   ]);
   const moved = [...movedPages].filter(([former]) => former.startsWith("docs/"));
   expect(moved).not.toEqual([]);

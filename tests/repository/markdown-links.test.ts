@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import {
+  listAnchors,
   type MarkdownOutline,
   parseOutline,
   resolveLinkTarget,
@@ -19,9 +20,11 @@ function findBrokenLinks(
       if (target === undefined) return [];
       const directory = target.file.replace(/([^/])$/, "$1/");
       const exists = files.some((file) => file === target.file || file.startsWith(directory));
+      const outline = pages.get(target.file);
       const hasAnchor =
         target.anchor === "" ||
-        (pages.get(target.file)?.headings.some(({ anchor }) => anchor === target.anchor) ?? true);
+        outline === undefined ||
+        listAnchors(outline).includes(target.anchor);
       return exists && hasAnchor ? [] : [`${page}: ${url}`];
     }),
   );
@@ -31,7 +34,10 @@ test("the link check reports a missing file or heading, and ignores code and abs
   const good =
     "[a](#a-title) [b](../src) [c](../src/b.ts#L1) [d](https://example.com/x) `[e](x.md)`";
   const pages = new Map([
-    ["docs/a.md", parseOutline(`# A title\n\n${good} [f](b.md) [g](a.md#b)`)],
+    [
+      "docs/a.md",
+      parseOutline(`# A title\n\n${good} <a id="old"></a>[h](#old) [f](b.md) [g](a.md#b)`),
+    ],
   ]);
   expect(findBrokenLinks(pages, ["docs/a.md", "src/b.ts"])).toEqual([
     "docs/a.md: b.md",

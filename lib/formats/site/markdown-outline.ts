@@ -17,6 +17,9 @@ type Heading = Span & {
   readonly anchor: string;
 };
 
+/** The opening tag of `<a id="name"></a>`, which keeps the anchor of a heading that was renamed or moved. */
+type HtmlAnchor = Span & { readonly anchor: string };
+
 export type MarkdownLink = Span & {
   readonly kind: "link" | "image" | "definition";
   readonly url: string;
@@ -26,13 +29,15 @@ export type MarkdownLink = Span & {
 
 export type MarkdownOutline = {
   readonly headings: readonly Heading[];
+  readonly htmlAnchors: readonly HtmlAnchor[];
   readonly links: readonly MarkdownLink[];
 };
 
-/** Finds the headings and links of a Markdown text. Anything inside code is ignored. */
+/** Finds the headings, anchors and links of a Markdown text. Anything inside code is ignored. */
 export function parseOutline(markdown: string): MarkdownOutline {
   const slugger = new GithubSlugger();
   const headings: Heading[] = [];
+  const htmlAnchors: HtmlAnchor[] = [];
   const links: MarkdownLink[] = [];
   for (const node of descendants(fromMarkdown(markdown))) {
     if (node.type === "heading") {
@@ -40,6 +45,8 @@ export function parseOutline(markdown: string): MarkdownOutline {
         .map((part) => (part.type === "text" || part.type === "inlineCode" ? part.value : ""))
         .join("");
       headings.push({ ...getSpan(node), depth: node.depth, text, anchor: slugger.slug(text) });
+    } else if (node.type === "html") {
+      htmlAnchors.push(...readHtmlAnchor(node.value, getSpan(node)));
     } else if (node.type === "link") {
       const label = markdown.slice(
         getSpan(node.children[0]).start,
@@ -51,7 +58,12 @@ export function parseOutline(markdown: string): MarkdownOutline {
       links.push({ ...getSpan(node), kind: node.type, url: node.url, label });
     }
   }
-  return { headings, links };
+  return { headings, htmlAnchors, links };
+}
+
+/** Lists every anchor that a link to the page can name. */
+export function listAnchors({ headings, htmlAnchors }: MarkdownOutline): readonly string[] {
+  return [...headings, ...htmlAnchors].map(({ anchor }) => anchor);
 }
 
 /**
@@ -80,6 +92,11 @@ export function applyEdits(text: string, edits: readonly TextEdit[]): string {
 function* descendants(node: Node): Generator<Node> {
   yield node;
   if ("children" in node) for (const child of node.children) yield* descendants(child);
+}
+
+function readHtmlAnchor(tag: string, span: Span): readonly HtmlAnchor[] {
+  const anchor = /^<a id="([^"]+)">$/.exec(tag)?.[1];
+  return anchor === undefined ? [] : [{ ...span, anchor }];
 }
 
 function getSpan(node: Node | undefined): Span {
