@@ -23,6 +23,15 @@ test.each([
   expect(getPagePath(file)).toBe(path);
 });
 
+test("a bold line of the docs index groups the pages below it, up to the next bold line or section", () => {
+  const text = [
+    "## A\n\n**Guides**\n\n- [a](a.md): **new**\n- [b](b.md)\n\n**Reference**\n\n- [c](c.md)",
+    "## B\n\n- [d](d.md)",
+  ].join("\n\n");
+  const entries = buildSidebar({ file: "docs/README.md", text }).flatMap((it) => it.entries);
+  expect(entries.map(({ group }) => group)).toEqual(["Guides", "Guides", "Reference", undefined]);
+});
+
 test("a page missing from the docs index is added to the section of its directory, or else to the last section", () => {
   const text = [
     "# Docs\n\nSee [B](a/b.md).",

@@ -12,6 +12,8 @@ type SidebarEntry = {
   readonly label: string;
   /** The page's path without the language. */
   readonly path: string;
+  /** The nearest bold line above the entry in its section, such as "Guides". */
+  readonly group: string | undefined;
 };
 
 export type SidebarSection = { readonly title: string; readonly entries: readonly SidebarEntry[] };
@@ -30,7 +32,7 @@ type IndexSection = {
 export function buildSidebar(index: IndexFile): readonly SidebarSection[] {
   return parseSections(index).map(({ title, items }) => ({
     title,
-    entries: items.map(({ label, path }) => ({ label, path })),
+    entries: items.map(({ label, path, group }) => ({ label, path, group })),
   }));
 }
 
@@ -67,7 +69,8 @@ function parseSections({ file, text }: IndexFile): readonly IndexSection[] {
     if (path === undefined || text.slice(start - 3, start) !== "\n- ") return [];
     // An item continues on indented lines.
     const end = start + text.slice(start).search(/\n(?! +\S)|$/);
-    return [{ label: label.replaceAll("`", ""), path, file: target, end }];
+    const group = findLastGroup(text.slice(0, start));
+    return [{ label: label.replaceAll("`", ""), path, group, file: target, end }];
   });
   const sectionHeadings = headings.filter(({ depth }) => depth === 2);
   return sectionHeadings.flatMap(({ text: title, start }, index) => {
@@ -80,6 +83,11 @@ function parseSections({ file, text }: IndexFile): readonly IndexSection[] {
     ];
     return sectionItems.length === 0 ? [] : [{ title, items: sectionItems, directories }];
   });
+}
+
+function findLastGroup(text: string): string | undefined {
+  const section = text.split(/^## /m).at(-1) ?? "";
+  return [...section.matchAll(/^\*\*(.+)\*\*$/gm)].at(-1)?.[1];
 }
 
 function getPath({ file }: { readonly file: string }): string | undefined {

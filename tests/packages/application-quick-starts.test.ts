@@ -42,7 +42,7 @@ test.skipIf(!psql.isInstalled())(
 test.for([
   ["expect-no-race", ["Example", "Return values"]],
   ["sql-files", ["Example"]],
-  ["results", ["Diagnosis", "Verified fixes"]],
+  ["results", ["Diagnosis", "Verified fixes", "Apply the fix"]],
   ["search", ["Bounded checks"]],
 ] as const)("docs/race/%s.md shows the actual output of its example", async ([page, sections]) => {
   const install = inSections(readBlocks("quick-start"), "Install");

@@ -27,7 +27,7 @@ const sharedCases: readonly SearchCase[] = [
 const englishCases: readonly SearchCase[] = [
   ...sharedCases,
   ["getting started", "docs/#getting-started"],
-  ["deadlock", "demos/races/", "docs/race/results/"],
+  ["deadlock", "demos/races/", "docs/race/results/", "docs/race/verdicts/"],
   ["double-entry", ledgerPost],
   ["settle-up", "docs/evenly/#settle-up"],
   ["install", "docs/install/"],
@@ -51,7 +51,7 @@ const japaneseCases: readonly SearchCase[] = [
   ...sharedCases,
   ["はじめに", "docs/#はじめに"],
   ["インストール", "docs/install/"],
-  ["デッドロック", "demos/races/", "docs/race/results/"],
+  ["デッドロック", "demos/races/", "docs/race/results/", "docs/race/verdicts/"],
   ["デプロイ", "docs/deploying/"],
   ["競合状態", "docs/race/", "demos/races/"],
   ["ウォーターマークより下", watermarkPost],
