@@ -5,6 +5,7 @@ import { build, type Plugin } from "esbuild";
 import { cacheWithStableInputs, readSources } from "../common/cache.ts";
 import { inRoot } from "../common/paths.ts";
 import { bundleDeclarations } from "./declarations.ts";
+import { listManualPages } from "./manual-pages.ts";
 import { createNpmPackage, type NpmPackage, readPackageJson } from "./npm-package.ts";
 
 /** Matches the `.ts` extension of a relative import in an Astro file. */
@@ -87,11 +88,8 @@ export async function buildAstroPackage(): Promise<NpmPackage> {
   }
   return createNpmPackage({
     workspace: "integrations/astro",
-    readme: [
-      "docs/receipts/markdown.md",
-      "docs/receipts/publishing.md",
-      "docs/receipts/limitations.md",
-    ],
+    // The guide to this package comes first, and links to the rest of the manual.
+    readme: [...new Set(["docs/receipts/markdown.md", ...listManualPages(["receipts"])])],
     oldestNode: "22.13",
     modules: {
       ".": { types: "./index.d.ts", default: "./index.mjs" },

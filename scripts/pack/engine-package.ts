@@ -2,6 +2,7 @@ import { cacheWithStableInputs, readSources } from "../common/cache.ts";
 import { inRoot } from "../common/paths.ts";
 import { bundleDeclarations } from "./declarations.ts";
 import { bundleEngine, oldestNode } from "./engine-bundle.ts";
+import { listManualPages } from "./manual-pages.ts";
 import { createNpmPackage, type NpmPackage } from "./npm-package.ts";
 import { readDirectoryFiles } from "./read-directory.ts";
 
@@ -10,18 +11,7 @@ export async function buildEnginePackage(): Promise<NpmPackage> {
   const { files, inputs } = await bundleEngine();
   return createNpmPackage({
     workspace: "engine",
-    readme: [
-      "quick-start",
-      "site",
-      "inputs",
-      "recorded",
-      "markdown",
-      "recipes",
-      "teams",
-      "publishing",
-      "audit",
-      "limitations",
-    ].map((page) => `docs/receipts/${page}.md`),
+    readme: listManualPages(["receipts"]),
     oldestNode,
     modules: { ".": { types: "./bin/index.d.ts", default: "./bin/index.mjs" } },
     fields: { bin: { receipts: "bin/receipts.mjs" } },
