@@ -44,10 +44,10 @@ test.for([
   ["a misspelled word matches approximately", "wattermark", ["d"], [], ["wattermark"]],
   [
     "a Japanese phrase matches approximately if a page contains part of it",
-    "複式簿記とは",
+    "複式簿記入門",
     ["e"],
     [],
-    ["複式簿記とは"],
+    ["複式簿記入門"],
   ],
   [
     "a Japanese term finds an English page through its translation",
@@ -56,6 +56,8 @@ test.for([
     [],
     ["デプロイ"],
   ],
+  ["a question is searched by its subject", "What is a watermark?", ["d"], [], []],
+  ["a Japanese question is searched by its subject", "複式簿記とは何ですか", ["e"], [], []],
   ["a query without any match returns no results", "zzz", [], ["zzz"], []],
   ["a query of only punctuation returns no results", "( *", [], [], []],
 ] as const)("search: %s", ([, query, pages, dropped, approximate]) => {
@@ -139,6 +141,24 @@ test.for([
     expect(find(query).sections[0]?.address).toBe(address);
   },
 );
+
+test("a query that is a heading keeps its stop words", () => {
+  const find = createSearch(
+    ["evenly", "evenly why"].map((heading) => ({
+      address: "docs/a/",
+      title: "",
+      heading,
+      text: "",
+    })),
+  );
+  expect(find("evenly why").sections.map(({ heading }) => heading)).toEqual(["evenly why"]);
+});
+
+test("the excerpt for a question shows its subject", () => {
+  expect(getExcerpt("It is a relay.\nThe watermark rises.", "what is a watermark", 180)).toBe(
+    "The watermark rises.",
+  );
+});
 
 test("an excerpt omits the table rows above its match", () => {
   expect(getExcerpt("Command · Purpose\nmigrate · Upgrade a ledger", "upgrade", 180)).toBe(

@@ -1,5 +1,6 @@
 import type { Language } from "@receipts/formats/site/languages.ts";
 import MiniSearch from "minisearch";
+import { findSubject, isStopWord, splitWords } from "./query.ts";
 import { englishTerms } from "./synonyms.ts";
 import { isUnspaced, tokenizeQuery, tokenizeText } from "./tokens.ts";
 
@@ -89,8 +90,14 @@ export function createSearch(sections: readonly SearchSection[]): SearchFunction
     const scores = new Map(results.map(({ id, score }) => [Number(id), score]));
     return { word, term, isExact: exact.length > 0, scores };
   };
+  // A heading such as "evenly why" needs all of its words.
+  const names = new Set(
+    sections.map(({ title, heading }) => tokenizeQuery(heading || title).join(" ")),
+  );
   return (query) => {
-    const words = query.split(/\s+/).filter((word) => tokenizeQuery(word).length > 0);
+    const words = names.has(tokenizeQuery(query).join(" "))
+      ? splitWords(query)
+      : findSubject(query, (word) => index.search(word).length > 0);
     return rankMatches(sections, [...new Set(words)].map(matchWord));
   };
 }
@@ -153,10 +160,11 @@ function isListing({ address, heading, isLinkList }: SearchSection, phrase: stri
   return !/[./]/.test(phrase) && /^(sources\/|runs\/|docs\/changelog\/#)/.test(address);
 }
 
-/** Checks whether a phrase of several words is a section's whole name, apart from word endings: "add a post" names "Adding a post". */
+/** Checks whether a phrase of several words is a section's whole name, apart from word endings: "add post" names "Adding a post". */
 function isNamedBy({ title, heading }: SearchSection, phrase: string): boolean {
   const words = tokenizeQuery(phrase);
-  const name = tokenizeQuery(heading || title);
+  const hasStopWords = words.some(isStopWord);
+  const name = tokenizeQuery(heading || title).filter((word) => hasStopWords || !isStopWord(word));
   const isFormOf = (word: string, index: number) => name[index]?.startsWith(word);
   return phrase.includes(" ") && words.length === name.length && words.every(isFormOf);
 }
@@ -187,8 +195,9 @@ function getPhraseBonus(
 export function getExcerpt(text: string, query: string, length: number): string {
   const lowerText = text.toLowerCase();
   const phraseIndex = lowerText.indexOf(query.toLowerCase());
+  const subject = findSubject(query, (word) => text.includes(word)).flatMap(tokenizeQuery);
   const indices = (
-    phraseIndex >= 0 ? [phraseIndex] : tokenizeQuery(query).map((it) => lowerText.indexOf(it))
+    phraseIndex >= 0 ? [phraseIndex] : subject.map((it) => lowerText.indexOf(it))
   ).filter((index) => index >= 0);
   const first = Math.min(...indices);
   if (indices.length === 0) return truncate(text, 0, length);

@@ -71,6 +71,34 @@ const japaneseCases: readonly SearchCase[] = [
   ["飛ばされる出来事", watermarkPost, ledgerPost, "docs/evenly/library/"],
 ];
 
+/** A question in English and in Japanese, and a pattern for the addresses of the pages that answer it. */
+const questions: readonly (readonly [en: string, ja: string, answer: RegExp])[] = [
+  ["how do I record a benchmark", "ベンチマークを記録するには", /receipts\/recorded|a-benchmark/],
+  ["how do I add a post", "記事を追加する方法", /adding-content|receipts\/site/],
+  [
+    "how can I deploy to GitHub Pages",
+    "GitHub Pagesにデプロイするにはどうすればいいですか",
+    /docs\/deploying|receipts\/site/,
+  ],
+  ["what is a watermark", "ウォーターマークとは", /why-the-watermark|glossary/],
+  ["how do I import from Splitwise", "Splitwiseからインポートしたい", /evenly\/import/],
+  ["how do I audit a site", "サイトを監査するには？", /receipts\/audit|^audit\//],
+  ["how do I show a chart", "グラフを表示する方法", /receipts\/(markdown|components)|gallery/],
+  [
+    "why is my transfer deferred",
+    "なぜ振替が見送られるのですか",
+    /admission-without-locks|how-admission-decides|admit\/limitations|troubleshooting/,
+  ],
+  ["can I use it with Django", "Djangoで使えますか", /race\/(frameworks|applications)/],
+  ["how do I keep my data private", "データを非公開にするには", /receipts\/(publishing|recorded)/],
+  ["how do I install it", "インストール方法", /docs\/install/],
+  [
+    "what is a lost update",
+    "ロストアップデートとは何ですか",
+    /glossary|race\/results|demos\/races/,
+  ],
+];
+
 describe.each([
   ["en", englishCases],
   ["ja", japaneseCases],
@@ -81,6 +109,17 @@ describe.each([
     const urls = find(query).sections.map(({ address: url }) => url);
     const first = pages[0]?.includes("#") ? urls[0] : urls[0]?.replace(/#.*/, "");
     expect(pages, urls.join("\n")).toContain(first);
+  });
+
+  // An edit to any page moves the ranks a little, so no single question must have its answer first.
+  test("answers at least nine of twelve questions, and each answer is among the first five", () => {
+    const ranks = questions.map(([en, ja, answer]) => {
+      const query = { en, ja }[language];
+      return { query, rank: find(query).sections.findIndex(({ address }) => answer.test(address)) };
+    });
+    const misses = ranks.filter(({ rank }) => rank !== 0);
+    expect(misses.length, JSON.stringify(misses)).toBeLessThanOrEqual(3);
+    expect(misses.filter(({ rank }) => rank < 0 || rank >= 5)).toEqual([]);
   });
 });
 

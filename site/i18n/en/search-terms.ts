@@ -14,9 +14,28 @@ export type SearchTerms = {
    * search tries the translation.
    */
   readonly englishTerms: readonly (readonly [term: string, english: string])[];
+  /** Words that say nothing of a query's subject. "for", "not" and "on" are absent, for terms such as FOR UPDATE. */
+  readonly stopWords: readonly string[];
+  /** In a script without spaces, regexes for the phrases that turn a term into a question. */
+  readonly questionPatterns: readonly string[];
+  /** In a script without spaces, regexes for the particles and endings between the words of a sentence. */
+  readonly grammarPatterns: readonly string[];
 };
 
-const messages: SearchTerms = { unspacedLetters: "", synonyms: [], englishTerms: [] };
+const messages: SearchTerms = {
+  unspacedLetters: "",
+  synonyms: [],
+  englishTerms: [],
+  stopWords: [
+    "how what what's when where which who why",
+    "am are be can could did do does is should was will would",
+    "i it me my our there this we you your",
+    "a an from in of the to with",
+    "mean means use work",
+  ].flatMap((words) => words.split(" ")),
+  questionPatterns: [],
+  grammarPatterns: [],
+};
 
 /** How search splits and normalizes the text of each language. */
 export const searchTerms = withFallback(messages, importTranslations("search-terms"));

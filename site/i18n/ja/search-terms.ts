@@ -47,4 +47,13 @@ export const messages: SearchTerms = {
     ["終了コード", "exit code"],
     ["ライセンス", "license"],
   ],
+  // These are stems, because splitting a sentence removes its hiragana.
+  stopWords: ["何", "私", "方", "使", "動", "教", "知", "意味"],
+  questionPatterns: [
+    "^(?:なぜ|どうして|どうやって|どのように)",
+    "(?:とは|って)(?:何|なに|なん|$).*",
+    "(?:する|の)?(?:には|方法|やり方|仕方|使い方)(?:は|を教えて.*|どう.*)?$",
+    "(?:したい|できますか|ですか)$",
+  ],
+  grammarPatterns: [String.raw`[\p{Script=Hiragana}、。]+`],
 };
