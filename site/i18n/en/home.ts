@@ -16,9 +16,9 @@ const messages = {
   lede: "The results in these articles and demos come from programs, and `deploy-manifest.json` says how. If a result changes, the build fails. Timings are recorded instead. Anyone can audit what was published.",
   // The page inserts the number of transfers, then the number of admitted ones, between these parts.
   example: [
-    "For example, ",
-    " bank transfers arrive at once, and a program finds ",
-    " of them that can run in any order without overdrawing an account. Click a number to see the program’s output, or open the receipt below for its command and inputs.",
+    "For example, a program finds that ",
+    " of ",
+    " simultaneous bank transfers can run in any order without overdrawing an account. Click a number to see the program’s output, or open the receipt below for its command and inputs.",
   ],
   features: {
     admission: {
