@@ -2,7 +2,7 @@ import { defineWidget, queryRequired } from "./widget/define.ts";
 
 /**
  * `<forgery-steps>` steps through the pre-rendered stages of an attempt to forge a bill. After the last stage, the
- * button scrolls to the `<correct-bill>` widget.
+ * button scrolls to the next heading, where the explanation begins.
  */
 defineWidget("forgery-steps", (host) => {
   const nextButton = queryRequired(host, "button.go");
@@ -18,13 +18,8 @@ defineWidget("forgery-steps", (host) => {
     restartButton.hidden = stage === 0;
   };
   nextButton.addEventListener("click", () => {
-    if (currentStage < labels.length - 1) {
-      show(currentStage + 1);
-      return;
-    }
-    const price = document.querySelector<HTMLElement>("correct-bill input");
-    price?.focus({ preventScroll: true });
-    price?.closest("figure")?.scrollIntoView({ block: "center" });
+    if (currentStage < labels.length - 1) show(currentStage + 1);
+    else goToHeadingAfter(host);
   });
   restartButton.addEventListener("click", () => {
     // This button is about to be hidden, so move the focus first.
@@ -32,3 +27,13 @@ defineWidget("forgery-steps", (host) => {
     show(0);
   });
 });
+
+function goToHeadingAfter(host: HTMLElement): void {
+  const heading = [...document.querySelectorAll<HTMLElement>("h2, h3")].find(
+    (it) => host.compareDocumentPosition(it) === Node.DOCUMENT_POSITION_FOLLOWING,
+  );
+  if (heading === undefined) return;
+  heading.tabIndex = -1;
+  heading.focus({ preventScroll: true });
+  heading.scrollIntoView();
+}

@@ -22,19 +22,30 @@ defineWidget("no-lock", (host) => {
     forced: undefined,
     onlyAccount: host.dataset["onlyAccount"],
   };
-  host.addEventListener("input", ({ target }) => {
-    if (!(target instanceof HTMLInputElement)) return;
-    const amount = Number(target.value);
-    target.nextElementSibling?.replaceChildren(String(amount));
-    const updatedTransfers = figureState.transfers.map((transfer) =>
-      transfer.id === target.dataset["id"] ? { ...transfer, amount } : transfer,
-    );
+  const setTransfers = (updatedTransfers: readonly Transfer[]) => {
     figureState = { ...figureState, transfers: updatedTransfers, forced: undefined };
     draw(host, figureState);
     const isEdited = updatedTransfers.some((it, index) => it.amount !== transfers[index]?.amount);
     showCaption(figure, isEdited);
+  };
+  host.addEventListener("input", ({ target }) => {
+    if (!(target instanceof HTMLInputElement)) return;
+    const amount = Number(target.value);
+    showAmount(target);
+    setTransfers(
+      figureState.transfers.map((transfer) =>
+        transfer.id === target.dataset["id"] ? { ...transfer, amount } : transfer,
+      ),
+    );
     // If the link's code cannot be loaded, the link opens the workbench with its sample.
     void linkToWorkbench(figure, () => figureState.transfers).catch(() => undefined);
+  });
+  queryRequired(figure, "[data-reset]").addEventListener("click", () => {
+    for (const slider of host.querySelectorAll("input")) {
+      slider.value = slider.defaultValue;
+      showAmount(slider);
+    }
+    setTransfers(transfers);
   });
   host.addEventListener("click", ({ target }) => {
     const button = target instanceof Element ? target.closest("button") : null;
@@ -45,6 +56,10 @@ defineWidget("no-lock", (host) => {
     host.querySelector<HTMLElement>(`[data-force="${id}"]`)?.focus();
   });
 });
+
+function showAmount(slider: HTMLInputElement): void {
+  slider.nextElementSibling?.replaceChildren(slider.value);
+}
 
 /** The caption may credit the solver only while the amounts are the published ones. */
 function showCaption(figure: HTMLElement, isEdited: boolean): void {

@@ -149,7 +149,7 @@ test.each(["ja", ...nightly("en")])(
   async (language) => {
     const page = await open(`${language}/`, { viewport: { width: 390, height: 844 } });
     expect(await page.locator(".home > :first-child").evaluate((it) => it.localName)).toBe("h1");
-    const figure = page.locator(".example .receipts-figure").last();
+    const figure = page.locator(".example .receipts-figure").first();
     expect((await figure.boundingBox())?.y).toBeLessThan(844);
     await figure.press("Enter");
     await page.locator(".said-line", { hasText: "admitted" }).waitFor();
@@ -177,8 +177,8 @@ describe("the widget that demonstrates ledger tampering", () => {
       expect.stringContaining("was anchored as"),
     ]);
     await nextButton.press("Enter");
+    expect(await page.locator("h3:focus").textContent()).toContain("Three layers");
     const price = page.locator("correct-bill input");
-    expect(await price.evaluate((element) => element === document.activeElement)).toBe(true);
     const balances = page.locator("correct-bill tfoot text");
     const getLastHeight = async () =>
       Number(await page.locator("correct-bill rect").last().getAttribute("height"));
@@ -246,6 +246,22 @@ test("in the admission article, each figure of one account decides its own amoun
   await three.locator('[data-id="w3"]').fill("70");
   expect(await three.locator(".says").textContent()).toContain("All 3 can commit together.");
 });
+
+test.for([0, 1, 2])(
+  "in the admission article, Reset undoes every change to escrow figure %d",
+  async (index) => {
+    const page = await open("en/blog/admission-without-locks/");
+    const figure = page.locator("figure:has(no-lock)").nth(index);
+    const slider = figure.getByRole("slider").first();
+    const readState = async () => [await slider.inputValue(), await figure.ariaSnapshot()];
+    const published = await readState();
+    await slider.press("End");
+    await figure.locator("[data-force]").first().press("Enter");
+    expect(await readState()).not.toEqual(published);
+    await figure.getByRole("button", { name: "Reset" }).press("Enter");
+    expect(await readState()).toEqual(published);
+  },
+);
 
 test("in the admission article, a deferred transfer can be forced and its amount changed by keyboard", async () => {
   const page = await open("en/blog/admission-without-locks/");

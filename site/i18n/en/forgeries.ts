@@ -99,7 +99,7 @@ const messages: ForgeryMessages = {
       message: "Every table now agrees with your version of the bill.",
     },
     {
-      next: "See how to change a bill honestly ↓",
+      next: "See how the safeguards work ↓",
       verdict: { mark: "good", text: "Caught." },
       message:
         "One digest on Mika’s phone was enough. Keep yours where the database owner can’t reach it.",

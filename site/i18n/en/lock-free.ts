@@ -9,6 +9,7 @@ const messages = {
   force: "force it",
   forceLabel: (id: string) => `${id}: force it`,
   undo: "undo",
+  reset: "Reset",
   summary: (admitted: number, all: number) => {
     if (admitted === 1) return `Only 1 of ${all} fits.`;
     if (admitted < all) return `${admitted} of ${all} can commit together.`;

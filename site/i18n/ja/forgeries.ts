@@ -46,7 +46,7 @@ export const messages: ForgeryMessages = {
       message: "どのテーブルも、改ざん後の金額と一致しています。",
     },
     {
-      next: "正しい訂正の方法を見る ↓",
+      next: "改ざんを防ぐ仕組みを見る ↓",
       verdict: { mark: "good", text: "見つかりました。" },
       message:
         "Mikaの手元のダイジェスト1つで十分でした。所有者の手が届かない場所に保管してください。",

@@ -8,6 +8,7 @@ export const messages: LockFreeMessages = {
   force: "強制実行",
   forceLabel: (id) => `${id}：強制実行`,
   undo: "取り消す",
+  reset: "リセット",
   summary: (fit, all) =>
     fit === all
       ? `${all}件ともまとめてコミットできます。`

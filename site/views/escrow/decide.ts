@@ -18,7 +18,7 @@ export type Transfer = {
 
 /** A transfer, and whether it is safe in any order with the transfers admitted before it. */
 export type TransferDecision = Transfer & {
-  /** The limit that the transfer could violate, and by how much. Absent if the transfer is safe. */
+  /** The tightest limit that the transfer could violate, and by how much. Absent if the transfer is safe. */
   readonly violation?: {
     readonly account: string;
     readonly side: "low" | "high";
@@ -69,9 +69,10 @@ export function decideTransfers(
     const sent = (debits.get(from) ?? 0) + amount;
     const received = (credits.get(to) ?? 0) + amount;
     const shortfall = source.minBalance - (source.initial - sent);
-    if (shortfall > 0)
-      return { ...transfer, violation: { account: from, side: "low", overshoot: shortfall } };
     const excess = target.initial + received - (target.maxBalance ?? Number.POSITIVE_INFINITY);
+    // The tighter limit decides which amount would fit.
+    if (shortfall > 0 && shortfall >= excess)
+      return { ...transfer, violation: { account: from, side: "low", overshoot: shortfall } };
     if (excess > 0)
       return { ...transfer, violation: { account: to, side: "high", overshoot: excess } };
     debits.set(from, sent);

@@ -25,6 +25,11 @@ export type EscrowFigureState = {
   readonly onlyAccount?: string | undefined;
 };
 
+/** Returns the attributes of the sliders, which reach a little beyond the largest published amount. */
+export function getSliderRange(transfers: readonly Transfer[]) {
+  return { min: 5, max: Math.max(...transfers.map(({ amount }) => amount)) + 20, step: 5 };
+}
+
 /** Renders the "any order" badge for an admitted transfer, or a button that forces a deferred transfer into the batch. */
 export function renderTransferVerdict(figureState: EscrowFigureState, id: string): Markup {
   const messages = lockFreeMessages[figureState.language];
