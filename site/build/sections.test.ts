@@ -38,6 +38,8 @@ const linkItem = '<li><b>Next:</b> read <a href="b/">the guide</a>.</li>';
 
 test.each([
   ["items that each have a link", `<ul>\n${linkItem}\n${linkItem}</ul>`, true],
+  ["links under a bold label", `<p><strong>Guides</strong></p><ul>${linkItem}</ul>`, true],
+  ["a sentence that starts in bold", `<p><strong>A</strong> b.</p><ul>${linkItem}</ul>`, undefined],
   ["an item without a link", `<ul><li>A fact.</li>${linkItem}</ul>`, undefined],
   ["a paragraph after the links", `<ul>${linkItem}</ul><p>A fact.</p>`, undefined],
   ["a link in a paragraph", '<p><a href="b/">The guide</a></p>', undefined],

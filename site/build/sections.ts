@@ -73,7 +73,7 @@ type SectionCollector = {
 /** The elements that enclose a node. */
 type Ancestry = {
   readonly isCode: boolean;
-  /** Whether the node is in a list item that has a link. */
+  /** Whether the node is in a list item that has a link, or in the label of a list. */
   readonly isLinkItem: boolean;
 };
 
@@ -166,8 +166,13 @@ function collectSections(node: Node, collector: SectionCollector, ancestry: Ance
 function enterElement({ isCode, isLinkItem }: Ancestry, node: ElementNode): Ancestry {
   return {
     isCode: isCode || node.name === "pre" || node.name === "code",
-    isLinkItem: isLinkItem || (node.name === "li" && hasLink(node)),
+    isLinkItem: isLinkItem || (node.name === "li" && hasLink(node)) || isListLabel(node),
   };
+}
+
+/** Checks for a paragraph that is all bold, such as "Guides" in the documentation's index. */
+function isListLabel({ name, children }: ElementNode): boolean {
+  return name === "p" && children.every((it) => it.type === ELEMENT_NODE && it.name === "strong");
 }
 
 function hasLink(node: Node): boolean {

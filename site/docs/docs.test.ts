@@ -206,6 +206,7 @@ test("the names in a code block's `links` become links, and its text is unchange
 
 test.for([
   ["begins with a section", "## A\n\nA detail.", ""],
+  ["begins with an anchor", '<a id="old"></a>A `<b>` tag.', "A <b> tag."],
   ["introduces a code block", "Run this:", "Run this."],
 ] as const)("a page that %s gets no misleading description", async ([, body, description]) => {
   expect((await renderMarkdown(`# T\n\n${body}`)).description).toBe(description);

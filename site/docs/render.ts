@@ -75,7 +75,9 @@ function replaceBlocks(parent: TreeNode, replace: (node: TreeNode) => TreeNode):
 
 function getDescription(blocks: readonly TreeNode[]): string {
   const first = blocks.find(({ type }) => type === "paragraph" || type === "heading");
-  const text = first?.type === "paragraph" ? getText(first).replaceAll(/\s+/g, " ") : "";
+  if (first?.type !== "paragraph") return "";
+  const parts = (first.children ?? []).filter(({ type }) => type !== "html");
+  const text = parts.map(getText).join("").replaceAll(/\s+/g, " ");
   return /^.*?(?:\.(?= |$)|。)/.exec(text)?.[0] ?? text.replace(/:$/, ".").replace(/：$/, "。");
 }
 
