@@ -35,7 +35,8 @@ const messages = {
     load: "Load average",
     loadText: (before: string, after: string) => `${before} before, ${after} after`,
     commit: "Commit",
-    commitWithChanges: (sha: string) => `${sha}, with uncommitted changes`,
+    commitWithChanges: (sha: string) =>
+      `${sha}, with uncommitted changes or results of earlier commits`,
   },
   admissionChart: {
     intro:

@@ -28,7 +28,8 @@ export const messages: BenchmarkMessages = {
     loadText: (before, after) =>
       `計測前 ${before}、計測後 ${after}（実行を待つプロセスの1分間の平均）`,
     commit: "コミット",
-    commitWithChanges: (sha) => `${sha}（変更あり）`,
+    commitWithChanges: (sha) =>
+      `${sha}（未コミットの変更、または以前のコミットでの結果を含みます）`,
   },
   admissionChart: {
     intro:
