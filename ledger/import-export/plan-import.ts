@@ -120,7 +120,7 @@ export async function planImport(
     repeatedDays: [...matchedDays.slice(0, 1), ...matchedDays.slice(-1)],
     corrected: corrected.map((each) => ({
       ...each,
-      after: writer.mergedByRow.get(each.row) ?? each.after,
+      after: writer.correctedByNumber.get(each.number) ?? each.after,
     })),
     notes: [...resolved.value.notes, ...writer.notes],
     overriddenRows: findOverridden(matches),
@@ -183,9 +183,10 @@ function findOverridden(matches: ReadonlyMap<FileRow, RowMatch>): ImportPlan["ov
  */
 function createEventWriter(file: ParsedExport, planning: PlanningContext) {
   const { context, history, columns } = planning;
-  const { keepEdits, ...keptEdits } = createEditKeeper(file, planning);
+  const { keepEdits, notes } = createEditKeeper(file, planning);
   const events: Event[] = [];
   const rowByEventId = new Map<string, number>();
+  const correctedByNumber = new Map<number, EntryContent>();
   const counts = new Map<string, number>();
   const getName = ({ id, content }: FileRow) => id ?? getContentKeys(content)[0] ?? "";
   const nextUnusedId = async (name: string) => {
@@ -223,12 +224,14 @@ function createEventWriter(file: ParsedExport, planning: PlanningContext) {
       events.push(event);
       rowByEventId.set(event.id, row.row);
     }
-    return getEntryContent(rowEvents.findLast(createsPostings) ?? row.event);
+    const recorded = getEntryContent(rowEvents.findLast(createsPostings) ?? row.event);
+    if (match !== undefined) correctedByNumber.set(match.stored.number, recorded);
+    return recorded;
   };
   const drop = async ({ thread }: StoredEntry) => {
     events.push(...(await reviseThread(thread, undefined, context)));
   };
-  return { events, rowByEventId, prepare, write, drop, ...keptEdits };
+  return { events, rowByEventId, prepare, write, drop, notes, correctedByNumber };
 }
 
 /**
@@ -237,7 +240,6 @@ function createEventWriter(file: ParsedExport, planning: PlanningContext) {
  */
 function createEditKeeper({ sheet }: ParsedExport, { context, history }: PlanningContext) {
   const notes: ImportNote[] = [];
-  const mergedByRow = new Map<number, EntryContent>();
   const isLate = createLateMemberTest(history);
   const rowsWithSharers = new Set(
     sheet?.bills.filter(({ sharers }) => sharers.length > 0).map(({ row }) => row),
@@ -261,14 +263,13 @@ function createEditKeeper({ sheet }: ParsedExport, { context, history }: Plannin
     if (merged.note !== undefined) notes.push({ code: merged.note, row });
     const content = getEntryContent(merged.event);
     if (isSameContent(content, getEntryContent(corrected))) return [];
-    mergedByRow.set(row, content);
     return reviseThread(
       [...thread, { ...step, id: corrected.id, event: corrected }],
       merged.event,
       context,
     );
   };
-  return { keepEdits, notes, mergedByRow };
+  return { keepEdits, notes };
 }
 
 /** Returns the corrected entry. If only the title or date changed, an expense keeps its kind of split. */
