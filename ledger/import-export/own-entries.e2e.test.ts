@@ -51,6 +51,19 @@ test("a row without sharers is recognized beside an older entry that differs onl
   expect((await run(command, { csv })).out).toContain("0 new entries");
 });
 
+test("a correction prints the shares that it recorded, including the odd cent", async () => {
+  const { importRows, write, run } = await createFlat();
+  await write("group add Flat Cy");
+  const paidBy = (payer: string) => [..."123456789"].map((day) => `10-0${day},Food,71.15,${payer}`);
+  await importRows(paidBy("Cy"));
+  const { out } = await importRows(paidBy("Ann"), update);
+  const table = await run("export --to table --group Flat");
+  const printed = [...out.matchAll(/is now .*Ann (\S+) EUR, Bea (\S+) EUR, Cy (\S+) EUR/g)];
+  expect(printed.map((match) => match.slice(1).join())).toEqual(
+    table.out.match(/47\.4\d,[^,]+,[^,]+/g),
+  );
+});
+
 describe("a row that resembles January's rent", () => {
   const [soap, rent] = ["01-10,Soap,4,Bea", "01-31,Rent,900,Ann"];
   const [nextRent, bulbs] = ["02-02,Rent,900,Ann", "02-14,Bulbs,6,Bea"];
@@ -115,6 +128,35 @@ describe("one sheet per month", () => {
     expect(await balances()).toContain(`Ann ${annBalance}.00 EUR`);
     expect(out).not.toMatch(/Gas|Food|still counted/);
     expect(status).toBe(0);
+  });
+
+  test.each([
+    ["date and title", "10-20,Gas,20,Ann", 865],
+    ["date, title and payer", "10-20,Gas,20,Bea", 845],
+    ["date and amount", "10-20,Lamp,60,Ann", 885],
+    ["first date and title", "10-01,Rent,20,Bea", 845],
+  ])("--drop-missing asks about a late receipt with October's %s", async (_, late, annBalance) => {
+    const { importRows, balances } = await createFlat(october);
+    expect(await importRows([late, rent], drop)).toMatchObject({
+      status: 2,
+      err: expect.stringContaining("row 2 looks like a correction"),
+    });
+    for (const flags of [`${drop} --changed add`, drop]) {
+      expect((await importRows([late, rent], flags)).out).not.toContain("no longer in the file");
+      expect(await balances()).toContain(`Ann ${annBalance}.00 EUR`);
+    }
+  });
+
+  // biome-ignore format: one case per line
+  test.each([
+    ["keeps a one-row file within its dates", [wine("11-04")], [rent, soap], drop, 442],
+    ["keeps the rest of a file that it corrects", october, ["10-20,Gas,20,Bea", rent], `${drop} ${update}`, 875],
+    ["corrects and shortens its earlier version", [rent, wine("11-04"), soap], [rent, "11-20,Soap,8,Bea"], drop, 446],
+    ["corrects its only row", [rent], ["11-02,Rent,800,Ann"], drop, 400],
+  ])("with --drop-missing, a sheet %s", async (...[, earlier, rows, flags, annBalance]) => {
+    const { importRows, balances } = await createFlat(earlier);
+    expect(await importRows(rows, flags)).toMatchObject({ status: 0 });
+    expect(await balances()).toContain(`Ann ${annBalance}.00 EUR`);
   });
 
   test("October's sheet reverses nothing from a growing sheet with a late receipt", async () => {

@@ -13,6 +13,11 @@ export type FileRelations = {
   /** Returns whether an imported entry belongs to another file, so that its absence from this one means nothing. */
   readonly isProtected: (stored: StoredEntry) => boolean;
   /**
+   * Returns whether `--drop-missing` may reverse or overwrite the entry. A sheet must share an unchanged row with the
+   * entry's file, because a row with the same date and title may be someone else's late receipt.
+   */
+  readonly isDroppable: (stored: StoredEntry) => boolean;
+  /**
    * Returns whether the entry was in a version of this file that reached its last date. A file that ends later may
    * instead be the next period, which repeats the last rows of the previous one.
    */
@@ -34,6 +39,7 @@ type Comparison = {
   readonly matches: ReadonlyMap<FileRow, RowMatch>;
   /** Whether the file is an export of the whole group. */
   readonly isWholeGroup: boolean;
+  readonly isSheet: boolean;
 };
 
 /** Relates a file to the files that were imported before. `days` has the file's dates in order. */
@@ -64,9 +70,15 @@ export function relateFiles(days: readonly string[], comparison: Comparison): Fi
     getFileDay(stored) >= firstDay &&
     getFileDay(stored) <= lastDay;
   const samePeriod = related.filter((file) => file.lastDay >= lastDay);
+  const isProtected = (stored: StoredEntry) =>
+    stored.isImported && !ownEntries.has(stored) && !isCoveredByDate(stored);
+  const versions = related.filter(
+    ({ lists, hasOneRow }) => matched.some(lists) || (hasOneRow && comparison.rows.length === 1),
+  );
   return {
-    isProtected: (stored) =>
-      stored.isImported && !ownEntries.has(stored) && !isCoveredByDate(stored),
+    isProtected,
+    isDroppable: (stored) =>
+      !isProtected(stored) && (!comparison.isSheet || versions.some(({ lists }) => lists(stored))),
     isOfSamePeriod: (stored) =>
       ownEntries.has(stored) && samePeriod.some(({ lists }) => lists(stored)),
     wasListed: (stored) => similar.some(({ lists }) => lists(stored)),

@@ -74,14 +74,21 @@ export function resolveRows(
   };
   const getNewRows = () => rows.filter((row) => !matches.has(row));
   const isWholeGroup = file.isComplete || file.source === "table";
-  const files = relateFiles(getSortedDays(file), { ...context, rows, matches, isWholeGroup });
+  const isSheet = file.sheet !== undefined;
+  const files = relateFiles(getSortedDays(file), {
+    ...context,
+    rows,
+    matches,
+    isWholeGroup,
+    isSheet,
+  });
   const { isOlder, isLater, ...byDate } = getCoverage(file, files);
   const coverage: FileCoverage = {
     isExpected: (each) => byDate.isExpected(each) && !files.isProtected(each),
     isCovered: (each) =>
       byDate.isCovered(each) && !(context.dropMissing && files.isProtected(each)),
   };
-  if (file.sheet !== undefined)
+  if (isSheet)
     for (const pair of matchNamesakes(getNewRows(), getUnmatched())) matches.set(...pair);
   const lookalikes = new Map<FileRow, StoredEntry>();
   const matchAmong = (
@@ -110,7 +117,7 @@ export function resolveRows(
   const absent = new Set([...stale, ...getUnmatched().filter(byDate.isExpected)]);
   const isAbsent = (each: StoredEntry) => absent.has(each);
   const isExpected = (each: StoredEntry) =>
-    (byDate.isExpected(each) || isAbsent(each)) && !files.isProtected(each);
+    (byDate.isExpected(each) || isAbsent(each)) && files.isDroppable(each);
   // Rows that resemble another period's entries are recurring expenses. Only a file's sole entry may have been
   // redated, and `--drop-missing` does not act on that guess.
   const isSoleEntry = absent.size === 1 && matches.size === 0 && !context.dropMissing;
@@ -242,7 +249,7 @@ function resolveChanges(
     decide,
     dropMissing,
     isExpected,
-    isProtected,
+    isDroppable,
   }: ImportPlanOptions & Pick<FileCoverage, "isExpected"> & FileRelations,
 ): Result<readonly RowChange[], readonly RowChange[]> {
   const coversAll = isTableWithoutIds(file);
@@ -251,7 +258,7 @@ function resolveChanges(
     stored,
     isMatchedById,
   }: Extract<RowMatch, { readonly kind: "changed" }>) =>
-    dropMissing && (isMatchedById || (coversAll && !isProtected(stored)) || isExpected(stored))
+    dropMissing && (isMatchedById || (isDroppable(stored) && (coversAll || isExpected(stored))))
       ? "update"
       : undefined;
   const updates: RowChange[] = [];
