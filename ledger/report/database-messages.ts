@@ -99,7 +99,10 @@ const queryAdvice: AdviceTable = [
   [lostConnectionPattern, "Try again when the server is available"],
   [/^LG900/, "Check the disk and its free space, then open the ledger again and read its log"],
   [/^25006/, "The server is read-only: connect to the primary"],
-  [/^(42501|22023 role)/, "Ask the ledger's owner to grant this privilege"],
+  [
+    /^(42501|22023 role)/,
+    "Connect as the ledger's owner, or ask the owner to grant this privilege",
+  ],
   [
     /^(42P01|42883)/,
     "Part of the ledger schema is missing: ask its owner to run `evenly migrate`, or restore it from a backup",
