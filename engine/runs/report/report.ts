@@ -70,7 +70,7 @@ export function formatToolNotes(comparisons: readonly RunComparison[]): readonly
   const good = comparisons.filter(({ verdict }) => verdict === "good");
   return [...new Set(good.flatMap(({ run }) => findToolChanges(run)))].map(
     (change) =>
-      `Results were reproduced with ${change}. To accept the new version: npx --no -- receipts accept`,
+      `Results were reproduced with ${change}. To save the new version: npx --no -- receipts accept`,
   );
 }
 
