@@ -1,4 +1,4 @@
-import { Chart, Figure, Picture, Table } from "@receipts/astro/components";
+import * as Package from "@receipts/astro/components";
 import Amount from "./amount.astro";
 import Attempt from "./attempt.astro";
 import BalanceTable from "./balance-table.astro";
@@ -40,6 +40,8 @@ import Witness from "./witness.astro";
 import WriteOff from "./write-off.astro";
 import WriteRounds from "./write-rounds.astro";
 
+const { Chart, Figure, Picture, Table } = Package;
+
 /**
  * The components that pages in `content/` can use without an import. If the data that a component needs is missing,
  * the component fails the build and reports its line in the MDX file.
@@ -65,6 +67,8 @@ export const mdxComponents = {
   Origins,
   OutputExcerpt,
   LedgerLive: LiveLedger,
+  // For rendered examples. An import in an MDX file would split every page's style sheet in two.
+  Package,
   Picture,
   PrintedLines,
   RebuildReport,

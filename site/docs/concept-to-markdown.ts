@@ -11,6 +11,8 @@ export type ConceptResolvers = {
   readonly figure: (run: string, at: string, isCount: boolean) => string;
   /** Returns a Markdown link to a run's page. */
   readonly runLink: (run: string) => string;
+  /** A Markdown link to the HTML page, which stands for the rendering of an example. */
+  readonly renderingLink: string;
   /** Returns the absolute URL of a link on the page. */
   readonly resolve: (url: string) => string;
 };
@@ -35,15 +37,18 @@ export function conceptToMarkdown(mdx: string, resolvers: ConceptResolvers): str
       `${tag.trim()} has no Markdown form. Add one in site/docs/concept-to-markdown.ts.`,
     );
   };
-  // The pieces at odd indices are code blocks, which are left unchanged.
+  const convertCode = (block: string) =>
+    block.startsWith("```mdx example\n")
+      ? `${block.replace(" example", "")}\n\n${resolvers.renderingLink}`
+      : block;
+  // The pieces at odd indices are code blocks.
   const pieces = mdx
     .replace(digestLinePattern, "")
     .split(/(^```[\s\S]*?^```)/m)
     .map((piece, index) =>
       index % 2 === 1
-        ? piece
+        ? convertCode(piece)
         : piece
-            .replaceAll(/^import .* from ".*";\n*/gm, "")
             .replaceAll(/^<\/?Fold\b.*>$\n*/gm, "")
             .replaceAll(/(?<=\]\()\.{1,2}\/[^)]*/g, resolvers.resolve)
             .replaceAll(/<(Figure) [^>]*\/>/g, replaceComponent)

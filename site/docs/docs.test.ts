@@ -216,12 +216,12 @@ test("converting a concept page to Markdown replaces components outside code blo
   const resolvers = {
     excerpt: (...args: readonly string[]) => args.join(" "),
     figure: (...args: readonly unknown[]) => args.join(" "),
+    renderingLink: "Rendered",
     runLink: (run: string) => `Run ${run}`,
     resolve: (url: string) => `https://x.example/${url.slice(3)}`,
   };
   const code = '```mdx\n<Receipt run="a" />\n```';
   const mdx = [
-    'import { A } from "a";',
     '<Formerly names="a" />',
     "[b](../b/)",
     '<Receipt run="a" />',
@@ -232,6 +232,9 @@ test("converting a concept page to Markdown replaces components outside code blo
   ).toBe(["[b](https://x.example/b/)", "Run a", code, "```ts\nc.ts d e\n```"].join("\n\n"));
   expect(conceptToMarkdown('Of <Figure run="a" at="/b" kind="count" />, all.', resolvers)).toBe(
     "Of a /b true, all.",
+  );
+  expect(conceptToMarkdown(code.replace("mdx", "mdx example"), resolvers)).toBe(
+    `${code}\n\nRendered`,
   );
   expect(() => conceptToMarkdown("<Chart of={1} />", resolvers)).toThrow("has no Markdown form");
 });

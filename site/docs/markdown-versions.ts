@@ -6,6 +6,7 @@ import { extractExcerpt } from "../data/excerpt.ts";
 import { loadFigure } from "../data/figure-view.ts";
 import { readRepositoryFile } from "../data/repository.ts";
 import { getRun } from "../data/runs.ts";
+import { docsMessages } from "../i18n/en/docs.ts";
 import { runMessages } from "../i18n/en/run.ts";
 import { pageLink, runLink } from "../i18n/links.ts";
 import { conceptToMarkdown } from "./concept-to-markdown.ts";
@@ -39,6 +40,7 @@ function convertConcept(note: Note, language: Language): MarkdownVersion {
   const resolve = (url: string) => new URL(url, new URL(pageLink(language, path), site)).href;
   const body = conceptToMarkdown(note.body ?? "", {
     resolve,
+    renderingLink: `[${docsMessages[language].rendering}](${resolve("")})`,
     figure: (run, at, isCount) =>
       loadFigure(run, { at, kind: isCount ? "count" : "number" }, language, note.id).text,
     runLink: (id) =>

@@ -17,7 +17,7 @@ export function componentPositions(): (tree: TreeNode, file: TreeFile) => void {
   };
 }
 
-function isComponent(node: TreeNode): boolean {
+export function isComponent(node: TreeNode): boolean {
   const isElement = node.type === "mdxJsxFlowElement" || node.type === "mdxJsxTextElement";
   return isElement && /^[A-Z]/.test(node.name ?? "");
 }

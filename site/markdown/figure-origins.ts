@@ -1,4 +1,3 @@
-import { isRenderedExample } from "./rendered-examples.ts";
 import { type TreeNode, walk } from "./tree.ts";
 
 const selectingProps = ["run", "product", "at", "row", "column", "kind"];
@@ -11,8 +10,6 @@ export function figureOrigins(): (tree: TreeNode) => void {
   return (tree) => {
     const figures: Readonly<Record<string, string>>[] = [];
     walk(tree, (node) => {
-      // An example shows a figure as the package renders it, without a number.
-      if (isRenderedExample(node)) return false;
       if (node.name !== "Figure") return undefined;
       const props = getStringAttributes(node);
       // An expression such as `row={20}` has no value yet, so that figure links to its run's page instead.

@@ -1,12 +1,11 @@
+import { isComponent } from "./component-positions.ts";
 import { type TreeNode, walk } from "./tree.ts";
 
 type Parser = { parse(text: string): TreeNode };
 
-const exampleClass = "rendered-example";
-
 /**
  * Returns a remark plugin that follows each code block marked `mdx example` with its rendering. Both come from the
- * same text, so they cannot differ.
+ * same text, so they cannot differ. An example gets the components of `@receipts/astro`, never this site's wrappers.
  */
 export function renderedExamples(this: Parser): (tree: TreeNode) => void {
   return (tree) => {
@@ -22,17 +21,23 @@ export function renderedExamples(this: Parser): (tree: TreeNode) => void {
   };
 }
 
-export function isRenderedExample({ attributes = [] }: TreeNode): boolean {
-  return attributes.some(({ name, value }) => name === "class" && value === exampleClass);
-}
-
 function parseExample(parser: Parser, code: TreeNode): TreeNode {
   // The blank lines make an error name the line of the page, not of the block.
   const padding = "\n".repeat(code.position?.start.line ?? 0);
+  const { children = [] } = parser.parse(`${padding}${code.value}`);
   return {
     type: "mdxJsxFlowElement",
     name: "div",
-    attributes: [{ type: "mdxJsxAttribute", name: "class", value: exampleClass }],
-    children: parser.parse(`${padding}${code.value}`).children ?? [],
+    attributes: [{ type: "mdxJsxAttribute", name: "class", value: "rendered-example" }],
+    children: children.map(qualifyComponents),
+  };
+}
+
+/** Turns `<Source>` into `<Package.Source>`, which `components/mdx-components.ts` provides. */
+function qualifyComponents(node: TreeNode): TreeNode {
+  return {
+    ...node,
+    ...(isComponent(node) && { name: `Package.${node.name}` }),
+    ...(node.children && { children: node.children.map(qualifyComponents) }),
   };
 }

@@ -27,10 +27,6 @@ describe.each(["en", "ja"])("the %s gallery", (language) => {
     expect(new Set(examples.join("").match(/(?<=<)[A-Z]\w*/g))).toEqual(new Set(rendered));
   });
 
-  test("imports the package's components, instead of using the site's wrappers", () => {
-    expect(listNames(gallery, packageImport)).toEqual(rendered);
-  });
-
   test.for(linked)("links to a page that renders its code for $name", ({ name, path, file }) => {
     const page = read(`site/pages/[language]/${file}`);
     expect(listNames(page, packageImport)).toContain(name);

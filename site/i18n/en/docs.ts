@@ -7,6 +7,7 @@ const messages = {
   previous: "Previous",
   next: "Next",
   edit: "Edit this page",
+  rendering: "See it rendered",
   markdown: "View as Markdown",
   generated: "This page is generated from the program’s source at build time.",
   untranslated: "This page has not been translated yet.",

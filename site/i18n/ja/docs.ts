@@ -6,6 +6,7 @@ export const messages: DocsMessages = {
   previous: "前のページ",
   next: "次のページ",
   edit: "このページを編集する",
+  rendering: "描画結果を見る",
   markdown: "Markdownで表示する",
   generated: "このページは、ビルド時にプログラムのソースから生成しています。",
   untranslated: "このページはまだ翻訳されていないため、英語版を表示しています。",
