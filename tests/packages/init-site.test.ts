@@ -94,7 +94,7 @@ test("the blog guide takes an empty directory to a deployed post with a listing,
   expect(await page.textContent("article table")).toMatch(/Items\s*Swaps\s*100\s*4950/);
   expect(await page.getByRole("img", { name: "The swaps grow" }).count()).toBe(1);
   expect(await page.textContent("article")).toMatch(
-    /The longest list takes\s319,600 swaps\.\s+On my machine, that took\s[\d,.]+ ms\s\(recorded\)/,
+    /The longest list takes\s319,600 swaps\.\s+On my machine, that took\s[\d,.]+ ms\.\s\(recorded\)/,
   );
 });
 
@@ -102,13 +102,7 @@ test("the components' examples in the reference and in the guide to showing resu
   const directory = path.join(scratch, "examples");
   const listExamples = (page: string) =>
     readBlocks(page).filter(({ language }) => language === "mdx");
-  const addRun = readBlocks("receipts/quick-start").filter(
-    ({ section }) => section === "Add a run",
-  );
-  followGuide([...addRun, ...listExamples("receipts/markdown")], {
-    directory,
-    environment: userEnvironment,
-  });
+  followGuide(listExamples("receipts/markdown"), { directory, environment: userEnvironment });
   const body = listExamples("receipts/components")
     .map(({ text }) => text)
     .join("\n");
@@ -116,7 +110,11 @@ test("the components' examples in the reference and in the guide to showing resu
     `${directory}/src/posts/all.mdx`,
     `---\ntitle: All\ndate: 2026-01-01\n---\n\n${body}`,
   );
-  await runScript(directory, "npx --no -- receipts accept; npm run build");
+  const addRunAndBuild = `cp node_modules/receipts/example/{people.py,cities.csv} .
+npx --no -- receipts add cities/people -- python3 people.py cities.csv
+npx --no -- receipts accept
+npm run build`;
+  await runScript(directory, addRunAndBuild);
   expect(readFileSync(`${directory}/dist/cities/index.html`, "utf8")).toContain("3688575");
   expect(readFileSync(`${directory}/dist/posts/all/index.html`, "utf8")).toContain("78,498");
 });
