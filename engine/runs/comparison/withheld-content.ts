@@ -59,7 +59,7 @@ export function withoutWithheldContent(
     if (!own?.has(file) && !(own && part === "process" && name === run.id)) return finding;
     return { ...withoutQuotation(rest, omission), differences: [], differing: 0 };
   };
-  // Nobody has reviewed the new content of a public output yet, and it may quote the withheld input.
+  // The new content of a public output is not yet reviewed, and may quote the withheld input.
   const omitContent = (finding: Finding): Finding => {
     if (source === undefined || errorCodes.has(finding.code)) return finding;
     const { quotation, ...rest } = finding;

@@ -70,7 +70,7 @@ function mayChange(run: Run, change: Finding): boolean {
   return run.recorded?.historical === true || isPackageEdit(run, change);
 }
 
-/** Names only the directory of a new file, because nobody has agreed to publish the file's name. */
+/** Names only the directory of a new file, because the file's name may be private. */
 function getPublicName({ code, name }: Finding): string {
   return code === "new-input" ? `${posix.dirname(name)}/` : name;
 }

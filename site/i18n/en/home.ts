@@ -14,7 +14,7 @@ const messages = {
     "Articles and demos on batch admission, append-only ledgers and race conditions. Results are rerun at deploy or labelled as recorded, and you can audit them.",
   headline: "An engineering blog that reruns its results at deploy",
   lede: "The results in these articles and demos come from programs, and `deploy-manifest.json` says how. If a result changes, the build fails. Timings are recorded instead. Anyone can audit what was published.",
-  // The page inserts the number of transfers, then the number of admitted ones, between these parts.
+  // The page inserts the number of admitted transfers, then the number of all, between these parts.
   example: [
     "For example, a program finds that ",
     " of ",

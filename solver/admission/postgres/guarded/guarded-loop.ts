@@ -42,7 +42,7 @@ const positions = { legs: 1, countedLegs: 8, keys: 9, debits: 10, credits: 11, b
 /** The fewest operations that a loop is offered. Those after its stop are encoded again. */
 const offerMin = 64;
 
-/** A loop is planned anew each time, which costs more than the steps of a shorter run. */
+/** A loop is replanned at each execution, which costs more than the steps of a shorter run. */
 const usefulRunMin = 3;
 
 /** The most operations that go without the loop after several short runs. It is then tried again. */
