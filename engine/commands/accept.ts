@@ -116,7 +116,8 @@ async function acceptRuns(
     only: (id) => ids.length === 0 || ids.includes(id),
     repeat: true,
     onCompared: (each) => {
-      const shown = settings.record ? { ...each, exitCode: each.run.exitCode } : each;
+      const shown =
+        settings.record || hasNewRecording(each) ? { ...each, exitCode: each.run.exitCode } : each;
       printLine(formatProgressLine(shown, 0, getLabel(each)));
     },
   });
@@ -158,9 +159,7 @@ async function acceptRuns(
   const { stale, errors, warnings } = await checkMarkedFiles(accepted, { write: true, onWritten });
   for (const message of [...stale, ...warnings]) printLine(message);
 
-  printLine(
-    `\n${changes.length} of ${rerun.comparisons.length} results accepted. Review the changes in ${getPagePath()}, or with: git diff ${manifestPath} ${acceptedDirectory}`,
-  );
+  printLine(`\n${formatSummary(changes.length, rejected.length, rerun.comparisons.length)}`);
   const saved = after.runs.filter(({ id }) => executions.has(id));
   if (saved.length > 0) printLine(formatFilesToCommit(saved, after.runs));
   for (const message of errors) printError(message);
@@ -219,6 +218,17 @@ function selectNamed(ids: readonly string[], runs: readonly Run[], flag: string)
 function getLabel({ verdict }: RunComparison): string {
   if (verdict === "unknown") return "new";
   return verdict === "bad" ? "changed" : verdict;
+}
+
+/** Returns whether the run was measured, as by `add`, and its recording is ready to be accepted. */
+function hasNewRecording({ run, verdict, findings }: RunComparison): boolean {
+  if (!run.recorded || verdict === "fail") return false;
+  return findings.some(({ code }) => code === "unaccepted");
+}
+
+function formatSummary(changed: number, rejected: number, total: number): string {
+  if (changed === 0 && rejected === 0) return "The accepted results are unchanged.";
+  return `${changed} of ${total} results accepted. Review the changes in ${getPagePath()}, or with: git diff ${manifestPath} ${acceptedDirectory}`;
 }
 
 function withProjectPaths(settings: AcceptSettings, ids: readonly string[]): AcceptSettings {

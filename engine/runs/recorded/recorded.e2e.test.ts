@@ -73,6 +73,18 @@ function remove(...names: string[]): void {
   for (const name of names) fs.rmSync(inRoot(name), { recursive: true });
 }
 
+test("accept reports the exit code of a new recording, and then that the results are unchanged", async () => {
+  newProject({ "work.txt": "one\n" });
+  await added("bench", timing, recorded);
+  const report = async () => (await acceptWith(["bench"], {})).output;
+  expect(await report()).toMatch(/new +bench exit 0.*1 of 1 results accepted/s);
+  expect(await report()).toMatch(/recorded bench not run.*results are unchanged/s);
+  write("work.txt", "two\n");
+  expect(await report()).toMatch(/bench not run.*0 of 1 results accepted/s);
+  await acceptWith(["bench"], { record: true }, true);
+  expect(await report()).toMatch(/changed +bench exit 0/);
+});
+
 test("a recorded run keeps an execution without tracer or sandbox, on disk, with only its inputs", async () => {
   newProject({ "work.txt": "one\n", "other.txt": "" });
   const script =
