@@ -3,7 +3,7 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import type { AstroConfig, AstroIntegration, AstroIntegrationLogger } from "astro";
-import { openProject, publishInto, type Rerun, refresh } from "receipts";
+import { openProject, publishInto, type Rerun, ResultMismatchError, refresh } from "receipts";
 import type { Plugin } from "vite";
 import { watchAndRerun } from "./integration/development.ts";
 import { finishPages } from "./integration/finish-pages.ts";
@@ -41,7 +41,7 @@ export default function receipts(options: Options = {}): AstroIntegration {
       path: settings.path,
       location: { address, basePath: settings.base },
       warn,
-    });
+    }).catch(rethrowForAstro);
     return `${files} files, ${Math.ceil(bytes / 1024)} kB in ${directory}. If a later build step changes them, publish again: npx --no -- receipts publish ${path.relative(".", directory)}`;
   };
   const publishIntegration: AstroIntegration = {
@@ -90,7 +90,8 @@ export default function receipts(options: Options = {}): AstroIntegration {
       "astro:build:start": async ({ logger }) => {
         if (onDemandWarning !== undefined) logger.warn(onDemandWarning);
         const { allowUnavailable = false } = options;
-        rerunResult = await refresh({ allowUnavailable, log: (line) => logger.info(line) });
+        const log = (line: string) => logger.info(line);
+        rerunResult = await refresh({ allowUnavailable, log }).catch(rethrowForAstro);
       },
       // Another adapter may copy the site in an integration of its own, which runs before `publishIntegration`.
       "astro:build:done": async ({ dir }) => {
@@ -122,6 +123,12 @@ function configureComponents(options: Options): AstroIntegration {
       },
     },
   };
+}
+
+/** Removes the stack of a mismatch, so that Astro's output ends with the advice, not with a trace of this package. */
+function rethrowForAstro(error: unknown): never {
+  if (error instanceof ResultMismatchError) error.stack = "";
+  throw error;
 }
 
 function openSettings(
