@@ -91,10 +91,10 @@ test("the blog guide takes an empty directory to a deployed post with a listing,
   expect(await page.textContent("article pre")).toMatch(
     /^export function insertionSort.*return swaps;\s+}\s*$/s,
   );
-  expect(await page.textContent("article table")).toMatch(/Items\s*Swaps\s*100\s*4950/);
+  expect(await page.textContent("article table")).toMatch(/Items\s*Swaps\s*100\s*4,950/);
   expect(await page.getByRole("img", { name: "The swaps grow" }).count()).toBe(1);
   expect(await page.textContent("article")).toMatch(
-    /The longest list takes\s319,600 swaps\.\s+On my machine, that took\s[\d,.]+ ms\.\s\(recorded\)/,
+    /The longest list takes\s319,600 swaps\..*reproduced.*On my machine, that took\s[\d,.]+\u00a0ms\.\s\(recorded\).*recorded.*node sorting\/time\.mjs/s,
   );
 });
 
@@ -207,6 +207,16 @@ test.for([
 ] as const)("the front matter %j in %j fails the build", async ([fields, names, message]) => {
   for (const name of names) writePost(name, fields, "A post.");
   await expect(runScript(starter, "npm run build")).rejects.toThrow(message);
+});
+
+test("a build that fails after an edit gives advice without a stack trace", async () => {
+  const file = path.join(starter, "primes/sieve.mjs");
+  const original = readFileSync(file, "utf8");
+  onTestFinished(() => writeFileSync(file, original));
+  writeFileSync(file, `${original}// An edit.\n`);
+  const output = await runScript(starter, "! npm run build 2>&1");
+  expect(output).toContain("receipts accept primes/time --record");
+  expect(output).not.toMatch(/Stack trace:|Location:/);
 });
 
 test("a build skips files that start with an underscore, and a draft's missing picture", async () => {
