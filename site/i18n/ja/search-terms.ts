@@ -54,6 +54,8 @@ export const messages: SearchTerms = {
     "(?:とは|って)(?:何|なに|なん|$).*",
     "(?:する|の)?(?:には|方法|やり方|仕方|使い方)(?:は|を教えて.*|どう.*)?$",
     "(?:したい|できますか|ですか)$",
+    // No term contains the object particle, even if some page has the same phrase.
+    "を",
   ],
   grammarPatterns: [String.raw`[\p{Script=Hiragana}、。]+`],
 };
