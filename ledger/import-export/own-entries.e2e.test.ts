@@ -153,6 +153,7 @@ describe("one sheet per month", () => {
     ["keeps the rest of a file that it corrects", october, ["10-20,Gas,20,Bea", rent], `${drop} ${update}`, 875],
     ["corrects and shortens its earlier version", [rent, wine("11-04"), soap], [rent, "11-20,Soap,8,Bea"], drop, 446],
     ["corrects its only row", [rent], ["11-02,Rent,800,Ann"], drop, 400],
+    ["corrects all of its rows", [rent, soap], ["11-02,Rent,800,Ann", "11-20,Soap,8,Bea"], drop, 396],
   ])("with --drop-missing, a sheet %s", async (...[, earlier, rows, flags, annBalance]) => {
     const { importRows, balances } = await createFlat(earlier);
     expect(await importRows(rows, flags)).toMatchObject({ status: 0 });

@@ -13,8 +13,8 @@ export type FileRelations = {
   /** Returns whether an imported entry belongs to another file, so that its absence from this one means nothing. */
   readonly isProtected: (stored: StoredEntry) => boolean;
   /**
-   * Returns whether `--drop-missing` may reverse or overwrite the entry. A sheet must share an unchanged row with the
-   * entry's file, because a row with the same date and title may be someone else's late receipt.
+   * Returns whether `--drop-missing` may reverse or overwrite the entry. A sheet must share an unchanged row, or all
+   * of its dates, with the entry's file, because one row with the same date and title may be someone else's late receipt.
    */
   readonly isDroppable: (stored: StoredEntry) => boolean;
   /**
@@ -72,8 +72,10 @@ export function relateFiles(days: readonly string[], comparison: Comparison): Fi
   const samePeriod = related.filter((file) => file.lastDay >= lastDay);
   const isProtected = (stored: StoredEntry) =>
     stored.isImported && !ownEntries.has(stored) && !isCoveredByDate(stored);
-  const versions = related.filter(
-    ({ lists, hasOneRow }) => matched.some(lists) || (hasOneRow && comparison.rows.length === 1),
+  const hasSameDates = (entries: readonly StoredEntry[]) =>
+    entries.map(getFileDay).sort().join() === days.join();
+  const versions = similar.filter(
+    ({ lists }) => matched.some(lists) || hasSameDates(comparison.stored.filter(lists)),
   );
   return {
     isProtected,
