@@ -7,6 +7,7 @@ import { compareFigure, getSource } from "./standalone/compare-figure.ts";
 import { findFigures } from "./standalone/find-figures.ts";
 
 const outputs = {
+  "stdout.txt": "[\n1,\n2\n]\n",
   "a.json": '{"total": 7552, "list": [1, 2], "a  <b>": "R&D  \\"x\\""}',
   "a.csv": "city,share\nOslo,0.25\nRome,-1.5\nBern,\nKyiv,1\n",
 };
@@ -56,6 +57,7 @@ const markedTable = marker(
 test.for([
   ["a figure", figure, "same"],
   ["a count", renderFigure({ kind: "count", pointer: "/list", value: 2 }), "same"],
+  ["the count of a printed list", renderFigure({ kind: "count", output: "stdout.txt", pointer: "", value: 2 }), "same"],
   ["text whose spaces a minifier collapsed", renderFigure({ pointer: "/a  <b>", value: 'R&D  "x"' }).replaceAll("  ", " "), "same"],
   ["a mark in single quotes", figure.replace(/"(\{.*\})"/, "'$1'").replaceAll(/&quot;|&#34;/g, '"'), "same"],
   ["a mark without quotes", figure.replace(/"(\{.*\})"/, "$1"), "same"],

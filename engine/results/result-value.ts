@@ -69,10 +69,22 @@ export function countEntries(
 ): number | undefined {
   if (isReadAsCsv(name, csv))
     return pointer === "" ? parseCsv(name, bytes, csv).slice(1).length : undefined;
+  if (isStreamName(name) && pointer === "") return countPrintedList(name, bytes);
   const list = isReadAsJson(name, pointer)
     ? getAtPointer(readResult(name, bytes, pointer), pointer)
     : undefined;
   return Array.isArray(list) ? list.length : undefined;
+}
+
+/** Lines are never counted, so the count of a whole stream can only be that of a JSON list. */
+function countPrintedList(name: string, bytes: Uint8Array): number | undefined {
+  try {
+    const list = parseJsonOnce(name, bytes);
+    return Array.isArray(list) ? list.length : undefined;
+  } catch (error) {
+    if (error instanceof UnreadableResultError) return undefined;
+    throw error;
+  }
 }
 
 /** Stands for the cells of a heading that a table has more than once. */
