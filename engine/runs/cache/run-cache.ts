@@ -19,7 +19,7 @@ import type { ResolvedRun } from "../inputs/resolve-run.ts";
 import type { RunGraph } from "../inputs/run-graph.ts";
 import { getVariableValues } from "../inputs/variables.ts";
 import { getRunOptions } from "../manifest/run-options.ts";
-import { findProgram } from "../programs/program.ts";
+import { findProgram, getRunSearchPath } from "../programs/program.ts";
 import type { ProgramSet } from "../programs/provider.ts";
 import { getInstalledVersion } from "../programs/tools.ts";
 import { createMachineFingerprinter, getProjectFingerprint } from "./fingerprint.ts";
@@ -156,7 +156,7 @@ function listSettings(run: Run): readonly unknown[] {
   const { tools = [], products, byproducts, tolerance } = run;
   const executables = tools.map(({ name }) => findProgram(name));
   return [
-    process.env["PATH"],
+    getRunSearchPath(),
     executables.map((program) => program?.kind === "executable" && getFileStamp(program.file)),
     getVariableValues(run, process.env),
     [run.directories, run.dependencies, run.temporary, run.normalize, run.exitCode],

@@ -2,7 +2,7 @@ import { mkdirSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import type { Sandbox } from "@receipts/formats/engine/sandboxes.ts";
 import { getVariableValues } from "../inputs/variables.ts";
-import { listProgramFiles, splitSearchPath } from "../programs/program.ts";
+import { getRunSearchPath, listProgramFiles, splitSearchPath } from "../programs/program.ts";
 import { getFixedVariables, getNetworkVariables } from "./fixed-settings.ts";
 import { getSystemLocale } from "./locales.ts";
 import type { Command } from "./process.ts";
@@ -62,7 +62,7 @@ function getProgramCommand(workspace: Workspace): readonly string[] {
 /** Returns an allow-list of variables, so that none of the caller's reaches a result unless the run declares it. */
 function getEnvironment(workspace: Workspace, isRestricted: boolean): Command["environment"] {
   const { run, options, settings, visible } = workspace;
-  const system = { PATH: process.env["PATH"] ?? "/usr/bin:/bin", HOME: visible.home };
+  const system = { PATH: getRunSearchPath(), HOME: visible.home };
   if (options.isTraced) {
     // The observation of a download is published, so it gets an allow-list too.
     const inherited = run.recorded?.network ? getNetworkVariables(run) : process.env;

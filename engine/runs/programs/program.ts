@@ -24,6 +24,12 @@ export function findProgram(name: string, searchPath = process.env["PATH"]): Pro
   return file === undefined ? undefined : { kind: "executable", file };
 }
 
+/** Returns the `PATH` that a run gets. It has each directory once, because `npx` repeats one and `npm run` does not. */
+export function getRunSearchPath(): string {
+  const directories = (process.env["PATH"] ?? "/usr/bin:/bin").split(path.delimiter);
+  return [...new Set(directories)].join(path.delimiter);
+}
+
 /** Returns the absolute directories of a search path. */
 export function splitSearchPath(searchPath = process.env["PATH"] ?? ""): readonly string[] {
   return searchPath.split(path.delimiter).filter(path.isAbsolute);
