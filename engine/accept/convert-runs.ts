@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printLine } from "@receipts/command-line/terminal.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { findLibraryLists } from "../add/library-lists.ts";
 import { manifestPath } from "../project.ts";
 import { isUnaccepted } from "../runs/comparison/compare.ts";
 import { hasAssumedInputs } from "../runs/inputs/assumed-inputs.ts";
@@ -137,7 +138,19 @@ function convertToRecorded(entry: Run, pipeline: Pipeline, manifestText: string)
     pipeline.graph.getView(entry),
   );
   const notes = isVerified ? formatGlobAdvice(run) : [formatUnverified(run)];
-  return { run: withSeal(run, run.recorded ?? {}), notes };
+  const unwatched = formatUnwatchedLists(run, pipeline);
+  return { run: withSeal(run, run.recorded ?? {}), notes: [...notes, ...unwatched] };
+}
+
+/** A conversion adds no input: that would publish a file, and nothing shows which version of it gave the result. */
+function formatUnwatchedLists(run: Run, { graph }: Pipeline): readonly string[] {
+  const names = findLibraryLists(run, graph.getView(run)).filter(
+    (name) => !run.materials.some((input) => input.name === name),
+  );
+  if (names.length === 0) return [];
+  return [
+    `${run.id} will not report a change of ${names.join(", ")}, because a conversion adds no inputs. To have library upgrades reported, record a new result before you upgrade: npx --no -- receipts accept ${run.id} --record`,
+  ];
 }
 
 function formatUnverified(run: Run): string {

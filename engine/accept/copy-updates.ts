@@ -45,21 +45,18 @@ type AcceptedResult = readonly [Run, Execution];
 /** All runs of the manifest, as it was and as it will be. */
 type Versions = Readonly<Record<"before" | "after", readonly Run[]>>;
 
-/**
- * Decides what happens to each copy, and changes nothing. Throws `UnusableFileError` if an update would replace unsaved
- * content in a file that has never been an accepted output of its run.
- */
-export function planCopies(results: readonly AcceptedResult[], versions: Versions): CopyPlan {
+/** Sorts the copies that differ from their results. `conflicts` describes those that stop `accept`. */
+export function classifyCopies(results: readonly AcceptedResult[], versions: Versions) {
   const getPlaces = createPlaceFinder(versions.after);
-  const getEntry = (run: Run) => versions.before.find(({ id }) => id === run.id) ?? run;
   const copies = results.flatMap(([run, { products, rawProducts }]) =>
-    findDifferingCopies(run, products, getPlaces, getEntry(run)).map((copy) => {
+    findDifferingCopies(run, products, getPlaces, getEntry(run, versions)).map((copy) => {
       // A placeholder of `normalize` would show on the page, or break the file.
       const bytes = rawProducts?.get(copy.name) ?? copy.output;
       if (copy.ban !== undefined) return { run, copy, bytes };
       const rival = findRival(copy, run, versions.after);
-      const conflict = rival ?? findUnsavedContent(copy, run, getEntry(run));
-      const backup = conflict && !rival && mayBackUp(copy, getEntry(run)) ? copy.bytes : undefined;
+      const conflict = rival ?? findUnsavedContent(copy, run, getEntry(run, versions));
+      const backup =
+        conflict && !rival && mayBackUp(copy, getEntry(run, versions)) ? copy.bytes : undefined;
       return { run, copy, bytes, conflict, backup };
     }),
   );
@@ -71,10 +68,23 @@ export function planCopies(results: readonly AcceptedResult[], versions: Version
   const conflicts = writable
     .filter(({ backup }) => !backup)
     .flatMap(({ conflict }) => conflict ?? []);
+  return { copies, kept, writable, conflicts };
+}
+
+function getEntry(run: Run, { before }: Versions): Run {
+  return before.find(({ id }) => id === run.id) ?? run;
+}
+
+/**
+ * Decides what happens to each copy, and changes nothing. Throws `UnusableFileError` if an update would replace unsaved
+ * content in a file that has never been an accepted output of its run.
+ */
+export function planCopies(results: readonly AcceptedResult[], versions: Versions): CopyPlan {
+  const { copies, kept, writable, conflicts } = classifyCopies(results, versions);
   if (conflicts.length > 0)
     throw new UnusableFileError([...conflicts, "Nothing was accepted."].join("\n"));
   const dropped = results.flatMap(([run]) =>
-    listDroppedOutputs(getEntry(run), run).map((output) => ({
+    listDroppedOutputs(getEntry(run, versions), run).map((output) => ({
       id: run.id,
       file: getOutputPath(run, output),
       reason: findReasonToKeep(run, output, versions),

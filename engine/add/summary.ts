@@ -112,7 +112,7 @@ function formatIgnoredInputs({ recorded, materials }: Run): readonly string[] {
   );
   if (first === undefined) return [];
   return [
-    `A deploy from a clone will lack ${first}${more.length > 0 ? ` and ${more.length} more` : ""}, which git ignores, and fail. To deploy without ignored inputs, add the run again with --recorded.`,
+    `A clone will lack ${first}${more.length > 0 ? ` and ${more.length} more` : ""}, which git ignores. A deploy and a pull request check fail unless they provide such inputs, as \`npm ci\` does for libraries. To deploy without them, add the run again with --recorded.`,
   ];
 }
 

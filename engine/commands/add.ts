@@ -1,5 +1,6 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { type Run, runIdSchema } from "@receipts/formats/engine/manifest.ts";
+import { classifyCopies } from "../accept/copy-updates.ts";
 import { type Proposal, type ProposalContext, proposeRun } from "../add/propose-run.ts";
 import { withFormerEntry, withFormerResults } from "../add/replaced-run.ts";
 import {
@@ -130,10 +131,17 @@ async function addRun(
     reuse: true,
     known: [{ ...run, products: proposal.run.products }, proposal.execution],
   });
+  warnAboutCopies(run, proposal, runs);
   printLine(
     `\nReview its results in ${artifactsDirectory}/${id}/. Then accept them: receipts accept ${id}`,
   );
   return 0;
+}
+
+/** Names the files that would stop `accept`, such as the output of a trial by hand. */
+function warnAboutCopies(run: Run, { execution }: Proposal, runs: readonly Run[]): void {
+  const { conflicts } = classifyCopies([[run, execution]], { before: runs, after: runs });
+  for (const conflict of conflicts) printLine(`warning: ${conflict}`);
 }
 
 function replaceRecording(entry: Run, { execution }: Proposal): void {

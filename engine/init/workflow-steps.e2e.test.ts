@@ -92,14 +92,6 @@ test.for([
   expect(await add("two")).not.toContain("not create");
 });
 
-test("add warns about an input that git ignores only once the project has the workflows", async () => {
-  newProject({ "a.md": "", "staff.csv": "1\n", ".gitignore": "staff.csv\n" });
-  const warning = "git ignores staff.csv, so a deploy cannot";
-  expect(await addOutput("one", "wc -l staff.csv")).not.toContain(warning);
-  await runReceipts(root, ["init", "--site"]);
-  expect(await addOutput("two", "wc -l staff.csv")).toContain(warning);
-});
-
 test("the steps for a user's own Pages workflow audit the live site against the digest of the build", async () => {
   newProject({ "a.md": "", ".github/workflows/site.yml": "permissions: { pages: write }\n" });
   const { output } = await runReceipts(root, ["init", "--site"]);

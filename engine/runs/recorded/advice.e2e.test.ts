@@ -167,10 +167,79 @@ test.for([
 test("add says that a clone lacks an ignored input, unless the run is recorded", async () => {
   newRepository({ ".gitignore": "a.csv\n.receipts\n", "b.csv": "2\n" });
   write("a.csv", "1\n");
-  const note = /A deploy from a clone will lack a\.csv,.*--recorded/;
+  const note = /A clone will lack a\.csv,.*--recorded/;
   expect(await addOutput("job", "cat a.csv b.csv | wc -l")).toMatch(note);
   expect(await addOutput("job", "cat a.csv b.csv | wc -l", recorded)).not.toContain("will lack");
   expect(await addOutput("other", "wc -l b.csv", { withhold: ["b.csv"] })).not.toContain(
     "will lack",
   );
+});
+
+test.for([
+  ["package.json", recorded, true],
+  ["job.sh", { ...recorded, historical: true }, true],
+  ["job.sh", recorded, false],
+] as const)(
+  "after an edit of %s (%j), rerun advises restoring an overwritten output: %s",
+  async ([name, options, isEnough]) => {
+    newRepository({ "job.sh": "cat package.json; date +%N > t.txt", "package.json": "{}" });
+    await added("job", ["sh", "job.sh"], options);
+    await acceptWith();
+    commit();
+    write(name, `${read(name)}\n`);
+    write("t.txt", "by hand");
+    const report = await rerunReport();
+    expect(report.includes("Restore the output t.txt"), report).toBe(isEnough);
+    expect(report.includes("rebuild that first")).toBe(!isEnough);
+    git("restore", "t.txt");
+    expect((await rerunReport()).startsWith("recorded")).toBe(isEnough);
+  },
+);
+
+test("a conversion names the package files that it does not watch, and its advice works", async () => {
+  newRepository({ ".gitignore": "env\n.receipts\n", "requirements.txt": "six==1\n" });
+  write("env/pyvenv.cfg", "");
+  write("env/lib/six.py", "1");
+  await added("job", "cat env/lib/six.py");
+  await added("plain", "echo 1");
+  await acceptWith();
+  const { output } = await receipts("accept", "job", "plain", "--as", "recorded");
+  expect(output).toMatch(/job will not report a change of requirements\.txt.*job --record\n/);
+  expect(output).not.toContain("plain will not report");
+  await receipts("accept", "job", "--record");
+  write("requirements.txt", "six==2\n");
+  expect((await receipts("rerun")).output).toContain("requirements.txt has changed");
+});
+
+test("add warns in time about an output from a trial by hand", async () => {
+  newRepository({ "job.sh": "date +%N > t.txt" });
+  write("t.txt", "by hand");
+  const addJob = () => addOutput("job", ["sh", "job.sh"], recorded);
+  expect(await addJob()).toMatch(/warning: t\.txt: .*Move or delete/);
+  expect(read("t.txt")).toBe("by hand");
+  fs.rmSync(inRoot("t.txt"));
+  await acceptWith();
+  // From now on, accept makes a backup.
+  write("t.txt", "by hand");
+  expect(await addJob()).not.toContain("warning: t.txt");
+});
+
+test("add says once that a deploy must provide an ignored library file", async () => {
+  const workflow = { ".github/workflows/receipts-pages.yml": "run: npm ci" };
+  newRepository({ ".gitignore": "node_modules\n.receipts\n", ...workflow });
+  const file = "node_modules/lru/index.js";
+  write(file, "1");
+  const output = await addOutput("job", `wc -l ${file}`, { reads: [file] });
+  expect(output.match(/^.*a deploy .*$/gim)).toEqual([expect.stringContaining("`npm ci`")]);
+});
+
+test("a run stays current when npx repeats a directory on PATH, but not with a new one", async () => {
+  newRepository({ "a.txt": "1" });
+  await added("job", "cat a.txt");
+  await acceptWith();
+  const { PATH = "" } = process.env;
+  vi.stubEnv("PATH", `${PATH.split(":")[0]}:${PATH}`);
+  expect((await receipts("status")).output).toMatch(/^current +job/);
+  vi.stubEnv("PATH", `${inRoot("../other")}:${PATH}`);
+  expect((await receipts("status")).output).toMatch(/^unverified +job/);
 });

@@ -15,7 +15,7 @@ import { normalizeOutput } from "../variation.ts";
 import { checkInputs } from "./check-inputs.ts";
 import { findPendingRun, readRecordedFile } from "./recordings.ts";
 import { isSealed } from "./seal.ts";
-import { isPackageEdit } from "./upgrades.ts";
+import { mayChange } from "./upgrades.ts";
 
 export type RecordedContext = {
   readonly graph: RunGraph;
@@ -64,10 +64,6 @@ function checkAccepted(run: Run, context: RecordedContext): RunResult {
   return context.isAccepting && isComplete
     ? { comparison, execution: toExecution(run, outputs, materials) }
     : { comparison, accepted };
-}
-
-function mayChange(run: Run, change: Finding): boolean {
-  return run.recorded?.historical === true || isPackageEdit(run, change);
 }
 
 /** Names only the directory of a new file, because the file's name may be private. */

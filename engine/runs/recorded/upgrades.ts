@@ -24,6 +24,11 @@ export function isPackageEdit(run: Run, { code, name }: Finding): boolean {
   return isUpgradable(run, name);
 }
 
+/** Returns whether a recorded run passes in spite of a changed input. */
+export function mayChange(run: Run, change: Finding): boolean {
+  return run.recorded?.historical === true || isPackageEdit(run, change);
+}
+
 /** Returns whether `--reads` declared a package file. `add` stores that as a glob, such as `package.json` or `lib/**`. */
 function isDeclared(run: Run, name: string): boolean {
   // An inferred glob, such as `*.json`, declares nothing.

@@ -8,7 +8,7 @@ import { isPassing, type RunComparison } from "../comparison/compare.ts";
 import { type Finding, type FindingCode, formatFullMessage } from "../comparison/finding.ts";
 import { hasAssumedInputs } from "../inputs/assumed-inputs.ts";
 import { findToolChanges } from "../programs/tools.ts";
-import { isPackageEdit, withUpgradableInputs } from "../recorded/upgrades.ts";
+import { isPackageEdit, mayChange, withUpgradableInputs } from "../recorded/upgrades.ts";
 import { formatCommand } from "./format-command.ts";
 
 const shortDigestLength = 12;
@@ -112,15 +112,19 @@ function mayKeepOldResult({ run, findings }: RunComparison): boolean {
   );
 }
 
-function formatRecordingAdvice({ run, findings }: RunComparison): readonly string[] {
-  if (findings.some(({ code }) => code === "must-add-again")) return [];
+function formatRecordingAdvice({ run, verdict, findings: all }: RunComparison): readonly string[] {
+  if (all.some(({ code }) => code === "must-add-again")) return [];
+  const onlyWarns = (it: Finding) =>
+    verdict === "bad" && it.part === "material" && mayChange(run, it);
+  const findings = all.filter((it) => !onlyWarns(it));
+  const files = findings.map(({ name }) => name).join(", ");
   const isOutdated = findings.some(({ part }) => part === "material" || part === "process");
   const upstream = run.materials.filter(
     ({ name, from }) => from && findings.some((it) => it.part === "material" && it.name === name),
   );
   const accept = `npx --no -- receipts accept ${run.id}`;
   return [
-    !isOutdated && "  Restore the file. `accept` restores a copy outside accepted/.",
+    !isOutdated && `  Restore the output ${files}. \`accept\` restores a copy outside accepted/.`,
     !isOutdated && `  After a merge, take accepted/${run.id} from the same branch as its digests.`,
     ...upstream.map(
       ({ name, from }) => `  ${name} comes from ${from}. If that run has changed, accept it first.`,
