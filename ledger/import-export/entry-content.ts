@@ -18,7 +18,7 @@ export type EntryContent = {
   readonly payers: string;
   /** What each member paid minus their share. Zeros are left out. */
   readonly nets: readonly NetAmount[];
-  /** Strings that encode the entry's amounts. Two entries have the same amounts if they share at least one key. */
+  /** Strings that encode the entry's amounts, most exact first. Two entries have the same amounts if they share at least one key. */
   readonly amountKeys: readonly string[];
 };
 
@@ -72,8 +72,10 @@ export function getContentKeys({ kind, day, title, amountKeys }: EntryContent): 
   return amountKeys.map((amountKey) => JSON.stringify([kind, day, title, amountKey]));
 }
 
-export function hasSameAmounts(one: EntryContent, other: EntryContent): boolean {
-  return one.amountKeys.some((key) => other.amountKeys.includes(key));
+/** Returns whether two entries have the same amounts and, if both are split by weights, the same weights. */
+export function hasSameShares(one: EntryContent, other: EntryContent): boolean {
+  const [oneExact = "", otherExact = ""] = [one.amountKeys[0], other.amountKeys[0]];
+  return other.amountKeys.includes(oneExact) || one.amountKeys.includes(otherExact);
 }
 
 export function isSameContent(one: EntryContent, other: EntryContent): boolean {
@@ -84,6 +86,10 @@ export function isSameContent(one: EntryContent, other: EntryContent): boolean {
 
 export function absAmount(amount: bigint): bigint {
   return amount < 0n ? -amount : amount;
+}
+
+function hasSameAmounts(one: EntryContent, other: EntryContent): boolean {
+  return one.amountKeys.some((key) => other.amountKeys.includes(key));
 }
 
 function getNetAmounts(event: PostingEvent): readonly NetAmount[] {

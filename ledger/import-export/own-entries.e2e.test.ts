@@ -209,3 +209,51 @@ test.each([
     );
   },
 );
+
+describe("a file with fractional yen that only resembles an earlier one", () => {
+  const toCsv = (rows: readonly string[]) =>
+    ["Date,Description,Category,Cost,Currency,Ann,Bea", ...rows].join("\n");
+  const payments = (day: string) =>
+    Array(10).fill(`2026-10-${day},Tea,Payment,1.40,JPY,1.40,-1.40`);
+  const rent = (share: number) => `2026-10-01,Rent,General,${2 * share},EUR,${share},-${share}`;
+
+  test.each([
+    ["within", "--changed add", "02"],
+    ["after", "--changed add", "20"],
+    ["within", "--changed add --drop-missing", "02"],
+    ["after", "--changed add --drop-missing", "20"],
+  ])("writes nothing again, with a rounding entry %s its dates and %s", async (_, flags, day) => {
+    const { run } = await createFlat();
+    const command = "import a.csv --own --group Flat";
+    await run(command, { csv: toCsv([rent(400), ...payments(day)]) });
+    const csv = toCsv([rent(450), "2026-10-05,Bus,General,30,JPY,10.10,-10.10"]);
+    expect(await run(`${command} ${flags}`, { csv })).toMatchObject({ status: 0 });
+    const { out: log } = await run("log");
+    expect(log).toContain("Rounding of fractional JPY");
+    expect(await run(command, { csv })).toMatchObject({ status: 0 });
+    expect((await run("log")).out).toBe(log);
+  });
+});
+
+test("two corrected rows whose shares differ by less than a yen are both recognized afterwards", async () => {
+  const { run } = await createFlat();
+  const toCsv = (...rows: string[]) =>
+    `Date,Description,Category,Cost,Currency,Ann,Bea,Cy\n${rows.join("\n")}`;
+  const earlier = toCsv(
+    "2026-10-01,Rent,General,1000,JPY,666.68,-333.34,-333.34",
+    "2026-10-02,Rent,General,1000,JPY,1000,-500,-500",
+    "2026-10-01,Bus,General,30,JPY,-10,20,-10",
+  );
+  const csv = toCsv(
+    "2026-11-20,Tea,General,1000,JPY,666.68,-333.34,-333.34",
+    "2026-11-20,Tea,General,1000,JPY,666.66,-333.33,-333.33",
+    "2026-10-01,Bus,General,30,JPY,-10,20,-10",
+  );
+  // The ids decide who gets the odd yen, and they differ by group.
+  for (const group of "ABCDEFGHIJKL") {
+    const command = `import a.csv --own --group Trip${group}`;
+    await run(command, { csv: earlier });
+    expect((await run(`${command} ${update}`, { csv })).out).toContain("2 corrected");
+    expect((await run(command, { csv })).out).toContain("3 already imported");
+  }
+});

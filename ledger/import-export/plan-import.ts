@@ -9,7 +9,7 @@ import {
   type EntryContent,
   getContentKeys,
   getEntryContent,
-  hasSameAmounts,
+  hasSameShares,
   isSameContent,
 } from "./entry-content.ts";
 import { type FileColumns, type FileRow, toFileRows } from "./file-rows.ts";
@@ -106,7 +106,9 @@ export async function planImport(
     [...recordedContents, ...earlierCorrections],
     planning.columns.members,
   );
-  const roundingRows = toFileRows(roundingEntries, planning.columns);
+  // An unchanged file was rounded at its first import, when other earlier corrections may have counted.
+  const isUnchanged = writer.events.length + missing.length === 0;
+  const roundingRows = toFileRows(isUnchanged ? [] : roundingEntries, planning.columns);
   const rounding: EntryContent[] = [];
   for (const row of roundingRows.ok ? roundingRows.value : [])
     rounding.push(await writer.write(row));
@@ -280,7 +282,7 @@ function buildCorrection(
   const before = getCurrentEvent(thread);
   if (before === undefined || current === undefined) return event;
   if (!isExpense(before) || !isExpense(event)) return event;
-  return hasSameAmounts(content, current)
+  return hasSameShares(content, current)
     ? { ...before, date: event.date, title: event.title }
     : { ...event, expense: before.expense };
 }
