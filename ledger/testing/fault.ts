@@ -1,6 +1,6 @@
 import type { RandomBits } from "../journal/uuidv7.ts";
 import type { Database, Session } from "../store/database.ts";
-import { getSqlState } from "../store/sql-state.ts";
+import { ConnectionError, getSqlState } from "../store/sql-state.ts";
 
 /** An injected fault, which affects a ledger's clients intermittently until `lift` removes it. */
 export type Fault = {
@@ -32,6 +32,7 @@ const CONNECTION_ERROR_CODES = /^(?:ECONNREFUSED|ECONNRESET|EPIPE|ENOENT)$/;
  */
 export function isInjectedFailure(error: unknown): boolean {
   if (error instanceof SimulatedCrash) return true;
+  if (error instanceof ConnectionError) return isInjectedFailure(error.cause);
   if (!(error instanceof Error)) return false;
   if (/^(?:08|53|57|58)/.test(getSqlState(error) ?? "")) return true;
   const code = "code" in error ? String(error.code) : "";
