@@ -119,7 +119,9 @@ export function createStepWatcher(
         hazards: new Set<Hazard>(footprints.flatMap(({ hazards }) => [...hazards])),
         resumesSession: actors.length > 1,
         holdsLocks: holdsRelationLocks(participant, after),
-        mayHaveAutocommitted: actors.some(([, actor]) => mayHaveAutocommitted(actor)),
+        mayHaveAutocommitted: actors.some(([, actor]) =>
+          mayHaveAutocommitted(actor, recordsFootprints),
+        ),
         hasUnreadableTable: after.some(blocksReaders),
         isCompound: isCompound(request.query.text, isAutocommit),
         committed: mayCommit ? { before: previousTables, after: tables } : undefined,
@@ -173,9 +175,11 @@ function toProgressKey({ requests, ended }: Participant): string {
   return `${requests.length} ${ended === undefined}`;
 }
 
-function mayHaveAutocommitted({ running, response, state }: StepActor): boolean {
+function mayHaveAutocommitted({ running, response, state }: StepActor, isProbed: boolean): boolean {
   const { kind, probe } = running;
   if (kind !== "query" || state !== "none") return false;
   // A statement that has a probe succeeded, even if a deferred check then failed its commit.
-  return probe === undefined ? getOutcome(response) === "succeeded" : hasWritten(probe);
+  if (probe !== undefined) return hasWritten(probe);
+  // Without probes, a failed commit cannot be told from a failed statement.
+  return isProbed ? getOutcome(response) === "succeeded" : response !== undefined;
 }

@@ -83,12 +83,15 @@ test("partial-order reduction and exhaustive search agree when a call polls whil
     ],
   }));
 
-test("partial-order reduction and exhaustive search agree when the commit of an autocommit write always fails", () =>
-  expectSameTree({
-    level: "read committed",
-    schema: deferredKeySchema,
-    participants: [["insert into tied values (3)"], ["select n from b"]],
-  }));
+test.for(["select n from b", "delete from loose where id = 2", "truncate b"])(
+  "partial-order reduction and exhaustive search agree when an autocommit write whose commit always fails races with %s",
+  (other) =>
+    expectSameTree({
+      level: "read committed",
+      schema: deferredKeySchema,
+      participants: [["insert into tied values (3)"], [other]],
+    }),
+);
 
 test("partial-order reduction and exhaustive search agree when xmax shows an uncommitted write", () =>
   expectSameTree({
