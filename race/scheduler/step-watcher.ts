@@ -119,9 +119,7 @@ export function createStepWatcher(
         hazards: new Set<Hazard>(footprints.flatMap(({ hazards }) => [...hazards])),
         resumesSession: actors.length > 1,
         holdsLocks: holdsRelationLocks(participant, after),
-        mayHaveAutocommitted: actors.some(([, actor]) =>
-          mayHaveAutocommitted(actor, recordsFootprints),
-        ),
+        mayHaveAutocommitted: actors.some(([, it]) => mayHaveAutocommitted(it, recordsFootprints)),
         hasUnreadableTable: after.some(blocksReaders),
         isCompound: isCompound(request.query.text, isAutocommit),
         committed: mayCommit ? { before: previousTables, after: tables } : undefined,
