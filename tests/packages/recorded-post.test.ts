@@ -64,7 +64,7 @@ test("a post with a hyperfine result builds in a clone without hyperfine, and fa
   expect(expectSuccess(deploy(build))).toContain("2 runs, 1 good, 1 recorded");
   const post = readText("index.html");
   expect(post).toMatch(
-    /[\d.]+ s \(recorded\), and the other [\d.]+ times as long \(from a recorded result\)/,
+    /[\d.]+ s, and the other [\d.]+ times as long\. \(recorded\) \(from a recorded result\)/,
   );
   expect(post).toMatch(/means\.csv \S+ \(from a recorded result\)/);
   expect(post).toMatch(/Recorded on \d{4}-\d\d-\d\d\.\s*Machine: .+ cores/);
