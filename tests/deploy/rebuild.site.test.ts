@@ -28,6 +28,8 @@ beforeAll(async () => {
   const git = (...args: string[]) =>
     execFileSync("git", args, { cwd: copy.directory, encoding: "utf8" }).trim();
   git("init", "--quiet");
+  // A large commit can start a background `git gc`, which deletes object files while the clone copies them.
+  git("config", "maintenance.auto", "false");
   git("add", "--all");
   git("rm", "--cached", "--quiet", "--ignore-unmatch", "*/node_modules");
   git("-c", "user.name=Test", "-c", "user.email=test@example.org", "commit", "--quiet", "-mCopy");

@@ -57,6 +57,8 @@ function createRepository(): string {
   );
   writeFileSync(path.join(directory, "package.json"), JSON.stringify(manifest));
   git("init", "--quiet");
+  // A large commit can start a background `git gc`, which deletes object files while the clone copies them.
+  git("config", "maintenance.auto", "false");
   git("config", "core.compression", "0");
   git("add", "--all", "--force");
   git("commit", "--quiet", "--message", "All");
