@@ -15,7 +15,6 @@ import {
   listSiteFiles,
   readSiteFile,
 } from "../support/built-site.ts";
-import { includesNightly } from "../support/nightly.ts";
 import { readHostHeaders } from "./support/host-headers.ts";
 
 let pages: readonly BuiltPage[] = [];
@@ -115,10 +114,24 @@ describe("the built pages", () => {
   });
 
   test("stay within their size budget, including what they load on demand", () => {
-    const measured = includesNightly ? pages : pages.filter(isSample);
-    const sizes = measurePageSizes(dist, base, measured);
-    expect(sizes.pages).toHaveLength(measured.length);
+    const sizes = measurePageSizes(dist, base, pages);
+    expect(sizes.pages).toHaveLength(pages.length);
     expect(findExceededBudgets(sizes)).toEqual([]);
+  });
+
+  test.each([
+    ["admission/escrow", "on its page", true],
+    ["admission/throughput", "behind a link to the manifest", false],
+  ])("name every input of %s, with the digests %s", (id, _, showsDigests) => {
+    const inputs = manifest.runs.find((run) => run.id === id)?.materials ?? [];
+    const html = readSiteFile(`en/runs/${id}/index.html`).toString();
+    expect(inputs).not.toEqual([]);
+    for (const { name, digest } of inputs) {
+      expect(html.includes(name), name).toBe(true);
+      if (digest !== undefined) expect(html.includes(digest.sha256), name).toBe(showsDigests);
+    }
+    const link = `<a href="${base}deploy-manifest.json">The manifest lists the digests`;
+    expect(html.includes(link)).toBe(!showsDigests);
   });
 
   test("have the size of each page kind published in evidence/weights.json", () => {

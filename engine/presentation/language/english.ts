@@ -74,6 +74,7 @@ export const englishMessages = {
   outputsHelpNotRun: "These are the accepted outputs. Numbers on other pages come from them.",
   inputs: "Inputs",
   inputsHelp: "The program ran in a directory that contained only these files.",
+  digestsInManifest: "The manifest lists the digests of these files.",
   inputsHelpNotRun: "The accepted result was computed from these files.",
   noInputs: "This run has no input files.",
   withheld: "withheld: not published",

@@ -73,6 +73,7 @@ export const japaneseMessages: Messages = {
   outputsHelpNotRun: "承認済みの出力です。ほかのページの数字は、ここから読み取っています。",
   inputs: "入力",
   inputsHelp: "プログラムは、次のファイルだけを置いたディレクトリで実行しました。",
+  digestsInManifest: "これらのファイルのダイジェストは、マニフェストに記載しています。",
   inputsHelpNotRun: "承認済みの結果は、次のファイルから計算したものです。",
   noInputs: "この実行に入力ファイルはありません。",
   withheld: "非公開",
