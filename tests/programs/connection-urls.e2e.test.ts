@@ -22,9 +22,15 @@ const password = randomBytes(12).toString("hex");
 const port = await findFreePort();
 const serverFiles = createServerDirectory("connection-urls-");
 
-for (const name of ["localhost", "certified"]) {
+// An authority signs the server's certificate, because psql with OpenSSL 3.6 accepts a revoked root certificate.
+const certificates = [
+  ["authority"],
+  ["localhost", "-CA", "authority.crt", "-CAkey", "authority.key"],
+  ["certified"],
+];
+for (const [name, ...issuer] of certificates) {
   const request = `req -new -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -days 2 -nodes -subj /CN=${name} -addext subjectAltName=DNS:${name}`;
-  const args = [...request.split(" "), "-out", `${name}.crt`, "-keyout", `${name}.key`];
+  const args = [...request.split(" "), ...issuer, "-out", `${name}.crt`, "-keyout", `${name}.key`];
   expect(spawnSync("openssl", args, serverFiles.spawnOptions).status).toBe(0);
 }
 
@@ -46,7 +52,7 @@ writeFile(
   "[ca]\ndefault_ca=own\n[own]\ndatabase=index\ndefault_md=sha256\ndefault_crl_days=2\n",
   0o644,
 );
-const caCommand = "openssl ca -config ca.conf -cert localhost.crt -keyfile localhost.key";
+const caCommand = "openssl ca -config ca.conf -cert authority.crt -keyfile authority.key";
 const revokeScript = `touch index && ${caCommand} -gencrl -out empty.crl && ${caCommand} -revoke localhost.crt &&
   ${caCommand} -gencrl -out revoked.crl`;
 expect(spawnSync("sh", ["-c", revokeScript], serverFiles.spawnOptions).status).toBe(0);
@@ -171,25 +177,25 @@ const cases: readonly ConnectionCase[] = [
   [`${tcpUrl}?sslmode=allow`, "primary app app"],
   [`${tcpUrl}?sslmode=require`, "primary app app tls"],
   [`${tcpUrl}?sslmode=require`, /certificate/, { HOME: "FILES/home" }],
-  [tcpUrl, /self-signed certificate/, { PGSSLMODE: "verify-full" }],
+  [tcpUrl, /unable to verify the first certificate/, { PGSSLMODE: "verify-full" }],
   [
-    `${tcpUrl}?sslmode=verify-full&sslrootcert=FILES/localhost.crt&hostaddr=127.0.0.1`,
+    `${tcpUrl}?sslmode=verify-full&sslrootcert=FILES/authority.crt&hostaddr=127.0.0.1`,
     "primary app app tls",
   ],
   [
-    `${tcpUrl}?sslmode=verify-full&sslrootcert=FILES/localhost.crt&host=other.invalid&hostaddr=127.0.0.1`,
+    `${tcpUrl}?sslmode=verify-full&sslrootcert=FILES/authority.crt&host=other.invalid&hostaddr=127.0.0.1`,
     /altnames/,
   ],
   [
-    `${tcpUrl}?sslmode=verify-ca&sslrootcert=FILES/localhost.crt&host=127.0.0.1`,
+    `${tcpUrl}?sslmode=verify-ca&sslrootcert=FILES/authority.crt&host=127.0.0.1`,
     "primary app app tls",
   ],
   [
-    `${tcpUrl}?sslmode=verify-ca&sslrootcert=FILES/localhost.crt&sslcrl=FILES/empty.crl`,
+    `${tcpUrl}?sslmode=verify-ca&sslrootcert=FILES/authority.crt&sslcrl=FILES/empty.crl`,
     "primary app app tls",
   ],
   [
-    `${tcpUrl}?sslmode=verify-ca&sslrootcert=FILES/localhost.crt&sslcrl=FILES/revoked.crl`,
+    `${tcpUrl}?sslmode=verify-ca&sslrootcert=FILES/authority.crt&sslcrl=FILES/revoked.crl`,
     /revoked/,
   ],
   [`${tcpUrl}?sslmode=require&ssl_min_protocol_version=TLSv1.3`, /protocol version/],
