@@ -4,10 +4,10 @@ import { inRoot } from "./scripts/common/paths.ts";
 import { getTestSet, listTestFiles, testSets } from "./scripts/testing/test-files.ts";
 
 /**
- * Only a test that hangs should reach this timeout. A test takes ten times as long on a busy machine as on an idle
- * one, so no test sets a shorter timeout.
+ * Only a test that hangs should reach this timeout. A rebuild of the site takes several minutes, and a short test can
+ * take ten times as long on a busy machine as on an idle one, so no test sets a shorter timeout.
  */
-const timeoutMs = 600_000;
+const timeoutMs = 1_800_000;
 
 const files = listTestFiles();
 
@@ -27,8 +27,8 @@ export default defineConfig({
     isolate: false,
     testTimeout: timeoutMs,
     hookTimeout: timeoutMs,
-    slowTestThreshold: timeoutMs / 10,
-    expect: { poll: { timeout: timeoutMs / 5 } },
+    slowTestThreshold: 60_000,
+    expect: { poll: { timeout: 120_000 } },
     // Tests often wait for a server or a browser, so one more worker keeps the cores busy.
     maxWorkers: availableParallelism() + 1,
     projects: [
