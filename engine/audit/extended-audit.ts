@@ -234,7 +234,9 @@ async function auditRerun(
 ): Promise<RunFindings> {
   const skip = (reason: string): RunFindings => ({
     ...noFindings,
-    notChecked: [{ gap: "rerun", sentence: `Whether ${run.id} reproduces: ${reason}.` }],
+    notChecked: [
+      { gap: "rerun", run: run.id, sentence: `Whether ${run.id} reproduces: ${reason}.` },
+    ],
   });
   if (run.recorded) {
     log(`recorded   ${run.id}`);
@@ -247,7 +249,8 @@ async function auditRerun(
     // "Not checked" lists withheld inputs in every audit.
     if (allowPartial) return noFindings;
     const message = `${run.id} was not rerun: the publisher withheld ${withheld.join(", ")}. ${partialAdvice} The publisher can include a file with \`receipts accept --publish FILE\`.`;
-    return { ...noFindings, problems: [createProblem("could not check", run.id, message)] };
+    const problem = { ...createProblem("could not check", run.id, message), run: run.id };
+    return { ...noFindings, problems: [problem] };
   }
   const unpublished = findUnpublishedRequirement(run);
   if (unpublished !== undefined) return skip(unpublished);

@@ -70,3 +70,22 @@ test("a rerun reports an identical PNG as the same, and one with other metadata 
   draw("other");
   expect((await rerunSite()).stderr).toMatch(/^reproduced \S+ \(not byte for byte\)/);
 });
+
+test("a program that three runs lack is named once in the text, and once for each run in JSON", async () => {
+  newProject({});
+  write("../tools/bin/tally", "#!/bin/sh\necho 1\n");
+  fs.chmodSync("../tools/bin/tally", 0o755);
+  vi.stubEnv("PATH", `${inRoot("../tools/bin")}:${process.env["PATH"]}`);
+  const ids = ["trees/ash", "trees/elm", "trees/oak"];
+  for (const id of ids) await added(id, "tally");
+  await acceptAll();
+  await runReceipts(".", ["publish", "../site"]);
+  fs.rmSync("../tools/bin/tally");
+  const { status, stdout } = await rerunSite();
+  expect(status).toBe(2);
+  expect(stdout.split("\n").filter((line) => line.includes("tally"))).toEqual([
+    expect.stringContaining(`Runs: ${ids.join(", ")}.`),
+  ]);
+  const json = await runReceipts(".", ["audit", "../site", "--rerun", "--format", "json"]);
+  expect(JSON.parse(json.stdout).notChecked.flatMap(({ run = [] }) => run)).toEqual(ids);
+});

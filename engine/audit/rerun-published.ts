@@ -60,7 +60,8 @@ export async function rerunPublished(
   }
   if (missing.length > 0) {
     const message = `${run.id} was not rerun: sources/${missing.join(", sources/")} cannot be read.`;
-    return { isExecuted: false, problems: [createProblem("could not check", run.id, message)] };
+    const problem = { ...createProblem("could not check", run.id, message), run: run.id };
+    return { isExecuted: false, problems: [problem] };
   }
   const settings = { ...defaultSettings, inputDirectory: directory };
   const execution = await withRequirements(requirements, run, (environment) =>

@@ -83,7 +83,7 @@ function compareExitCodes(
   for (const { id, exitCode } of runs.filter(({ recorded }) => !recorded)) {
     if (reasons.has(id) && !codes.has(id)) {
       const message = `Whether ${id} reproduces: this build did not run it (${reasons.get(id)}) and published its accepted outputs.`;
-      report.notChecked.push({ gap: "not run", sentence: message });
+      report.notChecked.push({ gap: "not run", run: id, sentence: message });
       continue;
     }
     const actual = codes.get(id);

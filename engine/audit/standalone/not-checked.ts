@@ -64,7 +64,9 @@ export function listWithheldGaps(runs: readonly ManifestRun[]): NotChecked[] {
       withheldOutputs.length > 0 &&
         `Withheld outputs of ${id}: ${withheldOutputs.join(", ")}. They are not in this copy, and the published manifest can differ from the one in a checkout.`,
     ];
-    return sentences.flatMap((sentence) => (sentence ? { gap: "withheld", sentence } : []));
+    return sentences.flatMap((sentence) =>
+      sentence ? { gap: "withheld", run: id, sentence } : [],
+    );
   });
 }
 
@@ -74,6 +76,7 @@ export function listInexactGaps(runs: readonly ManifestRun[]): NotChecked[] {
     .filter(({ isInexact, recorded }) => isInexact && !recorded)
     .map(({ id }) => ({
       gap: "inexact",
+      run: id,
       sentence: `Whether ${id} gives identical bytes: its outputs are normalized or compared within a tolerance. See its entry in ${manifestName}.`,
     }));
 }

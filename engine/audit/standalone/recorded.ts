@@ -50,6 +50,6 @@ export function listRecordedGaps(
         `This copy has only the digests of the inputs that have changed since: ${formatNames(changed)}.`,
       readers.length > 0 && `These runs depend on it: ${readers.join(", ")}.`,
     ];
-    return { gap: "recorded" as const, sentence: sentences.filter(Boolean).join(" ") };
+    return { gap: "recorded" as const, run: id, sentence: sentences.filter(Boolean).join(" ") };
   });
 }
