@@ -158,8 +158,10 @@ const actionStandIns: Readonly<Record<string, ActionStandIn>> = {
     const target = path.join(artifacts, name);
     // A file is uploaded under its name, and a directory as its contents.
     const isFile = path.extname(sourcePath) !== "";
+    const includesHidden = actionInputs["include-hidden-files"] === "true";
     cpSync(source, isFile ? path.join(target, path.basename(sourcePath)) : target, {
       recursive: true,
+      filter: (file) => includesHidden || !path.basename(file).startsWith("."),
     });
     return true;
   },
