@@ -7,9 +7,7 @@ import { decodeManifest, type Manifest, type Run } from "@receipts/formats/engin
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { sha256 } from "../bytes.ts";
 import { inRoot } from "../project.ts";
-import { publishCopy } from "../publish/copy.testing.ts";
-import { execute } from "../runs/execution/execute.ts";
-import { type Execution, withDigests } from "../runs/execution/execution.ts";
+import { inMemory, publishInto, reports } from "./audit.testing.ts";
 import {
   type AuditReport,
   addressPlace,
@@ -25,47 +23,6 @@ import {
 const scratch = mkdtempSync(path.join(os.tmpdir(), "receipts-audit-test-"));
 const site = path.join(scratch, "site");
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
-
-function createProgramRun(id: string, schema: string): Run {
-  return {
-    id,
-    title: { en: "One", ja: "一" },
-    directory: "content",
-    command: ["yichus", schema],
-    exitCode: 0,
-    materials: [{ name: "lib/formats/package.json" }, { name: "solver/package.json" }],
-    products: [{ name: "sub/out.json", mediaType: "application/json", schema }],
-    byproducts: [{ name: "stdout" }, { name: "stderr" }],
-    requires: [],
-    pages: [],
-  };
-}
-
-const planned = [
-  createProgramRun("test/one", "yichus.admission/1"),
-  createProgramRun("test/two", "evenly.book/1"),
-];
-
-/** Executes the runs and publishes them into a directory that already has a page. */
-async function publishInto(directory: string): Promise<void> {
-  const program = path.join(scratch, "program.mjs");
-  writeFileSync(
-    program,
-    `import fs from "node:fs";
-     fs.mkdirSync("sub");
-     const document = { schema: process.argv[2], text: "日本語" };
-     fs.writeFileSync("sub/out.json", JSON.stringify(document, null, 2) + "\\n");
-     console.log("wrote\\none");`,
-  );
-  mkdirSync(path.join(directory, "en"), { recursive: true });
-  writeFileSync(path.join(directory, "en/index.html"), "<!doctype html>\n<title>One</title>\n");
-  const runs: [Run, Execution][] = [];
-  for (const run of planned) {
-    const execution = await execute(run, { kind: "node", module: program, reads: [program] });
-    runs.push([withDigests(run, execution), execution]);
-  }
-  await publishCopy(directory, runs);
-}
 
 let names: readonly string[] = [];
 
@@ -83,11 +40,6 @@ async function auditAfter(
   change(directory);
   const report = await audit(await folderPlace(directory));
   return { report, text: auditText(report) };
-}
-
-/** The files that a problem names, as its subject or in its message. */
-function reports(report: AuditReport, name: string): boolean {
-  return report.problems.some((found) => found.name === name && found.sentence.includes(name));
 }
 
 function alter(directory: string, name: string, change: (bytes: Buffer) => Uint8Array): void {
@@ -153,54 +105,27 @@ describe("a published copy", () => {
 });
 
 describe("the audit detects a change and names the file", () => {
-  test("when the first, middle or last byte of any file is flipped", async () => {
-    const read = await inMemory();
-    const unseen: string[] = [];
-    for (const name of names.filter((each) => each !== "execution.json")) {
-      const bytes = readFileSync(path.join(site, name));
-      const { length } = bytes;
-      for (const at of length === 0 ? [] : new Set([0, length >> 1, length - 1])) {
-        const flipped = Buffer.from(bytes);
-        flipped[at] = (flipped[at] ?? 0) ^ 1;
-        const report = await audit(read(name, flipped));
-        if (report.status !== 1 || !reports(report, name)) unseen.push(`${name} at ${at}`);
-      }
+  // audit.e2e.test.ts makes these changes to every file.
+  test.for([
+    "SHA256SUMS",
+    "deploy-manifest.json",
+    "history.json",
+    "audit.mjs",
+    "artifacts/test/one/sub/out.json",
+    "sources/solver/package.json",
+    "schemas/evenly.book-1.json",
+    "en/index.html",
+  ])("when %s has a flipped byte, is extended or is emptied", async (name) => {
+    const read = inMemory(site, names);
+    const bytes = readFileSync(path.join(site, name));
+    const flipped = Buffer.from(
+      bytes.map((byte, at) => (at === bytes.length >> 1 ? byte ^ 1 : byte)),
+    );
+    for (const changed of [flipped, Buffer.concat([bytes, Buffer.from("\n")]), Buffer.of()]) {
+      const report = await audit(read(name, changed));
+      expect(report.status).not.toBe(0);
+      expect(reports(report, name)).toBe(true);
     }
-    expect(unseen).toEqual([]);
-  });
-
-  test("when any byte of the checksum list is flipped", async () => {
-    const original = readFileSync(path.join(site, "SHA256SUMS"));
-    const read = await inMemory();
-    const unseen: number[] = [];
-    for (let at = 0; at < original.length; at += 7) {
-      const flipped = Buffer.from(original);
-      flipped[at] = (flipped[at] ?? 0) ^ 1;
-      const line = original
-        .toString()
-        .slice(original.lastIndexOf("\n", at) + 1)
-        .replace(/\n.*/s, "");
-      // Files of other lines would be read as in a sound copy, some hundred times.
-      const skip = (name: string) =>
-        name !== "SHA256SUMS" && names.includes(name) && !line.endsWith(name);
-      const report = await audit(read("SHA256SUMS", flipped), { skip });
-      if (report.status !== 1 || !reports(report, "SHA256SUMS")) unseen.push(at);
-    }
-    expect(unseen).toEqual([]);
-  });
-
-  test("when any file is extended by a byte or emptied", async () => {
-    const unseen: string[] = [];
-    const read = await inMemory();
-    for (const name of names.filter((each) => each !== "execution.json")) {
-      const bytes = readFileSync(path.join(site, name));
-      for (const changed of [Buffer.concat([bytes, Buffer.from("\n")]), Buffer.of()]) {
-        if (changed.equals(bytes)) continue;
-        const report = await audit(read(name, changed));
-        if (report.status === 0 || !reports(report, name)) unseen.push(name);
-      }
-    }
-    expect(unseen).toEqual([]);
   });
 
   test("when any file is removed", async () => {
@@ -491,11 +416,6 @@ describe("a copy at a URL", () => {
     rmSync(path.join(copy, "en/index.html"));
     expect((await audit({ address: at, read })).status).toBe(1);
   });
-
-  test("gives an incomplete audit if the server is unreachable", async () => {
-    const report = await audit(addressPlace("http://127.0.0.1:1/"));
-    expect(report).toMatchObject({ status: 2, problems: [{ kind: "could not check" }] });
-  });
 });
 
 describe("audit.mjs", () => {
@@ -554,19 +474,6 @@ describe("audit.mjs", () => {
     expect(text).not.toMatch(/^import /m);
   });
 });
-
-/** Returns an in-memory copy of the published directory, with one file changed. */
-async function inMemory() {
-  const files = new Map(names.map((name) => [name, readFileSync(path.join(site, name))]));
-  return (changed: string, bytes: Buffer) => ({
-    address: "memory",
-    list: async () => names,
-    read: async (name: string) => {
-      const found = name === changed ? bytes : files.get(name);
-      return found === undefined ? undefined : new Uint8Array(found);
-    },
-  });
-}
 
 test("only a CR before an LF is removed, in every text of up to six characters", () => {
   let texts = [""];

@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 
 const moduleUrlLiteral = JSON.stringify(new URL("./cleanup-on-exit.ts", import.meta.url));
@@ -13,7 +13,7 @@ function isAlive(pid: number): boolean {
   }
 }
 
-test.skipIf(!existsSync("/proc/self/stat")).for(["KILL", "QUIT", "TERM"])(
+test.for(["KILL", "QUIT", "TERM"])(
   "killOnExit terminates a suspended child process with SIG%s after its parent is killed",
   async (signal) => {
     // The child handles the signal, as a server does, so it must be resumed before it can exit.

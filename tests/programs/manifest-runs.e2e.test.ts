@@ -1,0 +1,6 @@
+import { test } from "vitest";
+import { expectToReproduce } from "./manifest-runs.testing.ts";
+
+test.for(["admission/", "ledger/"])("the manifest's runs under %s reproduce", (prefix) => {
+  expectToReproduce(prefix);
+});
