@@ -5,16 +5,10 @@ import { expect, onTestFinished } from "vitest";
 import { scratchDirectory } from "./fixture-files.ts";
 import { getPackage, runScript, runWorkflow, serveSite } from "./support.ts";
 
-/**
- * Upgrades a release's project to the current packages, runs its workflows, and returns the deployed directory.
- * Astro comes from the registry, as it does for a user.
- */
-export async function deployProject(
-  project: string,
-  release: string,
-  base: string,
-): Promise<string> {
-  const getArchive = (name: string) => path.join(project, `${name}-${release}.tgz`);
+/** Replaces the archives that a release's project depends on with the current packages, and commits all changes. */
+export async function upgradeProject(project: string, archiveVersion?: string): Promise<void> {
+  const suffix = archiveVersion === undefined ? "" : `-${archiveVersion}`;
+  const getArchive = (name: string) => path.join(project, `${name}${suffix}.tgz`);
   writeFileSync(getArchive("receipts"), (await getPackage("receipts")).bytes);
   writeFileSync(getArchive("receipts-astro"), (await getPackage("@receipts/astro")).bytes);
   await runScript(
@@ -22,6 +16,18 @@ export async function deployProject(
     `npm install --package-lock-only
     git add --all; git -c user.name=Ann -c user.email=ann@example.com commit --quiet --message Upgrade`,
   );
+}
+
+/**
+ * Upgrades a release's project to the current packages, runs its workflows, and returns the deployed directory.
+ * Astro comes from the registry, as it does for a user. From 0.8.0 on, the archives' names have no version.
+ */
+export async function deployProject(
+  project: string,
+  archiveVersion: string | undefined,
+  base: string,
+): Promise<string> {
+  await upgradeProject(project, archiveVersion);
   const served = scratchDirectory();
   writeFileSync(path.join(served, "404.html"), "Not found");
   const { origin, close } = await serveSite(served, base);
