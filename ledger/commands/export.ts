@@ -1,8 +1,8 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import type { LedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
-import type { ExportFormat } from "../import-export/export.ts";
-import { exportLedger } from "../import-export/export.ts";
-import { exportTable } from "../import-export/table-export.ts";
+import type { ExportFormat } from "../import-export/export/export.ts";
+import { exportLedger } from "../import-export/export/export.ts";
+import { exportTable } from "../import-export/export/table-export.ts";
 import { readLedgerSnapshot } from "../reads/snapshot.ts";
 import type { LedgerCommandContext } from "./context.ts";
 import { type GroupFilter, resolveGroupFlag } from "./group-filter.ts";

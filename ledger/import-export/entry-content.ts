@@ -1,7 +1,7 @@
 import { buildPostings, type PostingEvent } from "../journal/build-postings.ts";
 import { isExpense } from "../operations/revise.ts";
-import type { ImportEntry } from "./splitwise-entry.ts";
-import { normalizeLabel } from "./splitwise-labels.ts";
+import type { ImportEntry } from "./import-entry.ts";
+import { normalizeLabel } from "./normalize-label.ts";
 
 /** The fields by which a row of an imported file is compared with an entry in the ledger. */
 export type EntryContent = {

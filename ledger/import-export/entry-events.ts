@@ -4,8 +4,8 @@ import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { convertAmount } from "../money/convert.ts";
 import { getCurrencyExponent } from "../money/currency.ts";
+import type { ImportEntry, ImportTransfer, PersonAmount } from "./import-entry.ts";
 import type { RowProblem } from "./import-problem.ts";
-import type { ImportEntry, ImportTransfer, PersonAmount } from "./splitwise-entry.ts";
 
 /** The group, members and id source for the events of an imported file. */
 export type ImportEventContext = {

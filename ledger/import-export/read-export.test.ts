@@ -2,8 +2,8 @@ import { describe, expect, test } from "vitest";
 import { formatMoney } from "../report/problem-messages.ts";
 import { appExports } from "../testing/app-exports.ts";
 import { runEvenlyWith } from "../testing/evenly.ts";
+import type { PersonAmount } from "./import-entry.ts";
 import { readExport } from "./read-export.ts";
-import type { PersonAmount } from "./splitwise-entry.ts";
 
 const { Tricount: tricount, Cospend: cospend, IHateMoney: ihatemoney } = appExports;
 const { "Settle Up": settleUp, "Spliit Cloud": spliitCloud } = appExports;

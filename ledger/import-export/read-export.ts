@@ -1,17 +1,18 @@
 import { failure, type Result } from "@receipts/formats/result.ts";
 import { findTable } from "@receipts/formats/tables/find-table.ts";
+import { isCospendHeader, readCospend } from "./formats/read-cospend.ts";
+import { isSettleUpHeader, readSettleUp } from "./formats/read-settle-up.ts";
+import { readSplitwise } from "./formats/read-splitwise.ts";
+import { isTricountHeader, readTricount } from "./formats/read-tricount.ts";
 import type { ImportProblem } from "./import-problem.ts";
-import { isCospendHeader, readCospend } from "./read-cospend.ts";
-import { isSettleUpHeader, readSettleUp } from "./read-settle-up.ts";
-import { readSheet } from "./read-sheet.ts";
-import { type ImportHints, type ParsedExport, readSplitwise } from "./read-splitwise.ts";
-import { isTricountHeader, readTricount } from "./read-tricount.ts";
+import type { ImportHints, ParsedExport } from "./parsed-export.ts";
+import { readSheet } from "./sheets/read-sheet.ts";
 import {
   type DeclaredRoles,
   hasDeclaredHeader,
   hasSheetColumns,
   isSheetHeader,
-} from "./sheet-columns.ts";
+} from "./sheets/sheet-columns.ts";
 
 /** The formats that have headers of their own. Any other file is read in Splitwise's layout. */
 const readers = [

@@ -1,9 +1,9 @@
 import type { EventsFile } from "@receipts/formats/ledger/events.ts";
 import { type Result, success } from "@receipts/formats/result.ts";
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
+import { exportToEvents } from "../import-export/export-to-events.ts";
 import type { ImportProblem } from "../import-export/import-problem.ts";
 import { readExport } from "../import-export/read-export.ts";
-import { exportToEvents } from "../import-export/splitwise.ts";
 
 /** Turns the text of an export into the events of a new group, with the same steps as `evenly import`. */
 export async function importSplitwise(

@@ -1,0 +1,78 @@
+import { describe, expect, test } from "vitest";
+import { useSharedLedgers } from "../../testing/shared-ledgers.testing.ts";
+import { createTestShell } from "../../testing/shell.ts";
+
+const command = "import a.csv --own --group Flat";
+const ledgers = useSharedLedgers();
+
+const sheet = (headers: string, cells: string) =>
+  `Date,Description,Amount,Payer,${headers}\n2026-10-13,Hotel,300 EUR,Ann,${cells}\n`;
+const csv = sheet("Teilnehmer", '"Ann, Bea"');
+
+async function createFlat() {
+  const shell = createTestShell(await ledgers.fresh());
+  await shell.write('group add Flat Ann Bea "Zoë Roy" 葵 花子');
+  return shell;
+}
+
+describe("a sheet with a column that has no role", () => {
+  test.each([
+    ["Teilnehmer", '"Ann, Bea"', '--column "Teilnehmer=sharers"'],
+    ["Teilnehmer", "ann und BEA.", '--column "Teilnehmer=ignore"'],
+    ["Avec", "Bea/Zoe", 'as in "Bea/Zoe"'],
+    ["Avec", "Zoë Roy Bea", '--column "Avec=sharers"'],
+    ["参加者", "葵と花子", '--column "参加者=sharers"'],
+    ["参加者", "葵・花子", '--column "参加者=sharers"'],
+    [",Shop", "Ann & Bea,Inn", 'give it the header "Split between"'],
+    ["Ann share,Bea share", "x,x", '--column "Ann share=ignore" --column "Bea share=ignore"'],
+    ["Ann share,Bea share", "x,", '"Ann share", "Bea share" name members'],
+    ["Bea,葵", "x,x", '"Bea", "葵" name members'],
+  ])("is refused if %j has %j, with: %s", async (headers, cells, message) => {
+    const { run, balances } = await createFlat();
+    expect(await run(command, { csv: sheet(headers, cells) })).toMatchObject({
+      status: 2,
+      err: expect.stringContaining(message),
+    });
+    expect(await balances()).toEqual([]);
+  });
+
+  test.each([
+    ["Notes", '"Ann, Bea"'],
+    ["Bemerkung", "Ann and Bea have the receipt"],
+    ["Entered by", "Bea"],
+    ["Entered by", '"Roy, Zoë"'],
+    ["Ann's remarks", "good"],
+    ["Ann share,Bea share", ","],
+    ["Split between,Booked by", ',"Ann, Bea"'],
+  ])("is split among everyone if %j has %j", async (headers, cells) => {
+    const { run, balances } = await createFlat();
+    expect(await run(command, { csv: sheet(headers, cells) })).toMatchObject({ status: 0 });
+    expect(await balances()).toContain("Ann 240.00 EUR");
+  });
+
+  test.each([
+    ["for a new group", command],
+    ["without a ledger", "import a.csv --group Flat"],
+  ])("is refused %s if the column lists its payers", async (_, line) => {
+    const { run } = createTestShell(await ledgers.fresh());
+    expect(await run(line, { csv: `${csv}2026-10-14,Taxi,9 EUR,Bea,Bea` })).toMatchObject({
+      status: 2,
+      out: "",
+      err: expect.stringContaining('a.csv:1: the column "Teilnehmer" lists members'),
+    });
+  });
+
+  test("only warns while it writes nothing, and --column corrects the earlier import", async () => {
+    const { run, balances } = await createFlat();
+    await run(`${command} --column Teilnehmer=ignore`, { csv });
+    expect(await run(command, { csv })).toMatchObject({
+      status: 0,
+      out: "Flat: 0 new entries, 1 already imported\n",
+      err: expect.stringContaining('warning: the column "Teilnehmer" lists members'),
+    });
+    const changed = { csv: csv.replace("300", "400") };
+    expect(await run(`${command} --changed update`, changed)).toMatchObject({ status: 2 });
+    await run(`${command} --column Teilnehmer=sharers --changed update`, { csv });
+    expect(await balances()).toEqual(["Ann 150.00 EUR", "Bea -150.00 EUR"]);
+  });
+});
