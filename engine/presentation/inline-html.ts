@@ -61,10 +61,20 @@ export function renderRecordedLabel(
   sources: readonly string[],
   messages: Messages,
 ): string {
-  if (sources.length === 0) return "";
-  const runs = sources.join(messages.separator);
-  const [label, title] = sources.includes(run)
-    ? [messages.recorded, messages.recordedMeans]
-    : [messages.fromRecorded, interpolate(messages.dependsOnRecorded, { runs })];
+  const description = describeRecordedSources(run, sources, messages);
+  if (description === undefined) return "";
+  const { label, title } = description;
   return `<small class="receipts-recorded" title="${escapeHtml(title)}"> (${escapeHtml(label)})</small>`;
+}
+
+/** Returns the unescaped text of that label, and its explanation. */
+export function describeRecordedSources(
+  run: string,
+  sources: readonly string[],
+  messages: Messages,
+): { readonly label: string; readonly title: string } | undefined {
+  if (sources.length === 0) return undefined;
+  if (sources.includes(run)) return { label: messages.recorded, title: messages.recordedMeans };
+  const runs = sources.join(messages.separator);
+  return { label: messages.fromRecorded, title: interpolate(messages.dependsOnRecorded, { runs }) };
 }

@@ -146,7 +146,7 @@ It had <Figure run="days" at="/0/rides" /> rides.
   expect(status, stdout).toBe(0);
   const page = read("dist/index.html");
   expect(page).toContain('see <a href="/inputs/sorts.mjs/#L4">sorts.mjs:4</a>, not other.mjs:1<');
-  expect(page).toContain('>12,000</a> rides.<small class="receipts-recorded"');
+  expect(page).toMatch(/receipts-recorded-figure"[^>]*>12,000<\/a> rides\.<\/p>/);
   expect(page).toContain('data-url="/execution.json"');
   expect(fs.readdirSync(path.join(project, "dist")).sort()).toEqual([
     "_astro",

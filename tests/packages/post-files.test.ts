@@ -35,6 +35,7 @@ It said <Figure run="work" file="stderr" at="/0" />.
 <Chart run="work" file="towns.csv" headerLine={2} x="Ort" y="Einwohner" alt="Towns." />
 <Chart run="work" file="stdout" type="line" x="size" y={["heap", "merge"]} format={{ heap: { scale: 3 }, merge: { scale: 3 } }} alt="Times." />
 <Source run="work" file="work.sh" region="copy" lang="plaintext" />
+<Table run="work" file="stdout" format={{ maximumFractionDigits: 2 }} />
 <Source run="work" file="schema.sql" />
 <Transcript run="work" />
 `,
@@ -69,9 +70,11 @@ beforeAll(async () => {
 
 afterAll(() => fs.rmSync(project, { recursive: true, force: true }));
 
-test("a post shows a unit before its label, only the lines of a region, and columns as series", () => {
+test("a post marks a recorded figure, and shows only the lines of a region and columns as series", () => {
   const page = read("built/index.html");
-  expect(page).toContain('>118</a> ms.<small class="receipts-recorded"');
+  expect(page).toMatch(
+    /receipts-recorded-figure" data-recorded="recorded"[^>]*>118<\/a> ms\.<\/p>/,
+  );
   expect(page).toContain(">cp towns.csv copy.csv</code>");
   expect(page).toContain("<li>heap</li><li>merge</li>");
 });
@@ -97,6 +100,7 @@ test.for([
   ["a figure from standard error", "name</a>", "type</a>", "work stderr.txt /0 is"],
   ["a table of an input", ">12400</td>", ">12.4</td>", "is 12400; the page says 12.4"],
   ["a chart's second y column", ">331</td>", ">133</td>", "stdout.txt /1/merge is 0.331"],
+  ["a table with one format", ">0.21</td>", ">0.2</td>", "is 0.207 (0.21); the page says 0.2"],
   ["a region", ">cp towns", ">mv towns", "line 2 of work work.sh"],
   ["a listing of an output", "harbours", "ports", "line 1 of work schema.sql"],
   ["a transcript's standard error", "name</samp>", "type</samp>", "line 1 of work stderr.txt"],

@@ -63,9 +63,9 @@ test("a post with a hyperfine result builds in a clone without hyperfine, and fa
     fs.readFileSync(path.join(clone, "dist", page), "utf8").replaceAll(/<[^>]*>/g, "");
   expect(expectSuccess(deploy(build))).toContain("2 runs, 1 good, 1 recorded");
   const post = readText("index.html");
-  expect(post).toMatch(
-    /[\d.]+ s, and the other [\d.]+ times as long\. \(recorded\) \(from a recorded result\)/,
-  );
+  expect(post).toMatch(/[\d.]+ s, and the other [\d.]+ times as long\./);
+  const html = fs.readFileSync(path.join(clone, "dist/index.html"), "utf8");
+  expect(html.match(/(?<=data-recorded=")[^"]*/g)).toEqual(["recorded", "from a recorded result"]);
   expect(post).toMatch(/means\.csv \S+ \(from a recorded result\)/);
   expect(post).toMatch(/Recorded on \d{4}-\d\d-\d\d\.\s*Machine: .+ cores/);
   expect(readText("receipts/runs/times/index.html")).not.toMatch(/reproduced/i);

@@ -46,7 +46,7 @@ test.for(
     const original = readSiteFile(page).toString();
     // The class finds a figure that lacks a mark. Its last character is replaced.
     const figure =
-      /(<\w+ [^>]*(?:class="receipts-figure"|data-receipts-mark)[^>]*>[^<]*)([^<])(?=<)/g;
+      /(<\w+ [^>]*(?:class="receipts-figure[ "]|data-receipts-mark)[^>]*>[^<]*)([^<])(?=<)/g;
     const forged = Buffer.from(
       original.replaceAll(figure, (_, start, last) => start + (last === "7" ? "1" : "7")),
     );

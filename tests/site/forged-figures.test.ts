@@ -5,7 +5,7 @@ import { dist, listContentPages, readSiteFile } from "../support/built-site.ts";
 
 /** Matches the text of a figure's link, whether or not it has a mark, and that of any other marked value. */
 const figurePattern =
-  /(?:class="receipts-figure"|data-receipts-mark=(?!"\{&quot;kind&quot;:&quot;(?:input|stream|command)\b))[^>]*>([^<]+)/g;
+  /(?:class="receipts-figure[ "]|data-receipts-mark=(?!"\{&quot;kind&quot;:&quot;(?:input|stream|command)\b))[^>]*>([^<]+)/g;
 
 /** Matches the start tag of a marked source, command or output. */
 const listingPattern =
@@ -54,7 +54,7 @@ test.for(["en", "ja"])(
     const page = `${language}/notes/gallery/index.html`;
     const html = readSiteFile(page).toString();
     expect((await auditForged(page, html)).problems).toEqual([]);
-    for (const pattern of [/<a class="receipts-figure"[^>]*>/g, listingPattern]) {
+    for (const pattern of [/<a class="receipts-figure[ "][^>]*>/g, listingPattern]) {
       const count = [...html.matchAll(pattern)].length;
       expect(count).toBeGreaterThan(1);
       const { problems } = await auditForged(page, html.replaceAll(pattern, "$&7"));
@@ -80,7 +80,7 @@ test.each(pagesWithAmounts)("every amount in the tables and charts of %s has a m
 
 test("every figure of the site has a mark", () => {
   const tags = listContentPages().flatMap(
-    ({ html }) => html.match(/<a class="receipts-figure"[^>]*>/g) ?? [],
+    ({ html }) => html.match(/<a class="receipts-figure[ "][^>]*>/g) ?? [],
   );
   expect(tags).not.toEqual([]);
   expect(tags.filter((tag) => !tag.includes("data-receipts-mark="))).toEqual([]);
