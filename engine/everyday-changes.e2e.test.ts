@@ -79,10 +79,6 @@ test("the backup of a withheld output is never committed, published or deleted",
   write(".gitignore", "private\n");
   await added("a/copy", "cp value private", { withhold: ["private"] });
   write("private", "tried by hand");
-  await expect(acceptWith()).rejects.toThrow("uncommitted changes");
-  runInProject("rm private");
-  await acceptWith();
-  write("private", "tried by hand");
   const [backup = ""] = /\.receipts\/backups\/\S+/.exec(await acceptWith()) ?? [];
   commit();
   expect(git("ls-files")).not.toContain("backups");

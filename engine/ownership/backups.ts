@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
+import { accessSync, constants, lstatSync, mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describeFsError } from "@receipts/disk/fs-error.ts";
 import { inRoot, reportsDirectory, root, workDirectory } from "../project.ts";
@@ -6,9 +6,13 @@ import { UnusableFileError } from "../unusable-file.ts";
 
 const backupsDirectory = `${workDirectory}/backups`;
 
-/** Returns whether the project has a work directory. Creating one would move its latest outputs. */
-export function canKeepBackups(): boolean {
-  return reportsDirectory === workDirectory;
+/** Returns why an existing file must not be replaced after a backup, if there is a reason. */
+export function findBackupObstacle(file: string): string | undefined {
+  // Replacing the content would change a file that the command does not name.
+  if (lstatSync(inRoot(file)).isSymbolicLink()) return "it is a symbolic link to another file";
+  // Creating a work directory would move the project's latest outputs.
+  if (reportsDirectory !== workDirectory) return `the project has no ${workDirectory} directory`;
+  return mayWriteBackups() ? undefined : `${backupsDirectory} is not a writable directory`;
 }
 
 /**
@@ -29,5 +33,15 @@ export function keepBackup(file: string, bytes: Buffer): string {
     throw new UnusableFileError(
       `${file}: cannot be saved in ${backupsDirectory}: ${describeFsError(error)}. Move the file, and accept again.`,
     );
+  }
+}
+
+function mayWriteBackups(): boolean {
+  try {
+    if (lstatSync(inRoot(backupsDirectory), { throwIfNoEntry: false }) !== undefined)
+      accessSync(`${inRoot(backupsDirectory)}/`, constants.W_OK | constants.X_OK);
+    return true;
+  } catch {
+    return false;
   }
 }

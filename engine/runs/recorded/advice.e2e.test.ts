@@ -211,17 +211,13 @@ test("a conversion names the package files that it does not watch, and its advic
   expect((await receipts("rerun")).output).toContain("requirements.txt has changed");
 });
 
-test("add warns in time about an output from a trial by hand", async () => {
+test("the first accept of a recorded run backs up the output of a trial by hand", async () => {
   newRepository({ "job.sh": "date +%N > t.txt" });
   write("t.txt", "by hand");
-  const addJob = () => addOutput("job", ["sh", "job.sh"], recorded);
-  expect(await addJob()).toMatch(/warning: t\.txt: .*Move or delete/);
+  expect(await addOutput("job", ["sh", "job.sh"], recorded)).not.toContain("warning: t.txt");
   expect(read("t.txt")).toBe("by hand");
-  fs.rmSync(inRoot("t.txt"));
-  await acceptWith();
-  // From now on, accept makes a backup.
-  write("t.txt", "by hand");
-  expect(await addJob()).not.toContain("warning: t.txt");
+  const [backup = ""] = /\.receipts\/backups\/\S+/.exec(await acceptWith()) ?? [];
+  expect([backup, "t.txt"].map(read)).toEqual(["by hand", read("accepted/job/t.txt")]);
 });
 
 test("add says once that a deploy must provide an ignored library file", async () => {
