@@ -1,13 +1,16 @@
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import type { Execution } from "../runs/execution/execution.ts";
 import { isVirtualenv } from "../runs/inputs/dependencies.ts";
-import { readPagesWorkflow } from "./pages-workflow.ts";
+import { hasWord, listInvokedTools } from "./invoked-tools.ts";
+import { readGeneratedWorkflows, readPagesWorkflow } from "./pages-workflow.ts";
+import { isStandardTool } from "./standard-tools.ts";
 
-/** Warns about what a run needs, and the Pages workflow of `init --site` does not provide. */
-export function formatWorkflowWarnings(run: Run): readonly string[] {
+/** Warns about what a run needs, and the workflows of `init --site` do not provide. */
+export function formatWorkflowWarnings(run: Run, execution: Execution): readonly string[] {
   const workflow = readPagesWorkflow();
   if (workflow === undefined || run.recorded) return [];
-  return formatVirtualenvs(run, workflow);
+  return [...formatVirtualenvs(run, workflow), ...formatTools(listInvokedTools(run, execution))];
 }
 
 function formatVirtualenvs({ dependencies = [] }: Run, workflow: string): readonly string[] {
@@ -20,4 +23,21 @@ function formatVirtualenvs({ dependencies = [] }: Run, workflow: string): readon
       (name) =>
         `warning: the workflows do not create ${name}, so a deploy may lack its libraries. Delete receipts-pages.yml and receipts-check.yml in .github/workflows/, and run \`receipts init --site\` again.`,
     );
+}
+
+/** A workflow is taken to install each tool that it names outside its comments. */
+function formatTools(tools: readonly string[]): readonly string[] {
+  const special = tools.filter((name) => !isStandardTool(name));
+  const lacking = readGeneratedWorkflows().flatMap(({ file, text }) => {
+    const code = text.replaceAll(/(?<!\S)#.*/g, "");
+    const names = special.filter((name) => !hasWord(code, name));
+    const line = text.split("\n").findIndex((it) => it.includes("# Install any other tools")) + 1;
+    return names.length === 0 ? [] : [{ names, place: line === 0 ? file : `${file}:${line}` }];
+  });
+  if (lacking.length === 0) return [];
+  const names = [...new Set(lacking.flatMap((each) => each.names))];
+  const pronoun = names.length === 1 ? "it" : "them";
+  return [
+    `warning: the workflows do not install ${names.join(", ")}, so a deploy may lack ${pronoun} or use another version. Add a step that names and installs ${pronoun} at ${lacking.map(({ place }) => place).join(" and ")}, or add the run again with --recorded.`,
+  ];
 }
