@@ -100,3 +100,26 @@ test("the steps for a user's own Pages workflow audit the live site against the 
     /audit https:\S+ --execution "\$DIGEST".*DIGEST: .*steps\.receipts\.outputs\.digest/s,
   );
 });
+
+const importLine = 'import proofs from "@receipts/astro";\n';
+const withIntegration = `${importLine}export default { site: "https://a.invalid", integrations: [proofs()] };`;
+const build = "astro build";
+
+test.for([
+  ["the integration", withIntegration, { build }, false],
+  ["no integration", "export default {};", { build }, true],
+  ["a commented-out call", `${importLine}const all = [\n// mdx(), proofs()\n];`, { build }, true],
+  ["a conditional call", `${importLine}const all = [isLive && proofs()];`, { build }, true],
+  ["only the components", withIntegration.replace("()", "({ componentsOnly })"), { build }, true],
+  ["an earlier build step", withIntegration, { build: `astro check && ${build}` }, true],
+  ["a prebuild script", withIntegration, { build, prebuild: "make" }, true],
+  ["a postbuild script", withIntegration, { build, postbuild: "make" }, true],
+  ["another configuration", withIntegration, { build: `${build} --config b.mjs` }, true],
+] as const)(
+  "the Pages workflow of an Astro site with %s has a rerun step only if the build may need it",
+  async ([, config, scripts, reruns]) => {
+    newProject({ "astro.config.mjs": config, "package.json": JSON.stringify({ scripts }) });
+    await runReceipts(root, ["init", "--site"]);
+    expect(read(".github/workflows/receipts-pages.yml").includes("receipts rerun")).toBe(reruns);
+  },
+);
