@@ -1,5 +1,6 @@
 import { admissionSubjects } from "./admission.ts";
 import { tableSubjects } from "./admission-tables.ts";
+import { backupSubject } from "./backup.ts";
 import { interleavingSubjects } from "./interleaving.ts";
 import { languageSubjects } from "./language.ts";
 import { ledgerSubjects } from "./ledger.ts";
@@ -20,4 +21,5 @@ export const subjects: readonly FuzzSubject[] = [
   ...publishingSubjects,
   traceSubject,
   markerSubject,
+  backupSubject,
 ];
