@@ -30,7 +30,9 @@ export function generateRounds(seed: string, style: SheetStyle): readonly Round[
     if (round > 0) household.makeCorrections(round);
     household.addExpenses(round);
     const expenses = [...household.expenses.values()];
-    const changed = [...new Set(before).symmetricDifference(new Set(expenses))];
+    const changed = [...before, ...expenses].filter(
+      (each) => !before.includes(each) || !expenses.includes(each),
+    );
     const sheets = new Set([...changed, household.pick(expenses)].map(({ sheet }) => sheet));
     const imports = [...sheets].filter((name) => expenses.some(({ sheet }) => sheet === name));
     return { expenses, imports: household.draw(2) === 0 ? imports : imports.toReversed() };

@@ -51,8 +51,8 @@ function createUser(rounds: readonly Round[], household: Household) {
   const idByLabel = new Map(
     rounds.flatMap(({ expenses }) => expenses.map((each) => [formatLabel(each), each.id])),
   );
-  /** The labels that each sheet had in any of its imports. */
-  const earlierLabels = new Set<string>();
+  /** The payer of each label that a sheet had in any of its imports. */
+  const earlierPayers = new Map<string, string>();
   const run = async (args: readonly string[], text = "", answer = (_question: string) => "") => {
     const user = {
       getDefaultDirectory: () => ({ path: "own", hasLedger: true }),
@@ -69,8 +69,13 @@ function createUser(rounds: readonly Round[], household: Household) {
     const rows = expenses.filter((each) => each.sheet === sheet);
     const findLabel = (line: string) => labelPattern.exec(line)?.[0] ?? "";
     const hasLeft = (label: string) =>
-      earlierLabels.has(`${sheet} ${label}`) && rows.every((row) => formatLabel(row) !== label);
+      earlierPayers.has(`${sheet} ${label}`) && rows.every((row) => formatLabel(row) !== label);
     const isGone = (label: string) => expenses.every((each) => formatLabel(each) !== label);
+    // A row that has moved to another payer's sheet keeps its label. Its entry is wrong, unless that sheet corrected it.
+    const hasOtherPayer = (label: string) =>
+      expenses.find((each) => formatLabel(each) === label)?.payer !==
+        earlierPayers.get(`${sheet} ${label}`) && !new RegExp(`corrected entry \\d+: ${label.replaceAll(/[().]/g, "\\$&")}`).test(transcript.join());
+    const isWrong = (label: string) => isGone(label) || (hasLeft(label) && hasOtherPayer(label));
     const report = { falseLines: [] as string[], hasNeedlessQuestion: false };
     const answer = (question: string) => {
       const [row, label] = [rows[Number(/row (\d+)/.exec(question)?.[1]) - 2], findLabel(question)];
@@ -92,11 +97,11 @@ function createUser(rounds: readonly Round[], household: Household) {
     report.falseLines.push(...lines.filter((line) => !isTrue(line)));
     const suggestions = lines.filter((line) => line.includes("pass --drop-missing"));
     if (suggestions.some(isTrue)) lines = await importRows(true);
-    for (const line of lines.filter((each) => isTrue(each) && isGone(findLabel(each)))) {
+    for (const line of lines.filter((each) => isTrue(each) && isWrong(findLabel(each)))) {
       const entry = /(?:evenly delete|entry) (\d+)/.exec(line)?.[1];
       if (entry !== undefined) await run(["delete", entry, "--group", group, "--yes"]);
     }
-    for (const row of rows) earlierLabels.add(`${sheet} ${formatLabel(row)}`);
+    for (const row of rows) earlierPayers.set(`${sheet} ${formatLabel(row)}`, row.payer);
     return report;
   };
   return { run, importSheet, transcript };

@@ -158,8 +158,9 @@ describe("importing one file per period", () => {
 
 describe.each([
   ["this release", undefined],
-  ["release 0.4.0", "{repeatedDays}"],
-  ["release 0.3.0", "{repeatedDays,firstDay}"],
+  ["release 0.8.0", "{listing}"],
+  ["release 0.4.0", "{listing,repeatedDays}"],
+  ["release 0.3.0", "{listing,repeatedDays,firstDay}"],
 ])("--drop-missing after imports by %s", (_, newerFields) => {
   /** Imports files, and leaves their notes as that release wrote them. */
   async function createOlderLedger(...files: readonly string[]) {

@@ -76,12 +76,9 @@ describe("a row that resembles January's rent", () => {
     ["the first row of February's sheet", [[soap, rent]], [nextRent], update, 898],
     ["February's sheet, after January's grew by that row", [[soap], [soap, rent]], [nextRent, bulbs], update, 895],
     ["a later version of February's sheet", [[soap, rent], [bulbs]], [nextRent, bulbs], update, 895],
-  ])("is added with a warning from %s", async (...[, sheets, rows, flags, annBalance]) => {
+  ])("is added without a warning from %s", async (...[, sheets, rows, flags, annBalance]) => {
     const { importRows, balances } = await createFlat(...sheets);
-    expect(await importRows(rows, flags)).toMatchObject({
-      status: 0,
-      err: expect.stringMatching(/row 2: warning: .* resembles entry 2, .*`evenly delete 2`/),
-    });
+    expect(await importRows(rows, flags)).toMatchObject({ status: 0, err: "" });
     expect(await importRows(rows, flags)).toMatchObject({ status: 0, err: "" });
     expect(await balances()).toContain(`Ann ${annBalance}.00 EUR`);
   });
@@ -132,9 +129,18 @@ describe("one sheet per month", () => {
 
   test.each([
     ["date and title", "10-20,Gas,20,Ann", 865],
-    ["date, title and payer", "10-20,Gas,20,Bea", 845],
     ["date and amount", "10-20,Lamp,60,Ann", 885],
     ["first date and title", "10-01,Rent,20,Bea", 845],
+  ])("adds another payer's late receipt with October's %s", async (_, late, annBalance) => {
+    const { importRows, balances } = await createFlat(october);
+    expect(await importRows([late, rent], drop)).toMatchObject({ status: 0, err: "" });
+    expect(await balances()).toContain(`Ann ${annBalance}.00 EUR`);
+  });
+
+  test.each([
+    ["date, title and payer", "10-20,Gas,20,Bea", 845],
+    ["date, amount and payer", "10-20,Lamp,60,Bea", 825],
+    ["first date, title and payer", "10-01,Rent,20,Ann", 865],
   ])("--drop-missing asks about a late receipt with October's %s", async (_, late, annBalance) => {
     const { importRows, balances } = await createFlat(october);
     expect(await importRows([late, rent], drop)).toMatchObject({
@@ -177,7 +183,7 @@ describe("one sheet per month", () => {
       const { importRows, balances } = await createFlat(october);
       const november = [...october.slice(-1), rent, soap];
       await importRows(november, flags);
-      expect((await importRows(november, flags)).out).toContain("older than the file's first row");
+      expect((await importRows(november, flags)).out).not.toContain("still counted");
       expect(await balances()).toContain("Ann 853.00 EUR");
     },
   );
@@ -185,7 +191,7 @@ describe("one sheet per month", () => {
   test("after an overwritten rent is added again, neither month's sheet reverses the other's", async () => {
     const first = ["10-10,Tea,2,Bea", "10-31,Rent,900,Ann"];
     // November's sheet can still overwrite a rent that came from a file of one row.
-    const { importRows, balances } = await createFlat(first.slice(1), first);
+    const { importRows, balances } = await createFlat(first.slice(1));
     expect((await importRows([rent, soap], update)).out).toContain("1 corrected");
     expect((await importRows(first, "--changed add")).out).not.toContain("still counted");
     await importRows(first, drop);

@@ -1,100 +1,94 @@
-import type { GroupHistory } from "../../operations/history.ts";
-import type { EntryContent } from "../entry-content.ts";
-import type { FileRow } from "./file-rows.ts";
-import { readImportedFiles } from "./imported-files.ts";
-import type { RowMatch } from "./match-rows.ts";
+import { type ImportedFile, needsRow } from "./imported-files.ts";
 import { getFileDay } from "./older-entries.ts";
 import type { StoredEntry } from "./stored-entries.ts";
 
-// Two files that share a row are versions of one export. Files that share none may cover different periods, so neither
-// says anything about the other's entries. Only an export of the whole group covers every entry within its dates.
+// A file changes another file's entries only where it repeats most of them. February's sheet with one late receipt
+// that January's has too is therefore not a version of January's sheet, and says nothing about its other rows.
 
-export type FileRelations = {
-  /** Returns whether an imported entry belongs to another file, so that its absence from this one means nothing. */
-  readonly isProtected: (stored: StoredEntry) => boolean;
-  /**
-   * Returns whether `--drop-missing` may reverse or overwrite the entry. A sheet must share an unchanged row, or all
-   * of its dates, with the entry's file, because one row with the same date and title may be someone else's late receipt.
-   */
-  readonly isDroppable: (stored: StoredEntry) => boolean;
-  /**
-   * Returns whether the entry was in a version of this file that reached its last date. A file that ends later may
-   * instead be the next period, which repeats the last rows of the previous one.
-   */
-  readonly isOfSamePeriod: (stored: StoredEntry) => boolean;
-  /** Returns whether any file that may share a row with this one added or repeated the entry. */
-  readonly wasListed: (stored: StoredEntry) => boolean;
-  /**
-   * Returns whether a row that resembles the entry may correct it. A row that resembles the entry of an unrelated file
-   * is a recurring expense, such as the next month's rent.
-   */
-  readonly isCorrectable: (stored: StoredEntry) => boolean;
-};
+/** What the file that is being imported is to an earlier one. */
+export type Kinship =
+  /** It repeats at least half of the earlier file's rows, and is closer to no other file. */
+  | "version"
+  /** It repeats more than half of the rows within its own dates, and is a version of no file. */
+  | "overlap"
+  /** It repeats more than half of the rows, but is closer to another file. */
+  | "second version"
+  /** It may be a version, but too few rows show it. */
+  | "possible version"
+  /** Its rows may be corrections, but none is repeated, or the earlier file has only one row. */
+  | "similar"
+  | "other";
 
-type Comparison = {
-  readonly history: GroupHistory;
-  readonly stored: readonly StoredEntry[];
-  readonly rows: readonly FileRow[];
-  /** The rows that match an entry by id or by content. */
-  readonly matches: ReadonlyMap<FileRow, RowMatch>;
-  /** Whether the file is an export of the whole group. */
-  readonly isWholeGroup: boolean;
+export type RelatedFile = ImportedFile & { readonly kinship: Kinship; readonly lastDay: string };
+
+/** The file that is being imported. */
+export type Comparison = {
+  readonly firstDay: string;
+  readonly lastDay: string;
+  readonly rowCount: number;
   readonly isSheet: boolean;
+  /** The entries that a row has unchanged, or by id. */
+  readonly unchanged: ReadonlySet<StoredEntry>;
+  /** The entries that a row corrects, or probably does. */
+  readonly edited: ReadonlySet<StoredEntry>;
+  /** The entries for which a changed row has the date, and the title or the amount. */
+  readonly resembled: ReadonlySet<StoredEntry>;
 };
 
-/** Relates a file to the files that were imported before. `days` has the file's dates in order. */
-export function relateFiles(days: readonly string[], comparison: Comparison): FileRelations {
-  const [firstDay = "", lastDay = ""] = [days[0], days.at(-1)];
-  const matched = [...comparison.matches.values()].map(({ stored }) => stored);
-  const files = readImportedFiles(comparison.history, comparison.stored);
-  const edited = findEditedEntries(comparison, ({ subject, amountKeys }) => [
-    subject,
-    ...amountKeys,
-  ]);
-  const similar = files.filter(({ lists }) => matched.some(lists) || edited.some(lists));
-  const sameCost = findEditedEntries(comparison, ({ cost, currency }) => [`${cost} ${currency}`]);
-  // A file of one row has no other row that a later version could share.
-  const correctable = [
-    ...similar,
-    ...files.filter(({ hasOneRow, lists }) => hasOneRow || sameCost.some(lists)),
-  ];
-  // Where two periods meet, different rows can look like an edit. Two periods do not start on the same day.
-  const related = similar.filter(
-    ({ lists, firstAddedDay }) => firstAddedDay === firstDay || matched.some(lists),
-  );
-  const ownEntries = new Set(related.flatMap(({ added }) => added));
-  const isCorrectable = (stored: StoredEntry) =>
-    !stored.isImported || correctable.some(({ lists }) => lists(stored));
-  const isCoveredByDate = (stored: StoredEntry) =>
-    (comparison.isWholeGroup || isCorrectable(stored)) &&
-    getFileDay(stored) >= firstDay &&
-    getFileDay(stored) <= lastDay;
-  const samePeriod = related.filter((file) => file.lastDay >= lastDay);
-  const isProtected = (stored: StoredEntry) =>
-    stored.isImported && !ownEntries.has(stored) && !isCoveredByDate(stored);
-  const hasSameDates = (entries: readonly StoredEntry[]) =>
-    entries.map(getFileDay).sort().join() === days.join();
-  const versions = similar.filter(
-    ({ lists }) => matched.some(lists) || hasSameDates(comparison.stored.filter(lists)),
-  );
+type Overlap = ReturnType<typeof measureOverlap>;
+
+export function relateFiles(
+  files: readonly ImportedFile[],
+  comparison: Comparison,
+): readonly RelatedFile[] {
+  const overlaps = files.map((file) => measureOverlap(file, comparison));
+  const getCloseness = ({ repeated, size }: Overlap) =>
+    repeated / (size + comparison.rowCount - repeated);
+  const version = overlaps
+    .filter((each) => isVersion(each, comparison))
+    .sort((one, other) => getCloseness(one) - getCloseness(other))
+    .at(-1);
+  return overlaps.map((each) => ({
+    ...each.file,
+    lastDay: each.lastDay,
+    kinship: each === version ? "version" : getKinship(each, comparison, version !== undefined),
+  }));
+}
+
+function measureOverlap(file: ImportedFile, comparison: Comparison) {
+  const { firstDay, lastDay, unchanged, edited, resembled } = comparison;
+  const isRepeated = (each: StoredEntry) => unchanged.has(each) || edited.has(each);
+  const rows = [...file.listed].filter((each) => needsRow(each) || isRepeated(each));
+  const days = rows.map(getFileDay).sort();
+  const repeated = rows.filter(isRepeated);
+  const isWithin = (day: string) => day >= firstDay && day <= lastDay;
   return {
-    isProtected,
-    isDroppable: (stored) =>
-      !isProtected(stored) && (!comparison.isSheet || versions.some(({ lists }) => lists(stored))),
-    isOfSamePeriod: (stored) =>
-      ownEntries.has(stored) && samePeriod.some(({ lists }) => lists(stored)),
-    wasListed: (stored) => similar.some(({ lists }) => lists(stored)),
-    isCorrectable,
+    file,
+    size: rows.length,
+    sizeWithin: days.filter(isWithin).length,
+    lastDay: days.at(-1) ?? "",
+    startsAlike: days[0] === firstDay && repeated.some((each) => getFileDay(each) === firstDay),
+    unchanged: rows.filter((each) => unchanged.has(each)).length,
+    repeated: repeated.length,
+    resembled: rows.filter((each) => isRepeated(each) || resembled.has(each)).length,
   };
 }
 
-/** Returns the entries for which an unmatched row has the same date, and one of the same fields. */
-function findEditedEntries(
-  { stored, rows, matches }: Comparison,
-  getFields: (content: EntryContent) => readonly string[],
-): readonly StoredEntry[] {
-  const getKeys = (content: EntryContent) =>
-    getFields(content).map((field) => `${content.day} ${field}`);
-  const keys = new Set(rows.flatMap((row) => (matches.has(row) ? [] : getKeys(row.content))));
-  return stored.filter(({ versions }) => versions.flatMap(getKeys).some((key) => keys.has(key)));
+function isVersion(overlap: Overlap, { rowCount, isSheet }: Comparison): boolean {
+  const { size, repeated, unchanged, startsAlike } = overlap;
+  if (repeated === 0 || 2 * repeated < size) return false;
+  // Two sheets may each have a different taxi on one day, so changed rows alone must be most of both.
+  if (unchanged === 0) return 2 * repeated > Math.max(size, rowCount) || (startsAlike && !isSheet);
+  // One row of two may be a receipt that has moved from a new sheet to a longer one.
+  return repeated > 1 || size === 1 || rowCount <= 2 || startsAlike;
+}
+
+function getKinship(overlap: Overlap, { rowCount }: Comparison, hasVersion: boolean): Kinship {
+  const { size, sizeWithin, repeated, unchanged, resembled, startsAlike } = overlap;
+  if (repeated === size || (unchanged > 0 && 2 * repeated > size)) return "second version";
+  if (unchanged > 0 && 2 * repeated === size) return "possible version";
+  if (unchanged > 0 && !hasVersion && 2 * repeated > sizeWithin) return "overlap";
+  if (unchanged > 0 && !hasVersion && (startsAlike || (repeated > 1 && 2 * repeated > rowCount)))
+    return "possible version";
+  return size === 1 || 2 * resembled >= Math.max(size, rowCount) ? "similar" : "other";
 }

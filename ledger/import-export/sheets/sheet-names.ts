@@ -8,6 +8,11 @@ const unspacedPattern =
 /** The words that may join the names of a list. */
 const conjunctions = new Set(["and", "und", "et", "y", "e", "en", "と"]);
 
+const listSeparator = new RegExp(`[,;/&+\\n、，・と]| (?:${[...conjunctions].join("|")}) `);
+
+/** Up to three capitalized words, or a few characters of a script without capitals. */
+const namePattern = /^(?:\p{Lu}[\p{L}\p{M}.'’-]*(?: |$)){1,3}$|^[\p{Lo}\p{Lm}\p{M}]{1,6}$/u;
+
 /** Returns a function that tests whether a row's description has the first name of one of these people, besides its payer. */
 export function createMentionTest(
   names: readonly string[],
@@ -44,6 +49,26 @@ export function createListTest(people: readonly Person[]): (text: string) => boo
       listed.size > 1 && rest.split(" ").every((word) => word === "" || conjunctions.has(word))
     );
   };
+}
+
+/**
+ * Returns a function that tests whether a text lists one of these people beside other names, as "Ann, Cy" does if only
+ * Ann is known. "Ann, paid in cash" is a note.
+ */
+export function createOpenListTest(people: readonly Person[]): (text: string) => boolean {
+  const known = new Set(people.flatMap(({ name }) => [name, ...name.split(/\s+/)].map(toWords)));
+  const isKnown = (part: string) => known.has(toWords(part));
+  const isList = (pieces: readonly string[], knownMin: number) => {
+    const parts = pieces.map((part) => part.trim()).filter((part) => part !== "");
+    const members = parts.filter(isKnown);
+    if (members.length < knownMin || members.length === parts.length) return false;
+    const allowsLowerCase = members.some((part) => /^\p{Ll}/u.test(part));
+    return parts.every(
+      (part) =>
+        isKnown(part) || namePattern.test(part) || (allowsLowerCase && /^\p{L}+$/u.test(part)),
+    );
+  };
+  return (text) => isList(text.split(listSeparator), 1) || isList(text.split(/\s/), 2);
 }
 
 /** Returns whether a text has a name as whole words, as "Ann et Bea" has "Ann". */

@@ -26,6 +26,12 @@ describe("a sheet with a column that has no role", () => {
     [",Shop", "Ann & Bea,Inn", 'give it the header "Split between"'],
     ["Ann share,Bea share", "x,x", '--column "Ann share=ignore" --column "Bea share=ignore"'],
     ["Ann share,Bea share", "x,", '"Ann share", "Bea share" name members'],
+    ["Involved", '"Ann, Cy"', 'as in "Ann, Cy"'],
+    ["Involved", "ann and cy", '--column "Involved=sharers"'],
+    ["Involved", "Ann Bea Cy", '--column "Involved=sharers"'],
+    ["参加者", "葵と太郎", '--column "参加者=sharers"'],
+    ["For,Share Ann,Share Bea", '"Ann, Bea",200,100', '"Share Ann=ignore" --column "Share Bea='],
+    ["For,Bea owes", '"Ann, Bea",€ 100.00', 'the amounts under "Bea owes"'],
     ["Bea,葵", "x,x", '"Bea", "葵" name members'],
   ])("is refused if %j has %j, with: %s", async (headers, cells, message) => {
     const { run, balances } = await createFlat();
@@ -39,6 +45,8 @@ describe("a sheet with a column that has no role", () => {
   test.each([
     ["Notes", '"Ann, Bea"'],
     ["Bemerkung", "Ann and Bea have the receipt"],
+    ["Bemerkung", '"Ann, paid in cash"'],
+    ["For,Ann's remarks,Bea's remarks", ",room 12 was cold,good"],
     ["Entered by", "Bea"],
     ["Entered by", '"Roy, Zoë"'],
     ["Ann's remarks", "good"],

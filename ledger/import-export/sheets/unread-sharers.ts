@@ -2,9 +2,12 @@ import type { ParsedTable } from "@receipts/formats/tables/find-table.ts";
 import type { UnreadSharers } from "../import-problem.ts";
 import type { Person } from "../matching/match-people.ts";
 import type { SheetColumn } from "./sheet-columns.ts";
-import { createListTest, createMentionTest } from "./sheet-names.ts";
+import { createListTest, createMentionTest, createOpenListTest } from "./sheet-names.ts";
 
 // If a sheet names its sharers under an unknown header, ignoring that column would charge every row to everyone.
+
+/** A number with at most a currency or a percent sign beside it. */
+const amountPattern = /^\D{0,4}\d[\d\s.,'’/]*\D{0,4}$/;
 
 /** A column that has no role. `row` is the row of its header, and `values` has its distinct, non-empty cells. */
 export type UnknownColumn = {
@@ -37,16 +40,20 @@ export function findUnreadSharers(
   sheet: { readonly hasSharersColumn: boolean; readonly unknownColumns: readonly UnknownColumn[] },
   people: readonly Person[],
 ): UnreadSharers | undefined {
-  if (sheet.hasSharersColumn) return undefined;
-  const isList = createListTest(people);
-  for (const { row, header, values } of sheet.unknownColumns) {
-    const example = values.find(isList);
-    if (example !== undefined) return { code: "member_lists", row, column: header, example };
-  }
   const mentionsMember = createMentionTest(people.map(({ name }) => name));
   const personal = sheet.unknownColumns.filter(({ header }) =>
     mentionsMember({ title: header }, ""),
   );
+  if (sheet.hasSharersColumn) {
+    const amounts = personal.filter(({ values }) => values.some((it) => amountPattern.test(it)));
+    const columns = amounts.map(({ header }) => header);
+    return amounts[0] && { code: "member_amounts", row: amounts[0].row, columns };
+  }
+  const [isList, isOpenList] = [createListTest(people), createOpenListTest(people)];
+  for (const { row, header, values } of sheet.unknownColumns) {
+    const example = values.find(isList) ?? values.find(isOpenList);
+    if (example !== undefined) return { code: "member_lists", row, column: header, example };
+  }
   const filled = personal.find(({ values }) => values.length > 0);
   if (personal.length < 2 || filled === undefined) return undefined;
   return { code: "member_headers", row: filled.row, columns: personal.map(({ header }) => header) };

@@ -1,9 +1,9 @@
 import { parseScaledNumber } from "@receipts/formats/tables/scaled-number.ts";
+import { isTotalLabel } from "@receipts/formats/tables/total-label.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import { createInputError, type InputError } from "../../program/input-error.ts";
 import type { NumberStyle } from "../../program/table-cells.ts";
 import { isBlank, type RowIterator } from "../layout/rows.ts";
-import { isTotalLabel } from "../layout/total-label.ts";
 
 type ColumnKinds = {
   readonly numeric: readonly number[];

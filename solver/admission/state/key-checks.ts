@@ -1,7 +1,7 @@
+import { isTotalLabel } from "@receipts/formats/tables/total-label.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import { createInputError } from "../../program/input-error.ts";
 import type { AdmissionProblem } from "../decide/question.ts";
-import { isTotalLabel } from "../layout/total-label.ts";
 import type { StartState } from "../program/build-problem.ts";
 import type { Specification } from "../program/specification.ts";
 import { listNewKeys } from "./lookalike-keys.ts";
