@@ -74,7 +74,10 @@ function createUser(rounds: readonly Round[], household: Household) {
     // A row that has moved to another payer's sheet keeps its label. Its entry is wrong, unless that sheet corrected it.
     const hasOtherPayer = (label: string) =>
       expenses.find((each) => formatLabel(each) === label)?.payer !==
-        earlierPayers.get(`${sheet} ${label}`) && !new RegExp(`corrected entry \\d+: ${label.replaceAll(/[().]/g, "\\$&")}`).test(transcript.join());
+        earlierPayers.get(`${sheet} ${label}`) &&
+      !new RegExp(`corrected entry \\d+: ${label.replaceAll(/[().]/g, "\\$&")}`).test(
+        transcript.join(),
+      );
     const isWrong = (label: string) => isGone(label) || (hasLeft(label) && hasOtherPayer(label));
     const report = { falseLines: [] as string[], hasNeedlessQuestion: false };
     const answer = (question: string) => {
