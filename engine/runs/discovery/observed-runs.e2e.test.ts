@@ -248,7 +248,8 @@ describe.skipIf(isUnobserved)("output that varies", () => {
       "reproduced demo/timed (not byte for byte)",
       "reproduced demo/close (not byte for byte)",
       "reproduced demo/next",
-      "Whether demo/close gives identical bytes",
+      "Whether each of 2 runs gives identical bytes",
+      "Runs: demo/timed, demo/close.",
     ]) {
       expect(output).toContain(line);
     }
