@@ -28,6 +28,7 @@ type Workload = Settings & {
   readonly floorSql: string;
   /** Follows each transfer `t` in the loop. */
   readonly writeSql: string;
+  readonly target: FigurePlan["target"];
 };
 
 const workloads: readonly Workload[] = [
@@ -38,6 +39,7 @@ const workloads: readonly Workload[] = [
     floorSql: "0",
     writeSql: `insert into plain_history (operation_id, account, amount, balance)
       values (t.id, t.source, -t.amount, source_balance), (t.id, t.target, t.amount, target_balance)`,
+    target: { of: "ratio", limit: 0.8 },
   },
   {
     ...counterSettings,
@@ -45,6 +47,7 @@ const workloads: readonly Workload[] = [
     title: { en: "a counter", ja: "カウンター" },
     floorSql: "0",
     writeSql: "update plain_counters set n = n + 1 where account in (t.source, t.target)",
+    target: { of: "ratio", limit: 0.8 },
   },
   {
     ...sharedSettings,
@@ -52,6 +55,8 @@ const workloads: readonly Workload[] = [
     title: { en: "a shared limit", ja: "共有の限度" },
     floorSql: formatSharedLimit("plain_accounts", "a"),
     writeSql: "null",
+    // The admitter also tests the credited row, stores the input and checks the catalog.
+    target: null,
   },
 ];
 
@@ -80,7 +85,10 @@ export const loopBenchmarks: readonly BenchmarkDefinition[] = workloads.map((wor
     withTables(workload, (clients) => compareWithLoop(workload, clients, rounds)),
 }));
 
-function createFigurePlan({ name, title }: Workload, load: (typeof loads)[number]): FigurePlan {
+function createFigurePlan(
+  { name, title, target }: Workload,
+  load: (typeof loads)[number],
+): FigurePlan {
   return {
     id: `admission/postgres-loop-${name}-${load.inFlight}`,
     title: {
@@ -93,7 +101,7 @@ function createFigurePlan({ name, title }: Workload, load: (typeof loads)[number
       en: "a hand-written PL/pgSQL loop over each batch",
       ja: "各バッチを処理する手書きの PL/pgSQL ループ",
     },
-    target: { of: "ratio", limit: 0.8 },
+    target,
   };
 }
 

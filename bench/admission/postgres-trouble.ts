@@ -35,6 +35,8 @@ type Workload = Settings & {
   readonly runTroubled: (traffic: Traffic) => Promise<Trial>;
   /** The quantity that is compared with a trial without trouble. */
   readonly goal: keyof Trial;
+  /** The target throughput, as a multiple of that of one statement per transfer. */
+  readonly rateTarget?: number;
 };
 
 type Traffic = {
@@ -72,19 +74,10 @@ update plain_accounts a set balance = a.balance + ${deltaSql} from locked, recor
     runTroubled: (traffic) =>
       runWithEvery(traffic, 50, () => traffic.send("deferred", { amount: 100_000_000 })),
     goal: "perSecond",
+    rateTarget: 1.1,
   },
-  {
-    ...counterSettings,
-    name: "failing",
-    title: { en: "a counter's constraint rejects 5%", ja: "カウンターの制約で 5% が失敗" },
-    baselineSql: formatBaselineSql(counterSettings),
-    setupSql: `${spareAccountsSql}
-alter table counters add check (account <> 'shop' or n = 0);
-alter table plain_counters add check (account <> 'shop' or n = 0)`,
-    runTroubled: (traffic) =>
-      runWithEvery(traffic, 20, () => traffic.send("failed", { target: "shop" })),
-    goal: "perSecond",
-  },
+  { ...createFailingWorkload("failing", 5), rateTarget: 1.1 },
+  createFailingWorkload("half-failing", 50),
   {
     ...counterSettings,
     name: "locked",
@@ -103,7 +96,6 @@ const quantities = {
     ja: "振替",
     unit: "per second",
     better: "more",
-    target: { of: "ratio", limit: 0.5 },
   },
   p99Ms: {
     id: "p99",
@@ -111,7 +103,6 @@ const quantities = {
     ja: "p99 レイテンシー",
     unit: "ms",
     better: "less",
-    target: { of: "excess", limit: 500 },
   },
 } as const;
 
@@ -137,15 +128,37 @@ export const troubleBenchmarks: readonly BenchmarkDefinition[] = workloads.map((
   measure: (rounds) => withTables(workload, (clients) => measure(workload, clients, rounds)),
 }));
 
-function listFigures({ name, title, goal }: Workload, inFlight: number) {
+function createFailingWorkload(name: string, percent: number): Workload {
+  return {
+    ...counterSettings,
+    name,
+    title: {
+      en: `a counter's constraint rejects ${percent}%`,
+      ja: `カウンターの制約で ${percent}% が失敗`,
+    },
+    baselineSql: formatBaselineSql(counterSettings),
+    setupSql: `${spareAccountsSql}
+alter table counters add check (account <> 'shop' or n = 0);
+alter table plain_counters add check (account <> 'shop' or n = 0)`,
+    runTroubled: (traffic) =>
+      runWithEvery(traffic, 100 / percent, () => traffic.send("failed", { target: "shop" })),
+    goal: "perSecond",
+  };
+}
+
+function listFigures({ name, title, goal, rateTarget }: Workload, inFlight: number) {
   const count = inFlight.toLocaleString("en-US");
   const comparisons = [
-    ["perSecond", "sql"],
-    ["p99Ms", "sql"],
-    [goal, "own"],
+    [
+      "perSecond",
+      "sql",
+      rateTarget === undefined ? null : ({ of: "ratio", limit: rateTarget } as const),
+    ],
+    ["p99Ms", "sql", null],
+    [goal, "own", goal === "p99Ms" ? ({ of: "excess", limit: 500 } as const) : null],
   ] as const;
-  return comparisons.map(([quantity, baseline]) => {
-    const { id, en, ja, unit, better, target } = quantities[quantity];
+  return comparisons.map(([quantity, baseline, target]) => {
+    const { id, en, ja, unit, better } = quantities[quantity];
     const isOwn = baseline === "own";
     const plan: FigurePlan = {
       id: `admission/postgres-${name}-${id}-${baseline}-${inFlight}`,
@@ -156,7 +169,7 @@ function listFigures({ name, title, goal }: Workload, inFlight: number) {
       unit,
       better,
       reference: baselines[baseline],
-      target: isOwn ? target : null,
+      target,
     };
     return { plan, quantity, baseline };
   });

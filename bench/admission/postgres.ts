@@ -118,6 +118,7 @@ const workloads: readonly Workload[] = [
       ja: "共有の限度付きの JSON ルール、90% が1つの口座宛て",
     },
     inFlight: [1000],
+    targets: { 1000: 1.3 },
   },
   {
     ...sharedSettings,
@@ -128,6 +129,7 @@ const workloads: readonly Workload[] = [
       ja: "共有の限度付きの JSON ルール、口座は一様",
     },
     inFlight: [100],
+    targets: { 100: 1.3 },
   },
 ];
 

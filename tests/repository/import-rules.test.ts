@@ -82,7 +82,7 @@ const violations = [
   ["engine/b.ts", "../race/search/search.ts", "runs any program"],
   ["solver/admission/d.ts", "./postgres/session.ts", "Admission imports only"],
   ["solver/admission/postgres/inspect/a.ts", "../commit/model.ts", "imports go one way"],
-  ["solver/admission/postgres/commit/b.ts", "../guarded/key-totals.ts", "imports go one way"],
+  ["solver/admission/postgres/commit/b.ts", "../guarded/row-test.ts", "imports go one way"],
   ["scripts/b.ts", "yichus", "does not import them"],
   ["lib/formats/json/a.ts", "../../disk/read.ts", "imports no other part"],
   ["lib/postgres/a.ts", "yichus", "imports no other part"],

@@ -8,7 +8,12 @@ import {
   type PostgresServer,
   startServer,
 } from "../../../scripts/servers/postgres.ts";
-import { accountsTableSql, createRulesFile, transfer } from "./database.testing.ts";
+import {
+  accountsTableSql,
+  collectOutcomes,
+  createRulesFile,
+  transfer,
+} from "./database.testing.ts";
 import { type AdmitterOptions, openAdmitter, type Verdict } from "./index.ts";
 
 const settings = { wal_level: "replica", max_wal_senders: "4", wal_keep_size: "16MB" };
@@ -37,6 +42,24 @@ test("a retry waits for the standby even if it has no row to lock", async () => 
   await expectToAwaitStandby(admitter.submit(rent), primary, standby);
 });
 
+test("the verdicts of a loop wait for the synchronous standby, also if a restart interrupts its commit", async () => {
+  const { primary, standby } = await startPair();
+  const shared = { atLeast: { sql: "(select 0 * count(*) from accounts o)" } };
+  const admitter = await open(primary, { sources: [createRulesFile({ limits: { shared } })] });
+  await standby.halt();
+  const submitted = admitter.submit(rent);
+  // These fill a second loop, which is sent behind the commit of the first.
+  const deferred = Array.from({ length: 60 }, (_, index) =>
+    admitter.submit(transfer(`t${index}`, "ann", "bo", 999)),
+  );
+  await expect.poll(() => query(primary, waitingCommitsSql)).toHaveLength(1);
+  await primary.halt();
+  await primary.restart();
+  const verdicts = collectOutcomes(deferred);
+  await expectToAwaitStandby(submitted, primary, standby, verdicts);
+  expect(new Set(await verdicts)).toEqual(new Set(["deferred"]));
+});
+
 test("the error on a read-only server names target_session_attrs, with or without an ids table", async () => {
   const { primary, standby } = await startPair();
   const submit = async () => (await open(standby)).submit(rent);
@@ -54,11 +77,13 @@ async function expectToAwaitStandby(
   submitted: Promise<Verdict>,
   primary: PostgresServer,
   standby: PostgresServer,
+  later?: Promise<unknown>,
 ) {
   const observe = () => Promise.race([submitted, query(primary, waitingCommitsSql)]);
   await expect.poll(observe).toEqual([{}]);
   await standby.restart();
   expect(await submitted).toMatchObject({ verdict: "already applied" });
+  await later;
   await primary.stop();
   await query(standby, "select pg_promote()");
   expect(await query(standby, "select id from yichus_applied_accounts_balance")).toEqual([

@@ -30,7 +30,7 @@ const transfers = indexes.map((index) =>
   transfer(`t${index}`, "ann", isOdd(index) ? "cy" : "bo", 1),
 );
 const others = transfers.filter((_, index) => !isOdd(index));
-/** The failed batch, the screening and the commit each write an operation at most once. */
+/** The failed batch, a screening and the commit each write an operation at most once. */
 const triesMax = 3 * transfers.length;
 
 describe.for(["directly", "behind PgBouncer"])("an admitter that connects %s", (route) => {
@@ -141,7 +141,7 @@ describe.for(["directly", "behind PgBouncer"])("an admitter that connects %s", (
     ["refused", "ann", 0],
     ["inconclusive", "nobody", 1],
   ] as const)(
-    "resumes the loop after each operation that is %s",
+    "continues the loop after each operation that is %s",
     async ([verdict, source, amount]) => {
       const { db, database } = await prepare();
       const { target, paths } = await openObservedTarget(database, {
@@ -153,7 +153,7 @@ describe.for(["directly", "behind PgBouncer"])("an admitter that connects %s", (
       expect((await settle(target, batch)).map((each) => each.split(":")[0])).toEqual(
         indexes.map((index) => (isOdd(index) ? verdict : "admitted")),
       );
-      expect(paths.slice(-6)).toEqual(["transaction", ...Array(5).fill("loop")]);
+      expect(paths).toEqual(["transaction", "loop", "transaction", "loop"]);
       expect(await db.sql("select id, balance from sales order by position")).toEqual(
         others.map(({ id }, index) => [id, 61 + index]),
       );
@@ -161,7 +161,7 @@ describe.for(["directly", "behind PgBouncer"])("an admitter that connects %s", (
   );
 
   it.for([{}, { limits: { shared } }])(
-    "keeps an ungrouped update in one statement, and fails a transfer that would lose a leg, with %j",
+    "keeps an ungrouped update in one statement per transaction, and fails a transfer that would lose a leg, with %j",
     async (rules) => {
       const { db, database } = await prepare(
         "alter table sales add sent timestamptz default statement_timestamp()",
@@ -171,7 +171,9 @@ describe.for(["directly", "behind PgBouncer"])("an admitter that connects %s", (
         sources: [createRulesFile({ writes: [take, sell], ...rules })],
       });
       await Promise.all(transfers.map(submit));
-      expect(await db.sql("select distinct sent from sales")).toHaveLength(1);
+      expect(await db.sql("select distinct sent from sales")).toHaveLength(
+        "limits" in rules ? 2 : 1,
+      );
       const later = ["bo", "ann", "cy"].map((target) => submit(transfer(target, "ann", target, 1)));
       expect(await collectOutcomes(later)).toEqual(["admitted", "operation", "admitted"]);
       expect(await db.sql("select sum(taken)::int from shops")).toEqual([[2 * 66]]);

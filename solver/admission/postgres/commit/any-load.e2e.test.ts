@@ -27,7 +27,7 @@ async function admitThree(setup: string, rules: object, write?: WriteCallback) {
   expect(await collectOutcomes(submitted)).toEqual(Array(3).fill("admitted"));
   return {
     log: (await db.sql("select n from log order by n")).join(),
-    commits: (await db.sql("select distinct xmin::text from yichus_applied_accounts_balance"))
+    commits: (await db.sql("select distinct applied_at::text from yichus_applied_accounts_balance"))
       .length,
     countNotices: (part: string) => notices.filter((each) => each.includes(part)).length,
   };

@@ -132,7 +132,13 @@ function resolveBalances(snapshot: RowSnapshot): ReadonlyMap<string, Int> {
 }
 
 /** Returns the initial balance of a key that has no row, or undefined if none may be created. */
-export function findNewBalance({ scope, canStore }: RowSnapshot, key: string): Int | undefined {
+export function findNewBalance(
+  {
+    scope,
+    canStore,
+  }: Pick<RowSnapshot, "canStore"> & { readonly scope: Pick<BatchScope, "program"> },
+  key: string,
+): Int | undefined {
   return listKeyParts(scope.program, key).every((part) => part.trim() !== "") && canStore(key)
     ? getDefaultBalance(scope.program, key)
     : undefined;

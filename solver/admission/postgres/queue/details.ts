@@ -17,7 +17,7 @@ export type BalancesById = ReadonlyMap<string, NonNullable<Verdict["balances"]>>
 
 type DeferredEntry = Extract<AdmissionOperation, { verdict: "deferred" }>;
 
-export function indexBalances(operations: readonly EncodedOperation[]): BalancesById {
+function indexBalances(operations: readonly EncodedOperation[]): BalancesById {
   return new Map(
     operations.map(({ id, legs }) => [
       id,

@@ -23,6 +23,13 @@ export function formatModeReset(names: QueryRows): string {
   return `set constraints all deferred${exceptions}`;
 }
 
+/** The same reset in PL/pgSQL, with the declaration of the variable that it reads. */
+export const resetModesInLoop = {
+  declaration: `yichus_immediate text := (select string_agg(name, ', ') from (${readImmediateConstraints.text}) as names (name));`,
+  statements: `set constraints all deferred;
+      if yichus_immediate is not null then execute 'set constraints ' || yichus_immediate || ' immediate'; end if;`,
+};
+
 /** Returns an initially immediate constraint on these tables that `formatModeReset` would leave deferred. */
 export async function findUnnameableConstraint(
   session: QuerySession,

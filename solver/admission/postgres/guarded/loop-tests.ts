@@ -1,0 +1,89 @@
+import { fromBigInt } from "../../../bosatsu/evaluate/int.ts";
+import { isRowBound, isRowExpression, type RuleBound } from "../../rules/rules.ts";
+import { listRowBounds } from "../commit/broken-limits.ts";
+import type { Dependencies } from "../commit/dependencies.ts";
+import { createLoopSql, createsRows, type LoopTests, undoIf } from "../commit/loop-sql.ts";
+import { quoteWithDollars } from "../commit/server-loop.ts";
+import { toArrayLiteral } from "../session.ts";
+import { formatUnits } from "../table/column-types.ts";
+import { quoteColumns } from "../table/statements.ts";
+import type { GuardedWriter } from "./guarded-write.ts";
+import { buildRowTest } from "./row-test.ts";
+
+// The tests of the operation loop. They pass only if a step of `runSerially` would admit the operation without a warning.
+// They may fail in any other case, because the solver judges each operation that is undone.
+
+export function buildLoopTests(writer: GuardedWriter, dependencies: Dependencies): LoopTests {
+  const { target, summedKeys } = writer;
+  const { table } = target;
+  const { rules } = writer.tables;
+  const { serialCause, runsUserCode, readsOtherRows, hasChildTables, writePlan } = dependencies;
+  const { totals, delta, balanceBefore, fromRows } = createLoopSql(target);
+  const later = listRowBounds(target).flatMap(({ bound, isAfter }) =>
+    isAfter && serialCause !== undefined ? [bound] : [],
+  );
+  const bounds = rules.bounds.filter((bound) => !later.includes(bound));
+  // A new row may have been inserted with its final balance.
+  const row = createsRows(target) ? { ...totals, balance: balanceBefore } : totals;
+  const fits = buildRowTest({ rules, table }, { formatKeys, bounds, row });
+  const mayChangeBalances = runsUserCode || writePlan.observesBalances;
+  // An update that has waited sees other rows, and the clock, as they were before the wait.
+  const needsLocks =
+    (bounds.some(isRowBound) || rules.conditions.length > 0) &&
+    (readsOtherRows || table.rowExpressions.readsClock);
+  const readsBalances =
+    mayChangeBalances || needsLocks || hasChildTables || summedKeys.size > 0 || createsRows(target);
+  const hasMisfit = `exists (select ${fromRows("yichus_keys")} and (${fits}) is not true)`;
+  const statements = [
+    undoIf(hasMisfit, "misfit"),
+    ...rules.bounds.map((bound) => formatSumTest(bound, table.scale)),
+  ];
+  const isIntended = `a.${quoteColumns(table).balance} = ${balanceBefore} + ${delta}`;
+  const verifyBalances = undoIf(
+    `(select count(*) ${fromRows("yichus_scope")} and ${isIntended}) <> cardinality(yichus_names)`,
+    "doubt",
+  );
+  return {
+    readsBalances,
+    hasMisfit,
+    before: readsBalances ? { statements: statements.join("\n") } : { condition: fits },
+    after: `${mayChangeBalances ? verifyBalances : ""}\n${formatLaterTest(writer, dependencies)}`,
+  };
+}
+
+function formatKeys(keys: readonly string[]): string {
+  return quoteWithDollars(toArrayLiteral(keys));
+}
+
+/** Tests a sum that the operation touches, unless it moves away from the limit. All keys of the sum are in its scope. */
+function formatSumTest({ kind, limit, sumOf }: RuleBound, scale: number): string {
+  if (sumOf === undefined || isRowExpression(limit)) return "";
+  const members = `${formatKeys(sumOf)}::text[]`;
+  const beyond = kind === "at_least" ? ">" : "<";
+  const fits = `select sum(delta) ${beyond} 0 or sum((yichus_before ->> name)::numeric + delta) ${beyond}= ${formatUnits(fromBigInt(limit), scale)}
+      from (select name, coalesce(credits, 0) - coalesce(debits, 0) as delta
+        from unnest(yichus_names, yichus_debits, yichus_credits) as n (name, debits, credits)) as changes
+      join unnest(${members}) as name using (name)`;
+  const isTouched = `yichus_names[1:cardinality(yichus_keys)] && ${members}`;
+  return `if ${isTouched} then ${undoIf(`(${fits}) is not true`, "misfit")} end if;`;
+}
+
+/** Tests the limits on the rows as the writes have left them, if the writes can move a limit or a row is new. */
+function formatLaterTest(
+  { target, tables: { rules } }: GuardedWriter,
+  { serialCause }: Dependencies,
+): string {
+  const { table } = target;
+  const bounds = rules.bounds.filter((bound) => isRowBound(bound) && bound.check !== "before");
+  if (bounds.length === 0) return "";
+  const { fromRows, selectRows } = createLoopSql(target);
+  // With totals of zero, the balance itself must be within the limits.
+  const row = { key: table.key.text, debits: "0", credits: "0" };
+  const holds = buildRowTest({ rules, table }, { formatKeys, bounds, row, testsConditions: false });
+  const test = undoIf(
+    `exists (select ${fromRows("yichus_keys")} and (${holds}) is not true)`,
+    "misfit",
+    `yichus_after := ${selectRows("yichus_scope")};`,
+  );
+  return serialCause === undefined ? `if cardinality(yichus_new) > 0 then ${test} end if;` : test;
+}
