@@ -1,6 +1,5 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { includesNightly } from "../../../../tests/support/nightly.ts";
 import { assertAsyncProperty } from "../../../../tests/support/property.ts";
 import { openObservedTarget, settle } from "../commit/paths.testing.ts";
 import { transfer, useTestServer } from "../database.testing.ts";
@@ -74,7 +73,7 @@ test.for([
       hasResumed ||= paths.join() === "transaction,loop" && expected[0]?.slice(0, -1).some((each) => each !== "admitted") === true;
     }),
     {
-      numRuns: includesNightly ? 90 : 30,
+      numRuns: 90,
       assertCoverage: () => expect(hasResumed).toBe(true),
     },
   );
