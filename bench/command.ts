@@ -19,7 +19,7 @@ import { compareResults, formatComparison } from "./harness/compare.ts";
 import { measureAll } from "./harness/measure.ts";
 import { mergeResults } from "./harness/merge-results.ts";
 import { createProgressReporter } from "./harness/progress.ts";
-import { isPublishedFile, omitRecorded } from "./harness/recorded.ts";
+import { listOtherResults, omitPublished } from "./harness/result-files.ts";
 import { formerBenchmarks, type SubjectSelection, selectBenchmarks } from "./harness/subjects.ts";
 import { formatFigureTable, formatTally } from "./harness/table.ts";
 
@@ -72,7 +72,7 @@ Exit codes: 0 measured; 1 a measurement failed, or --compare found a regression;
     out: {
       valueName: "file",
       description:
-        "write the results as JSON (schemas/receipts.benchmark-1.json); the Benchmarks page shows bench/results/published.json",
+        "write the results as JSON (schemas/receipts.benchmark-1.json); the Benchmarks page shows the files in bench/results/",
     },
     onto: {
       valueName: "old",
@@ -102,13 +102,13 @@ async function runBenchCommand(args: BenchArgs): Promise<number> {
   // This check comes last because it imports the benchmarks.
   const selection = await selectBenchmarks(args.names.map(replaceFormerName));
   if (!selection.ok) return fail(selection.error);
-  const isPublishing = args.out !== undefined && isPublishedFile(args.out);
-  if (isPublishing) {
+  const otherResults = args.out === undefined ? [] : listOtherResults(args.out);
+  if (otherResults.length > 0) {
     printError(
-      "bench: published.json omits the figures of admission.json. To measure those, run `npm run accept -- admission/throughput --record`.",
+      `bench: ${args.out} omits the figures of ${otherResults.join(" and ")}. To measure those of admission.json, run \`npm run accept -- admission/throughput --record\`.`,
     );
   }
-  const selected = isPublishing ? omitRecorded(selection.value) : selection.value;
+  const selected = omitPublished(selection.value, otherResults);
   if (selected.length === 0) return fail("nothing is left to measure");
   return measureAndReport(selected, {
     rounds,

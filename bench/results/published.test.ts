@@ -2,25 +2,28 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { benchmarkSubjects, decodeBenchmark } from "@receipts/formats/site/benchmark.ts";
 import { expect, test } from "vitest";
-import { omitRecorded } from "../harness/recorded.ts";
+import { listOtherResults, omitPublished } from "../harness/result-files.ts";
 import { loadBenchmarks } from "../harness/subjects.ts";
 
 const readReport = (name: string) =>
   decodeBenchmark(readFileSync(path.join(import.meta.dirname, name), "utf8"));
 const { figures: ownFigures, curves } = readReport("published.json");
 const { figures: recordedFigures } = readReport("admission.json");
-const figures = [...ownFigures, ...recordedFigures];
+const figures = [...ownFigures, ...readReport("postgres.json").figures, ...recordedFigures];
 
-test("published.json repeats no figure of the recorded run", () => {
+test("no figure is in two result files", () => {
   const ids = figures.map(({ id }) => id);
   expect(ids.filter((id, index) => ids.indexOf(id) !== index)).toEqual([]);
 });
 
-test("publishing measures every admission benchmark but those of the recorded run", async () => {
+test.for([
+  ["published.json", /^(?!postgres-)/],
+  ["postgres.json", /^postgres-(?!history-)/],
+] as const)("publishing %s measures only its own admission benchmarks", async ([name, pattern]) => {
   const benchmarks = await loadBenchmarks("admission");
-  const [kept] = omitRecorded([{ subject: "admission", benchmarks }]);
-  const omitted = benchmarks.filter((benchmark) => !kept?.benchmarks.includes(benchmark));
-  expect(omitted.map(({ name }) => name)).toEqual(["postgres-history-hot", "postgres-history-uniform"]);
+  const others = listOtherResults(path.join(import.meta.dirname, name));
+  const [kept] = omitPublished([{ subject: "admission", benchmarks }], others);
+  expect(kept?.benchmarks).toEqual(benchmarks.filter((each) => pattern.test(each.name)));
 });
 
 /**

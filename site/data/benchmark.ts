@@ -15,16 +15,22 @@ export const benchmarkPath = "bench.json";
 export const throughputRunId = "admission/throughput";
 
 /**
- * Returns the results that a maintainer checked in after `npm run bench`, together with the figures of the recorded run.
- * The dates, the commit and the machine are those of the former.
+ * Returns the figures of all three result files. The dates, the commit and the machine are those of `published.json`.
  */
 export function loadBenchmark(): BenchmarkReport {
   const published = readReport("bench/results/published.json");
-  const figures = [...published.figures, ...loadRecordedBenchmark().figures];
+  const figures = [published, loadPostgresBenchmark(), loadRecordedBenchmark()].flatMap(
+    (report) => report.figures,
+  );
   return {
     ...published,
     figures: benchmarkSubjects.flatMap((subject) => figures.filter((it) => it.subject === subject)),
   };
+}
+
+/** Returns the results of admission on PostgreSQL that the recorded run does not measure. */
+export function loadPostgresBenchmark(): BenchmarkReport {
+  return readReport("bench/results/postgres.json");
 }
 
 /** Returns the recorded run's output. A rerun fails if the file differs from the accepted one. */

@@ -10,7 +10,8 @@ const published = decodeBenchmark(readFileSync("bench/results/published.json", "
 const recorded = decodeBenchmark(
   readFileSync("accepted/admission/throughput/bench/results/admission.json", "utf8"),
 );
-const figures = [...published.figures, ...recorded.figures];
+const postgres = decodeBenchmark(readFileSync("bench/results/postgres.json", "utf8"));
+const figures = [...published.figures, ...postgres.figures, ...recorded.figures];
 const { curves } = published;
 
 /** Returns the HTML of the element with this tag and id. */
@@ -36,10 +37,12 @@ describe.each(["en", "ja"] as const)("the benchmarks page in %s", (language) => 
   test("gives the recorded run's own commit and server, apart from those of the other results", () => {
     const { runs } = decodeManifest(readFileSync("deploy-manifest.json", "utf8"));
     const commit = runs.find(({ id }) => id === "admission/throughput")?.recorded?.commit;
-    const [ofRun, ofOthers] = html.match(/<dl class="receipts-facts">.*?<\/dl>/gs) ?? [];
+    const [ofRun, ofPostgres, ofOthers] =
+      html.match(/<dl class="receipts-facts">.*?<\/dl>/gs) ?? [];
     expect(html).toContain(`${base}${language}/runs/admission/throughput/`);
     expect(ofRun).toContain(commit?.sha);
     expect(ofRun).toContain(recorded.machine.postgres);
+    expect(ofPostgres).toContain(postgres.commit?.sha);
     expect(ofOthers).toContain(published.commit?.sha);
   });
 

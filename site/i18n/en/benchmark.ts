@@ -20,9 +20,10 @@ const messages = {
   auditLink: "See what the audit covers",
   downloadResults: "Download the results",
   downloadNote:
-    "The file has every result of this page, but not the date, machine and commit of the recorded run.",
+    "The file has every result of this page, but its date, machine and commit do not apply to those of admission on PostgreSQL.",
   recordedRunFacts:
     "The results for “JSON rules with history” beside one SQL statement per transfer are those of the admission article. They were measured separately, by the same method, in the recorded run",
+  postgresFacts: "The other results of `yichus/postgres`:",
   otherFacts: "All other results:",
   facts: {
     measuredOn: "Measured on",

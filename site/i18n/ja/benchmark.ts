@@ -12,9 +12,10 @@ export const messages: BenchmarkMessages = {
   auditLink: "監査の対象は、監査ページにあります",
   downloadResults: "計測結果のファイル",
   downloadNote:
-    "このページのすべての結果を含みます。記録した実行の計測日、マシン、コミットは含みません。",
+    "このページのすべての結果を含みます。ファイルの計測日、マシン、コミットは、PostgreSQLでの受理判定の結果には当てはまりません。",
   recordedRunFacts:
     "「履歴付きのJSONルール」を振替ごとのSQL文と比べた結果は、記事のグラフと同じものです。同じ方法で別に計測し、次の実行として記録しました：",
+  postgresFacts: "`yichus/postgres`の残りの結果：",
   otherFacts: "そのほかの結果：",
   facts: {
     measuredOn: "計測日",
