@@ -1,7 +1,7 @@
 import { readPlainJson } from "@receipts/formats/json/plain-json.ts";
 import * as z from "zod";
 
-const prefix = "Operations applied by yichus: ";
+export const idsCommentPrefix = "Operations applied by yichus: ";
 
 const recordSchema = z.object({
   /** The table and column that the operations changed. `schema` is set if it is not that of the ids table. */
@@ -20,14 +20,14 @@ const recordSchema = z.object({
 export type IdsRecord = z.output<typeof recordSchema>;
 
 export function parseIdsComment(comment: string | null): IdsRecord | undefined {
-  if (comment?.startsWith(prefix) !== true) return undefined;
-  const json = readPlainJson(comment.slice(prefix.length));
+  if (comment?.startsWith(idsCommentPrefix) !== true) return undefined;
+  const json = readPlainJson(comment.slice(idsCommentPrefix.length));
   return json.ok ? recordSchema.safeParse(json.value).data : undefined;
 }
 
 /** Returns the statement that stores the record. `comment` takes no parameters, so the text is a literal. */
 export function formatCommentSql(idsSql: string, record: IdsRecord): string {
-  const text = `${prefix}${JSON.stringify(record)}`.replaceAll("'", "''");
+  const text = `${idsCommentPrefix}${JSON.stringify(record)}`.replaceAll("'", "''");
   const literal = text.includes("\\") ? `E'${text.replaceAll("\\", "\\\\")}'` : `'${text}'`;
   return `comment on table ${idsSql} is ${literal}`;
 }

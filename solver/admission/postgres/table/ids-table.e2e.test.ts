@@ -1,0 +1,111 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { parseCodeBlocks } from "../../../../tests/packages/code-blocks.ts";
+import { collectOutcomes, createRulesFile, transfer, useTestServer } from "../database.testing.ts";
+
+const { admin, createDatabase } = await useTestServer();
+
+const idsTable = "yichus_applied_accounts_balance";
+const payment = transfer("rent", "ann", "bo", 10);
+const files = { "batch.csv": "id,source,target,amount\nrent,ann,bo,10\n" };
+
+/** Creates a database whose role also owns an empty schema. */
+async function createWithSchema() {
+  const db = await createDatabase();
+  const schema = `${db.role}_ids`;
+  await admin.query(`create schema ${schema} authorization ${db.role}`);
+  return { db, schema };
+}
+
+test.for([
+  ["guarded writes", {}],
+  ["transactions", { write: () => undefined }],
+  [
+    "the loop",
+    {
+      sources: [
+        createRulesFile({ conditions: { any: { sql: "exists (select from accounts o)" } } }),
+      ],
+    },
+  ],
+] as const)(
+  "an admitter that uses %s rejects with setup while its ids table is gone",
+  async ([, options]) => {
+    const db = await createDatabase();
+    const { submit } = await db.open(options);
+    const batch = [payment, transfer("tip", "ann", "bo", 1)];
+    await Promise.all(batch.map(submit));
+    await db.sql(`alter table ${idsTable} rename to away`);
+    for (const _ of ["notices", "remembers"])
+      expect(await collectOutcomes(batch.map(submit))).toEqual(["setup", "setup"]);
+    await db.sql(`alter table away rename to ${idsTable}`);
+    expect(await collectOutcomes(batch.map(submit))).toEqual([
+      "already applied",
+      "already applied",
+    ]);
+    await db.sql(`drop table ${idsTable}`);
+    await expect(submit(payment)).rejects.toMatchObject({
+      code: "setup",
+      message: expect.stringContaining("no longer exists"),
+    });
+    expect(await db.readBalances()).toMatchObject({ bo: "71" });
+  },
+);
+
+test("an admitter rejects with setup if the ids table's schema is dropped after a failed batch", async () => {
+  const { db, schema } = await createWithSchema();
+  await db.sql("alter table accounts add check (balance <> 0)");
+  const { submit } = await db.open({ idsTable: `${schema}.ids` });
+  expect(await collectOutcomes([submit(transfer("all", "bo", "ann", 60))])).toEqual(["operation"]);
+  await db.sql(`drop schema ${schema} cascade`);
+  expect(await collectOutcomes([submit(payment)])).toEqual(["setup"]);
+});
+
+test("an admitter warns if another process has created its ids table again", async () => {
+  const db = await createDatabase();
+  const notices: string[] = [];
+  const { submit } = await db.open({ onNotice: (each) => notices.push(each) });
+  await submit(payment);
+  await db.sql(`drop table ${idsTable}`);
+  await db.open();
+  await submit(transfer("tip", "ann", "bo", 1));
+  expect(notices.at(-1)).toContain("has been replaced");
+});
+
+test("after the manual's move of the ids table, retries are recognized without a warning", async () => {
+  const { db, schema } = await createWithSchema();
+  await db.admit(files);
+  const manual = readFileSync("docs/admit/postgresql.md", "utf8");
+  const [block] = parseCodeBlocks(manual.slice(manual.indexOf("### Schema tools")));
+  await db.sql(
+    block?.text.replace("create schema yichus;", "").replace("schema yichus", `schema ${schema}`) ??
+      "",
+  );
+  const name = /--ids-table yichus\.(\w+)/.exec(manual)?.[1];
+  const { submit } = await db.open({ idsTable: `${schema}.${name}`, onNotice: expect.fail });
+  expect((await submit(payment)).verdict).toBe("already applied");
+  for (const flags of [{ "ids-table": `${schema}.${name}` }, {}])
+    expect(await db.admit(files, flags)).toMatchObject({
+      stderr: "",
+      stdout: expect.stringContaining("Already applied"),
+    });
+});
+
+test.for([
+  ["a named table after the default one", false],
+  ["the default table after a named one", true],
+] as const)("creating %s has a warning whose advice keeps all ids", async ([, isNamedFirst]) => {
+  const { db, schema } = await createWithSchema();
+  const named = { "ids-table": `${schema}.ids` };
+  const [first, second] = isNamedFirst ? [named, {}] : [{}, named];
+  expect((await db.admit(files, first)).stderr).not.toContain("Warning");
+  const later = { "batch.csv": "id,source,target,amount\ntip,ann,bo,1\n" };
+  expect((await db.admit(later, { ...second, "dry-run": true })).stderr).toContain(
+    "already has applied ids",
+  );
+  const { stderr } = await db.admit(later, second);
+  const [, name = "", statements = ""] = /--ids-table (\S+) .* run: (.*)/.exec(stderr) ?? [];
+  await db.sql(statements);
+  for (const batch of [files, later])
+    expect((await db.admit(batch, { "ids-table": name })).stdout).toContain("Already applied");
+});
