@@ -59,9 +59,16 @@ export type ProblemOperation = {
 
 export type KeyEffect = { readonly key: number; readonly delta: Int };
 
+/** A condition that fails on a database row, or a limit whose value there is not a number. */
+export type RowRefusal = {
+  readonly cause: "condition" | "invalid limit";
+  readonly name: string;
+  readonly key: string;
+};
+
 /** Why an operation is inconclusive, or which domain rule rejects it. */
 export type BlockingReason =
-  | { readonly reason: "refused"; readonly rule: string }
+  | { readonly reason: "refused"; readonly rule: string; readonly row?: RowRefusal }
   | MovedLimit
   // A handler can write the state, but the specification declares no effects for it.
   | { readonly reason: "unclassified write"; readonly operation: string }

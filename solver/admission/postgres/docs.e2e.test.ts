@@ -173,6 +173,19 @@ test.for([
       from wallet_history as h join wallets on id = wallet order by position`,
     rows: ["lunch ann -12.50 7.50 1", "coffee ann -3.20 4.30 1", "refund bo 5.00 55.00 1"],
   },
+  {
+    title: "Coupon with a cap per customer",
+    seed: "insert into coupons values ('spring', 3, 2)",
+    options: { table: "coupons", keyColumn: "code", balanceColumn: "used" },
+    groups: [
+      ["ann", "ann", "ann", "bo", "cy"].map(
+        (customer, index) => [`r${index}`, "redeem", { code: "spring", customer }] as const,
+      ),
+    ],
+    outcomes: "admitted admitted refused admitted deferred",
+    query: "select id, customer, used from redemptions join coupons using (code) order by id",
+    rows: ["r0 ann 3", "r1 ann 3", "r3 bo 3"],
+  },
   ...nightly(
     {
       title: "Inventory with a cart",

@@ -8,7 +8,7 @@ import type { AdmittedOperation } from "../types.ts";
 import { encodeDecimalInput, type InputFormat } from "./applied-inputs.ts";
 import { type BatchEntry, getStoredInput } from "./model.ts";
 
-/** `input` is JSON, and is `null` if no write can read it. */
+/** `input` is JSON, and is `null` if no write or condition can read it. */
 export type EncodedOperation = Omit<AdmittedOperation, "input"> & { readonly input: string };
 
 type WritingTarget = {
@@ -24,6 +24,7 @@ export function listAdmittedOperations(
   balances: Map<string, Int>,
 ): readonly EncodedOperation[] {
   const { model, scale } = format;
+  const readsInput = userWrites?.readsInput || table.rowExpressions.inputConditions.length > 0;
   return entries.map((entry) => {
     const { request } = entry;
     const legs = listLegs(model.program, request).map(({ key, delta }) => {
@@ -38,8 +39,7 @@ export function listAdmittedOperations(
         after: formatUnits(after, scale),
       };
     });
-    if (!userWrites?.readsInput)
-      return { id: request.id, operation: request.handler, input: "null", legs };
+    if (!readsInput) return { id: request.id, operation: request.handler, input: "null", legs };
     const text = scale === 0 ? getStoredInput(model, entry) : encodeDecimalInput(format, entry);
     const fields = model.program.rules?.operations.get(request.handler)?.fields ?? [];
     const input =

@@ -6,7 +6,7 @@ import { isRowBound, type RuleBound } from "../../rules/rules.ts";
 import type { QueryRows } from "../session.ts";
 import { formatUnits, parseUnits } from "../table/column-types.ts";
 import type { RowSnapshot } from "./decide-rows.ts";
-import { getLimitColumn, isBoundBy } from "./row-rules.ts";
+import { getLimitColumn, isBoundBy, refuseOnRow } from "./row-rules.ts";
 import type { CommitTarget } from "./target.ts";
 
 /** Says that a verdict would differ with the other value of a limit's `check`, which the rules leave out. */
@@ -166,7 +166,7 @@ function toBlockingReason({
   after,
 }: Comparison): BlockingReason {
   return after === undefined || after === "exempt"
-    ? { reason: "refused", rule: `${name} is a number on ${key}` }
+    ? refuseOnRow({ cause: "invalid limit", name, key })
     : { reason: "moved limit", key, initial, delta, limit: { name, kind, limit: after } };
 }
 

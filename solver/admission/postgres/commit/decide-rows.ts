@@ -17,7 +17,7 @@ import type { ReplayMode } from "../../replay/orders.ts";
 import { replayDecision } from "../../replay/replay.ts";
 import type { QueryRows } from "../session.ts";
 import type { BatchEntry, TableModel } from "./model.ts";
-import { applyRowRules } from "./row-rules.ts";
+import { applyRowRules, type InputFailures } from "./row-rules.ts";
 import type { BatchScope } from "./scope.ts";
 
 export type DecisionSettings = {
@@ -33,6 +33,7 @@ export type RowSnapshot = {
   readonly rows: ReadonlyMap<string, Int>;
   /** The result of `readRows` or `lockRows`, which includes the values of the SQL expressions in the rules. */
   readonly selectedRows: QueryRows;
+  readonly inputFailures?: InputFailures | undefined;
   /** Set if the writes of the only operation were tried, and moved a limit past its balance. */
   readonly blockedBy?: BlockingReason | undefined;
   /** Returns whether a row could be created for the key. */
@@ -74,7 +75,7 @@ export function decideRows(
     scope.program,
     { ...built, operations: blocked ?? built.operations, defersBeyondBounds: true },
     requests,
-    snapshot.selectedRows,
+    snapshot,
   );
   let prepared: ReturnType<typeof prepareReplay> | undefined;
   const getReplayInput = () => {

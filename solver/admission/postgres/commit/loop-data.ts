@@ -8,6 +8,7 @@ import { listAdmittedOperations } from "./admitted-operations.ts";
 import { encodeLegs } from "./admitted-table.ts";
 import { encodeAppliedInput } from "./applied-inputs.ts";
 import { findNewBalance } from "./decide-rows.ts";
+import { type FailedLegs, hasInputConditions } from "./input-conditions.ts";
 import { formatTotals, type KeyTotals } from "./key-totals.ts";
 import { createsRows, diagnostics } from "./loop-sql.ts";
 import { countMostLegs } from "./loop-writes.ts";
@@ -20,7 +21,7 @@ import type { CommitTarget } from "./target.ts";
 export type LoopOperation = {
   /** In the order of `loopValueNames`. */
   readonly values: readonly string[];
-  /** 0 if the user has no writes. */
+  /** 0 if the user has no writes and no input conditions. */
   readonly legCount: number;
 };
 
@@ -35,6 +36,8 @@ export type UndoneOperation = {
   readonly newRows: QueryRows | null;
   /** Set if its writes left a limit false. */
   readonly rowsAfter: QueryRows | null;
+  /** Set if it got past its input conditions. */
+  readonly failedLegs: FailedLegs | null;
 };
 
 export type LoopReport = {
@@ -53,9 +56,10 @@ export function encodeLoopOperation(
   scope: readonly string[] = [...totals.keys()],
 ): LoopOperation {
   const { table, inputFormat, userWrites } = target;
-  const operations = userWrites?.statements.length
-    ? listAdmittedOperations(target, [entry], new Map())
-    : [];
+  const operations =
+    userWrites?.statements.length || hasInputConditions(table)
+      ? listAdmittedOperations(target, [entry], new Map())
+      : [];
   const scopeLiteral = toArrayLiteral(scope);
   const values = [
     entry.request.id,
@@ -85,8 +89,15 @@ export function joinLoopOperations(operations: readonly LoopOperation[]) {
 export function parseLoopReport(rows: QueryRows | undefined): LoopReport {
   const [count, items, balances] = JSON.parse(rows?.[0]?.[0] ?? "");
   const undone = new Map<number, UndoneOperation>();
-  for (const [index, isRecorded, rows, newRows, rowsAfter, ...error] of items)
-    undone.set(index, { failure: rebuildFailure(error), isRecorded, rows, newRows, rowsAfter });
+  for (const [index, isRecorded, rows, newRows, rowsAfter, failedLegs, ...error] of items)
+    undone.set(index, {
+      failure: rebuildFailure(error),
+      isRecorded,
+      rows,
+      newRows,
+      rowsAfter,
+      failedLegs,
+    });
   return { count, undone, balances };
 }
 

@@ -4,6 +4,7 @@ import { formatUnits } from "../table/column-types.ts";
 import * as sql from "../table/statements.ts";
 import type { BalanceTable } from "../table/table.ts";
 import { findNewBalance, type RowSnapshot } from "./decide-rows.ts";
+import { hasInputConditions } from "./input-conditions.ts";
 import { TransactionConflict } from "./retry.ts";
 import type { CommitTarget } from "./target.ts";
 
@@ -39,14 +40,15 @@ export function startsAtInitialBalance(target: CommitTarget, initial: Int): bool
 }
 
 /**
- * Returns the result of `readRows` for the keys that would be created. Their rows are inserted and rolled back, because
- * only the server knows what defaults and triggers make of them.
+ * Calls `inspect` with the result of `readRows` for the keys that would be created. Their rows are inserted and rolled
+ * back, because only the server knows what defaults and triggers make of them.
  */
-export async function previewNewRows(
+export async function previewNewRows<Result>(
   session: QuerySession,
   table: BalanceTable,
   snapshot: RowSnapshot,
-): Promise<QueryRows> {
+  inspect: (rows: QueryRows) => Promise<Result>,
+): Promise<Result> {
   const created: sql.NewRows = { keys: [], balances: [] };
   for (const key of snapshot.scope.keys) {
     const balance = snapshot.rows.has(key) ? undefined : findNewBalance(snapshot, key);
@@ -54,12 +56,17 @@ export async function previewNewRows(
     created.keys.push(key);
     created.balances.push(formatUnits(balance, table.scale));
   }
-  if (created.keys.length === 0) return [];
+  if (created.keys.length === 0) return inspect([]);
+  const undo = { text: "rollback to yichus_preview; release yichus_preview" };
+  // Only input conditions query the new rows again, at the cost of further round trips.
+  const isKept = hasInputConditions(table);
   const [, , rows = []] = await sendRequests(session, [
     { text: "savepoint yichus_preview" },
     createRows(table, created),
     sql.readRows(table, created.keys),
-    { text: "rollback to yichus_preview; release yichus_preview" },
+    ...(isKept ? [] : [undo]),
   ]);
-  return rows;
+  const result = await inspect(rows);
+  if (isKept) await session(undo);
+  return result;
 }

@@ -1,5 +1,11 @@
 import type { Int } from "../../../bosatsu/evaluate/int.ts";
-import type { AdmissionProblem, KeyLimit, ProblemOperation } from "../../decide/question.ts";
+import type {
+  AdmissionProblem,
+  BlockingReason,
+  KeyLimit,
+  ProblemOperation,
+  RowRefusal,
+} from "../../decide/question.ts";
 import type { OperationRequest } from "../../program/build-problem.ts";
 import { listLegs } from "../../program/legs.ts";
 import type { AdmissionProgram } from "../../program/program.ts";
@@ -7,8 +13,20 @@ import { isRowBound, type RowCondition, type RuleBound } from "../../rules/rules
 import type { QueryRows } from "../session.ts";
 import { parseUnits } from "../table/column-types.ts";
 
+/** The index of the first input condition that a leg fails, by the operation's id and the leg's index. */
+export type InputFailures = ReadonlyMap<string, ReadonlyMap<number, number>>;
+
 /** A requirement that a row fails. It refuses the operations that take from the row, add to it, or either. */
-type RowFailure = Pick<RowCondition, "name" | "on">;
+type RowFailure = Pick<RowCondition, "name" | "on"> & {
+  /** The index of the condition. Undefined for a limit that is not a number. */
+  readonly index?: number;
+};
+
+/** The values of the rules: the result of `readRows`, and that of `findInputFailures`. */
+type RuleValues = {
+  readonly selectedRows: QueryRows;
+  readonly inputFailures?: InputFailures | undefined;
+};
 
 type RowOutcome = {
   readonly limits: readonly KeyLimit[];
@@ -23,7 +41,7 @@ export function applyRowRules(
   program: AdmissionProgram,
   problem: AdmissionProblem,
   requests: readonly OperationRequest[],
-  rows: QueryRows,
+  { selectedRows: rows, inputFailures }: RuleValues,
 ): AdmissionProblem {
   const bounds = program.rules?.bounds.filter(isRowBound) ?? [];
   const conditions = program.rules?.conditions ?? [];
@@ -37,18 +55,32 @@ export function applyRowRules(
   });
   const operations = problem.operations.map((operation, index): ProblemOperation => {
     const request = requests[index];
-    const hasFailures = operation.footprint.some((key) => outcomes.get(key)?.failures.length);
+    const failedLegs = inputFailures?.get(operation.id);
+    const hasFailures =
+      failedLegs !== undefined ||
+      operation.footprint.some((key) => outcomes.get(key)?.failures.length);
     if (request === undefined || operation.blockedBy !== undefined || !hasFailures)
       return operation;
-    for (const { key, delta } of listLegs(program, request)) {
+    for (const [leg, { key, delta }] of listLegs(program, request).entries()) {
       const failure = findFailure(outcomes.get(key), delta);
-      if (failure === undefined) continue;
-      const rule = `${failure.name} on ${key}`;
-      return { ...operation, effects: [], blockedBy: { reason: "refused", rule } };
+      const first = Math.min(
+        failure?.index ?? conditions.length,
+        failedLegs?.get(leg) ?? conditions.length,
+      );
+      const name = (conditions[first] ?? failure)?.name;
+      if (name === undefined) continue;
+      const cause = first < conditions.length ? "condition" : "invalid limit";
+      return { ...operation, effects: [], blockedBy: refuseOnRow({ cause, name, key }) };
     }
     return operation;
   });
   return { ...problem, keys, operations };
+}
+
+export function refuseOnRow(row: RowRefusal): BlockingReason {
+  const { cause, name, key } = row;
+  const rule = `${name}${cause === "condition" ? "" : " is a number"} on ${key}`;
+  return { reason: "refused", rule, row };
 }
 
 /** Returns the first requirement that refuses a leg with this change. */
@@ -79,16 +111,15 @@ function evaluateRow(
 ): RowOutcome {
   const values = row.slice(leadingColumnCount);
   const limits: KeyLimit[] = [];
-  const failures: RowFailure[] = conditions.filter(
-    (_, index) => values[2 * bounds.length + index] !== "true",
-  );
+  const failures: RowFailure[] = [];
+  for (const [index, { name, on }] of conditions.entries())
+    if (values[2 * bounds.length + index] !== "true") failures.push({ name, on, index });
   for (const [index, bound] of bounds.entries()) {
     if (!isBoundBy(row, bound, index)) continue;
     const { name, kind } = bound;
     const limit = parseUnits(row[getLimitColumn(index)] ?? "NULL", 0);
     // A missing limit could mean "none" or "zero", so nothing may move the balance in its direction.
-    if (limit === undefined)
-      failures.push({ name: `${name} is a number`, on: kind === "at_least" ? "takes" : "adds" });
+    if (limit === undefined) failures.push({ name, on: kind === "at_least" ? "takes" : "adds" });
     else limits.push({ name, kind, limit });
   }
   return { limits, failures };

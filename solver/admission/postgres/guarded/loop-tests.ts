@@ -2,18 +2,30 @@ import { fromBigInt } from "../../../bosatsu/evaluate/int.ts";
 import { isRowBound, isRowExpression, type RuleBound } from "../../rules/rules.ts";
 import { listRowBounds } from "../commit/broken-limits.ts";
 import type { Dependencies } from "../commit/dependencies.ts";
-import { createLoopSql, createsRows, type LoopTests, undoIf } from "../commit/loop-sql.ts";
+import { hasInputConditions, selectInputFailures } from "../commit/input-conditions.ts";
+import {
+  createLoopSql,
+  createsRows,
+  getValue,
+  type LoopTests,
+  undoIf,
+} from "../commit/loop-sql.ts";
 import { quoteWithDollars } from "../commit/server-loop.ts";
 import { toArrayLiteral } from "../session.ts";
 import { formatUnits } from "../table/column-types.ts";
 import { quoteColumns } from "../table/statements.ts";
+import type { BalanceTable } from "../table/table.ts";
 import type { GuardedWriter } from "./guarded-write.ts";
 import { buildRowTest } from "./row-test.ts";
 
 // The tests of the operation loop. They pass only if a step of `runSerially` would admit the operation without a warning.
 // They may fail in any other case, because the solver judges each operation that is undone.
 
-export function buildLoopTests(writer: GuardedWriter, dependencies: Dependencies): LoopTests {
+export function buildLoopTests(
+  writer: GuardedWriter,
+  dependencies: Dependencies,
+  legCount: number,
+): LoopTests {
   const { target, summedKeys } = writer;
   const { table } = target;
   const { rules } = writer.tables;
@@ -31,10 +43,17 @@ export function buildLoopTests(writer: GuardedWriter, dependencies: Dependencies
   const needsLocks =
     (bounds.some(isRowBound) || rules.conditions.length > 0) &&
     (readsOtherRows || table.rowExpressions.readsClock);
+  const inputTests = listInputTests(table, legCount);
   const readsBalances =
-    mayChangeBalances || needsLocks || hasChildTables || summedKeys.size > 0 || createsRows(target);
+    inputTests.length > 0 ||
+    mayChangeBalances ||
+    needsLocks ||
+    hasChildTables ||
+    summedKeys.size > 0 ||
+    createsRows(target);
   const hasMisfit = `exists (select ${fromRows("yichus_keys")} and (${fits}) is not true)`;
   const statements = [
+    ...inputTests,
     undoIf(hasMisfit, "misfit"),
     ...rules.bounds.map((bound) => formatSumTest(bound, table.scale)),
   ];
@@ -46,9 +65,19 @@ export function buildLoopTests(writer: GuardedWriter, dependencies: Dependencies
   return {
     readsBalances,
     hasMisfit,
+    evaluateInput: inputTests[0] ?? "",
     before: readsBalances ? { statements: statements.join("\n") } : { condition: fits },
     after: `${mayChangeBalances ? verifyBalances : ""}\n${formatLaterTest(writer, dependencies)}`,
   };
+}
+
+/** Tests the input conditions. They come first, so that the report on a misfit has their result. */
+function listInputTests(table: BalanceTable, legCount: number): readonly string[] {
+  if (!hasInputConditions(table)) return [];
+  return [
+    `yichus_failed := ${selectInputFailures(table, getValue("legs"), legCount)};`,
+    undoIf("json_array_length(yichus_failed) > 0", "misfit"),
+  ];
 }
 
 function formatKeys(keys: readonly string[]): string {

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { createRulesFile, transfer, useTestServer } from "../database.testing.ts";
+import { convertRuleSources } from "../../rules/convert-rules.ts";
+import { accountsTableSql, createRulesFile, transfer, useTestServer } from "../database.testing.ts";
 
 const { createDatabase } = await useTestServer();
 
@@ -73,6 +74,60 @@ test("deferredBy omits a limit under which the batch has made room", async () =>
   const batch = [transfer("fund", "ann", "cy", 10), transfer("pay", "cy", "bo", 45)];
   const [, pay] = await Promise.all(batch.map(submit));
   expect(pay?.deferredBy).toEqual([{ limit: "cap", key: "bo", amount: "5" }]);
+});
+
+test.for([
+  ["a transaction", ""],
+  ["the loop", " + (select 0 * count(*) from accounts o)"],
+] as const)(
+  "refusedBy names each cause in %s, whatever a condition is called",
+  async ([, subquery]) => {
+    const db = await createDatabase(
+      `${accountsTableSql}; update accounts set note = null where account = 'cy'`,
+    );
+    const rules = {
+      limits: { floor: { atLeast: { sql: `0 * length(note)${subquery}` } } },
+      conditions: {
+        "reused id": { sql: "account <> 'ann'", on: "adds" },
+        "invalid amount": { sql: "input ->> 'amount' <> '13'" },
+      },
+    };
+    const sources = [createRulesFile(rules)];
+    const [detailed, plain] = [
+      await db.open({ sources, details: true }),
+      await db.open({ sources }),
+    ];
+    await plain.submit(transfer("used", "ann", "bo", 1));
+    const batch = [
+      transfer("a", "bo", "ann", 1),
+      transfer("b", "ann", "bo", 13),
+      transfer("c", "cy", "bo", 1),
+      transfer("d", "ann", "bo", 0),
+      transfer("used", "ann", "bo", 2),
+    ];
+    const verdicts = await Promise.all(batch.map(detailed.submit));
+    expect(verdicts.map(({ refusedBy }) => refusedBy)).toEqual([
+      { cause: "condition", name: "reused id", key: "ann" },
+      { cause: "condition", name: "invalid amount", key: "ann" },
+      { cause: "invalid limit", name: "floor", key: "cy" },
+      { cause: "invalid amount" },
+      { cause: "reused id" },
+    ]);
+    expect(await Promise.all(batch.map(plain.submit))).toStrictEqual(
+      verdicts.map(({ id, reasons }) => ({ id, verdict: "refused", reasons })),
+    );
+  },
+);
+
+test("refusedBy names a Bosatsu Require as a condition without a key", async () => {
+  const converted = await convertRuleSources([createRulesFile()], { hasDatabase: true });
+  if (!converted.ok) throw new Error(converted.error);
+  const sources = converted.value.sources.map(({ text }) => ({ path: "spec.bosatsu", text }));
+  const { submit } = await (await createDatabase()).open({ sources, details: true });
+  expect((await submit(transfer("a", "ann", "bo", 0))).refusedBy).toEqual({
+    cause: "condition",
+    name: "amount above 0",
+  });
 });
 
 test.for([1, 999])(

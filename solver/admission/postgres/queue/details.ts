@@ -1,13 +1,14 @@
 import type { AdmissionOperation } from "@receipts/formats/solver/admission.ts";
 import { formatUnits } from "@receipts/formats/solver/admission-messages.ts";
 import type { Int } from "../../../bosatsu/evaluate/int.ts";
+import type { BlockingReason } from "../../decide/question.ts";
 import type { BatchDecision } from "../../decide-batch.ts";
 import { getWitnessOrder } from "../../replay/orders.ts";
 import { type EncodedOperation, listAdmittedOperations } from "../commit/admitted-operations.ts";
 import type { BatchEntry } from "../commit/model.ts";
 import type { DecidedStep } from "../commit/steps.ts";
 import type { CommitTarget } from "../commit/target.ts";
-import type { Deferral, Verdict } from "../types.ts";
+import type { Deferral, Refusal, Verdict } from "../types.ts";
 import { listBalancesAfterWrite, listBreaches } from "./retry-deferred.ts";
 
 // The fields that the option `details` adds to a verdict.
@@ -80,4 +81,13 @@ function listExplainedDeferrals({ why }: DeferredEntry, scale: number): readonly
       ? { limit: reason.bound, key: reason.key, amount: formatUnits(reason.shortfall, scale) }
       : { limit: reason.property },
   );
+}
+
+/** Returns the cause of a refusal. Apart from their rows, JSON rules require only valid amounts. */
+export function toRefusal(
+  { model }: CommitTarget,
+  { rule, row }: Extract<BlockingReason, { reason: "refused" }>,
+): Refusal {
+  if (row !== undefined) return row;
+  return model.program.rules ? { cause: "invalid amount" } : { cause: "condition", name: rule };
 }

@@ -6,7 +6,12 @@ import { toReplayEntry } from "../../result/result.ts";
 import type { DecidedStep } from "../commit/steps.ts";
 import type { CommitTarget } from "../commit/target.ts";
 import type { Verdict } from "../types.ts";
-import { type BalancesById, computeStepBalances, createDeferralLister } from "./details.ts";
+import {
+  type BalancesById,
+  computeStepBalances,
+  createDeferralLister,
+  toRefusal,
+} from "./details.ts";
 
 export function createAdmittedVerdict(
   id: string,
@@ -16,6 +21,15 @@ export function createAdmittedVerdict(
   const verdict = { id, verdict: "admitted", reasons } as const;
   const balances = balancesById?.get(id);
   return balances === undefined ? verdict : { ...verdict, balances };
+}
+
+export function createReusedIdVerdict(
+  id: string,
+  message: string,
+  { options }: CommitTarget,
+): Verdict {
+  const verdict = { id, verdict: "refused", reasons: [message] } as const;
+  return options.details ? { ...verdict, refusedBy: { cause: "reused id" } } : verdict;
 }
 
 /** Returns a lookup of each operation's verdict by index. Reasons are computed only if an operation is not admitted. */
@@ -40,8 +54,12 @@ export function createVerdictLookup(
 
 function createExplainer(
   batchDecision: BatchDecision,
-  { table: { scale }, options }: CommitTarget,
+  target: CommitTarget,
 ): (index: number) => Verdict {
+  const {
+    table: { scale },
+    options,
+  } = target;
   const getEntry = createOperationEntryBuilder(
     batchDecision,
     indexHolders(batchDecision.problem, batchDecision.decision.admitted),
@@ -53,6 +71,9 @@ function createExplainer(
     const entry = getEntry(index);
     const reasons = [...explainOperation(entry, { replay, scale }), ...drift];
     const verdict = { id: entry.id, verdict: entry.verdict, reasons };
+    const reason = batchDecision.decision.reasons[index];
+    if (options.details && entry.verdict === "refused" && reason?.reason === "refused")
+      return { ...verdict, refusedBy: toRefusal(target, reason) };
     return listDeferrals && entry.verdict === "deferred"
       ? { ...verdict, deferredBy: listDeferrals(index, entry) }
       : verdict;

@@ -1,8 +1,7 @@
-import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import { isRowBound, isRowExpression, type Rules } from "../../rules/rules.ts";
-import { AdmissionError } from "../error.ts";
-import { QueryFailure, type QuerySession, type SqlStatement } from "../session.ts";
-import { type CatalogColumn, quoteIdentifier } from "./catalog.ts";
+import { isRowBound, isRowExpression, type RowCondition, type Rules } from "../../rules/rules.ts";
+import type { QuerySession, SqlStatement } from "../session.ts";
+import { type CheckedExpression, checkExpression, listChecks } from "./check-expressions.ts";
+import { type CheckedTable, enclose } from "./expression-scope.ts";
 import { findReads, inspectInTransaction } from "./reach.ts";
 import { expandCode, hasRelativeTime } from "./user-code.ts";
 
@@ -18,8 +17,10 @@ export type RowExpressions = {
     /** Whether the limit names a table or calls a function of the user. */
     readonly isShared: boolean;
   }[];
-  /** One `boolean` per condition, in the order of the rules. It is never NULL. */
+  /** One `boolean` per condition, in the order of the rules. It is never NULL, and is `true` for the `inputConditions`. */
   readonly conditions: readonly string[];
+  /** The conditions that read the operation's input, and so have a value for each leg instead of each row. */
+  readonly inputConditions: readonly InputCondition[];
   /** All expressions as the user wrote them. It is empty if there are none. */
   readonly source: string;
   /** Whether a statement with the expressions may be prepared. */
@@ -30,6 +31,13 @@ export type RowExpressions = {
   readonly probe: SqlStatement;
 };
 
+type InputCondition = RowCondition & {
+  /** Its position among all conditions. */
+  readonly index: number;
+  /** Returns a `boolean` that is never NULL. `input` is SQL for the input, as `jsonb`. */
+  readonly format: (input: string) => string;
+};
+
 /** Returns the expressions as further items of a select list: each bound's limit and exemption, then the conditions. */
 export function formatSelectItems({ bounds, conditions }: RowExpressions): string {
   return [...bounds.flatMap(({ limit, isExempt }) => [limit, isExempt]), ...conditions]
@@ -37,25 +45,17 @@ export function formatSelectItems({ bounds, conditions }: RowExpressions): strin
     .join("");
 }
 
-type CheckedTable = {
-  readonly name: string;
-  readonly sql: string;
-  readonly columns: readonly CatalogColumn[];
-  readonly balance: CatalogColumn;
-  readonly scale: number;
-};
-
-/** Checks the expressions of the rules as `checkExpressions` does, and returns them as SQL for a batch. */
+/** Checks the expressions of the rules as `checkExpression` does, and returns them as SQL for a batch. */
 export async function prepareRowExpressions(
   session: QuerySession,
   table: CheckedTable,
   rules: Rules | undefined,
 ): Promise<RowExpressions> {
-  const checks = listChecks(rules);
-  await checkExpressions(session, table, checks);
-  const toBoolean = (sql: string) => `(${enclose(sql, table)} is true)`;
-  const createProbe = (expressions: readonly { readonly sql: string }[]) => {
-    const items = expressions.map(({ sql }) => enclose(sql, table));
+  const checks: CheckedExpression[] = [];
+  for (const check of listChecks(rules)) checks.push(await checkExpression(session, table, check));
+  const toBoolean = (sql: string, input?: string) => `(${enclose(sql, table, input)} is true)`;
+  const createProbe = (expressions: readonly CheckedExpression[]) => {
+    const items = expressions.map(({ sql, input }) => enclose(sql, table, input));
     return { text: `select ${items} from (select (null::${table.sql}).* offset 0) as a` };
   };
   const bounds = [];
@@ -71,27 +71,23 @@ export async function prepareRowExpressions(
   }
   const source = checks.map(({ sql }) => sql).join("\n");
   const code = source === "" ? "" : await expandCode(session, source);
+  const conditions = rules?.conditions ?? [];
+  const readsInput = (sql: string) => checks.some((each) => each.sql === sql && each.input);
   return {
     probe: createProbe(checks),
     bounds,
-    conditions: (rules?.conditions ?? []).map(({ sql }) => toBoolean(sql)),
+    conditions: conditions.map(({ sql }) => (readsInput(sql) ? "true" : toBoolean(sql))),
+    inputConditions: conditions
+      .map((each, index) => ({
+        ...each,
+        index,
+        format: (input: string) => toBoolean(each.sql, input),
+      }))
+      .filter(({ sql }) => readsInput(sql)),
     source,
     isPreparable: !hasRelativeTime(code),
     readsClock: /clock_timestamp|statement_timestamp|timeofday/i.test(code),
   };
-}
-
-/** Puts an expression in parentheses, within which the table's name refers to the row `a`. */
-function enclose(sql: string, { name, columns }: CheckedTable): string {
-  // The line break ends a comment in the expression.
-  const enclosed = `(${sql}\n)`;
-  const text = sql.toLowerCase().replaceAll(/["\s]/g, "");
-  const mentions = (word: string) => text.includes(word.toLowerCase().replaceAll(/["\s]/g, ""));
-  if (name === "a" || !mentions(`${name}.`)) return enclosed;
-  const items = columns
-    .filter((column) => column.may.select && mentions(column.name))
-    .map((column) => `a.${quoteIdentifier(column.name)}`);
-  return `(select ${enclosed} from (select ${items.join(", ")}) as ${quoteIdentifier(name)})`;
 }
 
 /** Casts an expression to `numeric`. A direct cast would round a `real` to six digits, in either direction. */
@@ -109,84 +105,4 @@ async function mayReadOtherRows(session: QuerySession, probe: SqlStatement): Pro
     findReads(session, probe),
   );
   return relations.length + functions.length > 0;
-}
-
-/**
- * Has the server parse each expression of the rules, and throws an `AdmissionError` if one is invalid or reads the
- * balance of its own row. Such an expression is evaluated once per batch, so it must not change when the balance does.
- */
-async function checkExpressions(
-  session: QuerySession,
-  table: CheckedTable,
-  checks: readonly Check[],
-): Promise<void> {
-  if (checks.length === 0) return;
-  const [derived = []] = await session({
-    text: derivedColumnsSql,
-    values: [table.sql, table.balance.name],
-  });
-  const changing = [table.balance.name, ...derived.map(([name]) => name ?? "")];
-  const columns = table.columns.filter(({ name, may }) => may.select && !changing.includes(name));
-  const columnList = columns.map(({ name }) => quoteIdentifier(name)).join(", ");
-  const stableRows = `(select ${columnList} from ${table.sql})`;
-  for (const { subject, sql, test } of checks) {
-    const query = `select from ${table.sql} as a where (${enclose(sql, table)}${test})`;
-    const problem = await findProblem(session, query);
-    if (problem !== undefined) {
-      const hint = sql.toLowerCase().includes(table.name.toLowerCase())
-        ? " Name the row's columns without a schema, and pass columns to a function instead of the whole row."
-        : "";
-      const message = `${subject} cannot be evaluated on ${table.sql}: ${problem}.${hint}`;
-      throw new AdmissionError("setup", message);
-    }
-    const condition = `${enclose(sql, { ...table, columns })}${test}`;
-    const stableQuery = `select from ${stableRows} as a where (${condition})`;
-    if ((await findProblem(session, stableQuery)) === undefined) continue;
-    const names = changing.map((name) => quoteIdentifier(name)).join(" or ");
-    throw new AdmissionError(
-      "setup",
-      `${subject} reads ${names}, which changes within a batch; compare the balance through atLeast or atMost, and use only other columns in SQL. For a total that rows share, write a limit that subtracts the sum of the other rows' balances in a subquery (see "Shared limits" in docs/admit/rules.md).`,
-    );
-  }
-}
-
-/** An expression of the rules. `test` follows it to make a condition. */
-type Check = { readonly subject: string; readonly sql: string; readonly test: string };
-
-export function listChecks(rules: Rules | undefined): readonly Check[] {
-  const checks = [];
-  for (const { name, limit, except } of rules?.bounds ?? []) {
-    const subject = `The limit ${quoteInput(name)}`;
-    if (isRowExpression(limit)) checks.push({ subject, sql: limit.sql, test: "::numeric > 0" });
-    if (isRowExpression(except)) checks.push({ subject, sql: except.sql, test: " is true" });
-  }
-  for (const { name, sql } of rules?.conditions ?? [])
-    checks.push({ subject: `The condition ${quoteInput(name)}`, sql, test: " is true" });
-  return checks;
-}
-
-/** Selects the generated columns that are computed from a column. */
-const derivedColumnsSql = `
-select g.attname::text
-from pg_attribute b
-join pg_depend d on d.refclassid = 'pg_class'::regclass and d.refobjid = b.attrelid and d.refobjsubid = b.attnum
-join pg_attrdef e on d.classid = 'pg_attrdef'::regclass and e.oid = d.objid
-join pg_attribute g on g.attrelid = e.adrelid and g.attnum = e.adnum
-where b.attrelid = $1::regclass and b.attname = $2 and g.attgenerated <> '' and g.attnum <> b.attnum
-order by g.attnum`;
-
-/**
- * Returns the server's message if it rejects the query. A `where` clause allows no aggregate, window or
- * set-returning function, and a statement with a parameter cannot contain a second statement.
- */
-async function findProblem(session: QuerySession, query: string): Promise<string | undefined> {
-  try {
-    await session({ text: `${query} limit $1`, values: ["0"] });
-    return undefined;
-  } catch (error) {
-    // The classes are "feature not supported", "data exception" and "syntax error or access rule violation".
-    if (error instanceof QueryFailure && /^(?:0A|22|42)/.test(error.sqlState ?? ""))
-      return error.message;
-    throw error;
-  }
 }
