@@ -73,7 +73,8 @@ const openingTransfers = [0, 1, 2].map((worker) =>
 const operations = [...openingTransfers.flat(), ...contendedTransfers];
 
 // A prepared statement is sent by name. Behind a pooler it has none, and its text is sent each time.
-const isWrite = (bytes: Buffer) => bytes.includes("write\0") || bytes.includes("with recorded as");
+const isWrite = (bytes: Buffer) =>
+  ["write\0", "with recorded as", "loop\0", "select pg_temp."].some((text) => bytes.includes(text));
 const isGuardedWrite = (bytes: Buffer) =>
   bytes.includes("guarded\0") || bytes.includes("verdict as materialized");
 
@@ -295,16 +296,18 @@ async function runPlainTransfer(client: pg.Client): Promise<void> {
 }
 
 const workloads = [
-  ["in transactions, with its history and outbox rows", { newKeys: 0, writes }, 240, true],
-  ...nightly(["under a shared limit", sharedLimit, 150, true]),
-  ["in guarded writes and their fallback, with its history", { newKeys: 0, writes }, 120, false],
+  ["in transactions, with its history and outbox rows", { newKeys: 0, writes }, 240, "callback"],
+  ...nightly(["under a shared limit", sharedLimit, 150, "callback"]),
+  ["in operation loops, under a shared limit", sharedLimit, 240, "loop"],
+  ["in guarded writes and their fallback, with its history", { newKeys: 0, writes }, 120, "guarded"],
 ] as const;
 
 const routes = ["directly", "behind PgBouncer"];
 
 test.for(routes.flatMap((route) => workloads.map((workload) => [route, ...workload] as const)))(
   "despite killed workers, dropped and silent connections and concurrent SQL writers, admitters that connect %s apply each id exactly once %s",
-  async ([route, , rules, transferCount, hasOutbox], { skip }) => {
+  async ([route, , rules, transferCount, path], { skip }) => {
+    const hasOutbox = path === "callback";
     skip(route !== "directly" && pgbouncer === undefined);
     const db = await createDatabase(schema);
     const directory = mkdtempSync(join(tmpdir(), "yichus-faults-"));
@@ -317,7 +320,7 @@ test.for(routes.flatMap((route) => workloads.map((workload) => [route, ...worklo
     const options = {
       sources: [createRulesFile({ limits, ...rules })],
       // Small batches often fit.
-      batchMax: hasOutbox ? undefined : 2,
+      batchMax: path === "guarded" ? 2 : undefined,
       database: `postgres://${db.role}@/postgres?host=${directory}&keepalives_idle=1`,
       table: "accounts",
       keyColumn: "account",
@@ -383,7 +386,7 @@ test.for(routes.flatMap((route) => workloads.map((workload) => [route, ...worklo
     const eventCounts = {
       ...disconnectCounts,
       ...silence,
-      ...(hasOutbox ? {} : guardedCounts),
+      ...(path === "guarded" ? guardedCounts : {}),
       staleVersions,
       plain: plainRows.length,
       deferred: getIdsWithVerdict("deferred").length,
