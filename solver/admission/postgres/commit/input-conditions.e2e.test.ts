@@ -15,7 +15,7 @@ const operations = {
   pay: { takes: ["source"], adds: ["target"], amount: "amount", notes: ["level"] },
   top_up: { adds: ["target"], amount: "amount", notes: ["level"] },
 };
-const pay = (source: string, target: string, amount: number, level?: string) =>
+const pay = (source: string, target: string, amount: number, level = "") =>
   ["pay", { source, target, amount, level }] as const;
 const toBatch = (moves: readonly (readonly [string, Operation["input"]])[]) =>
   moves.map(([operation, input], index) => ({ id: `o${index}`, operation, input }));
