@@ -1,5 +1,5 @@
 import { writeFileSync } from "node:fs";
-import { runSchema } from "@receipts/formats/engine/manifest.ts";
+import { runSchema } from "@receipts/formats/engine/run-schema.ts";
 import { expect, test } from "vitest";
 import { inRoot } from "../project.ts";
 import { newProject, read } from "../runs/discovery/project.testing.ts";

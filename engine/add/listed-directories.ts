@@ -1,4 +1,5 @@
-import { inputSchema, type Run } from "@receipts/formats/engine/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { inputSchema } from "@receipts/formats/engine/run-schema.ts";
 import { isWithin, listParents } from "../paths/globs.ts";
 import { CannotRecordError, type Observation } from "../runs/discovery/observe.ts";
 import { withoutGitAccesses } from "../runs/discovery/unread-inputs.ts";

@@ -1,10 +1,10 @@
 import {
-  getManifestVersion,
   isWithheld,
   type Manifest,
   type Run,
   type RunOutput,
 } from "@receipts/formats/engine/manifest.ts";
+import { getManifestVersion } from "@receipts/formats/engine/manifest-versions.ts";
 import { isSecret } from "./credentials.ts";
 import { findWithheldFiles } from "./withheld-files.ts";
 

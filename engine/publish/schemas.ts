@@ -2,8 +2,8 @@ import { buildersSchema } from "@receipts/formats/engine/builders.ts";
 import { deployDiffSchema } from "@receipts/formats/engine/deploy-diff.ts";
 import { executionSchema } from "@receipts/formats/engine/execution.ts";
 import { historySchema } from "@receipts/formats/engine/history.ts";
+import type { Manifest } from "@receipts/formats/engine/manifest.ts";
 import {
-  type Manifest,
   manifestV1Schema,
   manifestV2Schema,
   manifestV3Schema,
@@ -11,7 +11,7 @@ import {
   manifestV5Schema,
   manifestV6Schema,
   manifestV7Schema,
-} from "@receipts/formats/engine/manifest.ts";
+} from "@receipts/formats/engine/manifest-versions.ts";
 import { rerunReportSchema } from "@receipts/formats/engine/rerun-report.ts";
 import { indexSchemasByName, renderJsonSchemas } from "@receipts/formats/json/published-schema.ts";
 

@@ -11,7 +11,7 @@ import {
   manifestV5Schema,
   manifestV6Schema,
   manifestV7Schema,
-} from "./engine/manifest.ts";
+} from "./engine/manifest-versions.ts";
 import { rerunReportSchema } from "./engine/rerun-report.ts";
 import { sandboxesSchema } from "./engine/sandboxes.ts";
 import { indexSchemasByName } from "./json/published-schema.ts";

@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { encodeWith } from "../json/encode-with.ts";
-import { digestSchema, verdicts } from "./manifest.ts";
+import { digestSchema } from "./digest.ts";
+import { verdicts } from "./manifest.ts";
 
 const builderSchema = z.strictObject({
   system: z.string(),

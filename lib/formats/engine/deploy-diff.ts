@@ -1,6 +1,8 @@
 import * as z from "zod";
 import { encodeWith } from "../json/encode-with.ts";
-import { digestSchema, type Manifest, manifestSchema, type Run } from "./manifest.ts";
+import { digestSchema } from "./digest.ts";
+import type { Manifest, Run } from "./manifest.ts";
+import { manifestSchema } from "./manifest-versions.ts";
 import { findingSchema } from "./rerun-report.ts";
 
 const changeSchema = z.strictObject({

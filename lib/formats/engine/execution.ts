@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { encodeWith } from "../json/encode-with.ts";
 import { parseKnownFields } from "../json/parse-known-fields.ts";
-import { digestSchema } from "./manifest.ts";
+import { digestSchema } from "./digest.ts";
 import { sandboxSchema, softwareSchema } from "./sandboxes.ts";
 
 const instant = z.string().regex(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/);

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { encodeWith } from "../json/encode-with.ts";
 import { parseKnownFields } from "../json/parse-known-fields.ts";
-import { digestSchema } from "./manifest.ts";
+import { digestSchema } from "./digest.ts";
 
 const deploySchema = z.strictObject({
   /** The digest of the deployed manifest, which pins what was published. */
