@@ -22,7 +22,7 @@ export type KeySql = {
   readonly isAnyOf: (parameter: string) => string;
 };
 
-/** Returns the SQL for these key columns. Composite keys are encoded as in `declared/composite-key.ts`. */
+/** Returns the SQL for these key columns. Composite keys are encoded as in `rules/composite-key.ts`. */
 export function createKeySql(keyColumns: readonly CatalogColumn[]): KeySql {
   const names = keyColumns.map(({ name }) => quoteIdentifier(name));
   const qualified = names.map((name) => `a.${name}`);
