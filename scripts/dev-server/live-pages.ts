@@ -1,4 +1,5 @@
 import { createReadStream, existsSync } from "node:fs";
+import path from "node:path";
 import { artifactsDirectory, inRoot } from "receipts/project.ts";
 import type { Plugin, ViteDevServer } from "vite";
 
@@ -12,19 +13,27 @@ export type LivePages = {
   readonly base: () => string;
 };
 
+/** The files of the documentation. Pages read them without an import, so Vite does not know that they are used. */
+const manualFile = /^(?:docs\/.+|bench\/README|[^/]+)\.md$/;
+
 /**
- * Creates the Vite plugin that reloads pages when results change, and that serves results and sources at the same URLs
- * as a built site.
+ * Creates the Vite plugin that reloads pages when results or manuals change, and that serves results and sources at the
+ * same URLs as a built site.
  */
 export function createLivePages(): LivePages {
   let server: ViteDevServer | undefined;
   const base = () => (server?.config.base ?? "/").replace(/\/*$/, "/");
+  const reload = () => server?.ws.send({ type: "full-reload" });
   return {
     base,
+    reload,
     plugin: {
       name: "receipts-live-pages",
       configureServer(devServer) {
         server = devServer;
+        devServer.watcher.on("change", (file) => {
+          if (manualFile.test(path.relative(devServer.config.root, file))) reload();
+        });
         devServer.middlewares.use((request, response, next) => {
           const file = resolvePublishedFile(decodeURIComponent(request.url ?? ""), base());
           if (file === undefined) return next();
@@ -34,7 +43,6 @@ export function createLivePages(): LivePages {
         });
       },
     },
-    reload: () => server?.ws.send({ type: "full-reload" }),
     showError: (message) =>
       server?.ws.send({ type: "error", err: { message, stack: "", plugin: "receipts" } }),
   };
