@@ -17,27 +17,27 @@ export function readBuiltPages(directory: string, base: string): readonly BuiltP
   return listBuiltFiles(directory)
     .filter((name) => name.endsWith(".html"))
     .map((name) => {
-      const html = readFileSync(path.join(directory, name), "utf8");
-      let tags: ReturnType<typeof findTags> | undefined;
-      const getAttributeValues = (attributeName: string) => {
-        tags ??= findTags(html);
-        return tags.flatMap((tag) => getAttribute(tag, attributeName) ?? []);
-      };
-      let ids: readonly string[] | undefined;
-      // Most callers inspect only a few pages, so a page is parsed on first use.
+      // Most callers inspect only a few pages, so a page is read and parsed on first use.
+      const getHtml = lazy(() => readFileSync(path.join(directory, name), "utf8"));
+      const getTags = lazy(() => findTags(getHtml()));
+      const getValues = (attribute: string) =>
+        getTags().flatMap((tag) => getAttribute(tag, attribute) ?? []);
+      const getIds = lazy(() => getValues("id"));
+      const getReferences = lazy(() => [
+        ...getValues("href"),
+        ...getValues("src"),
+        ...getValues("srcset").flatMap(parseSrcset),
+      ]);
       return {
         url: `${base}${name.replace(/index\.html$/, "")}`,
-        html,
+        get html() {
+          return getHtml();
+        },
         get ids() {
-          ids ??= getAttributeValues("id");
-          return ids;
+          return getIds();
         },
         get references() {
-          return [
-            ...getAttributeValues("href"),
-            ...getAttributeValues("src"),
-            ...getAttributeValues("srcset").flatMap(parseSrcset),
-          ];
+          return getReferences();
         },
       };
     });
@@ -61,4 +61,13 @@ function findTags(html: string) {
 
 function parseSrcset(srcset: string): readonly string[] {
   return srcset.split(",").map((each) => each.trim().replace(/\s.*$/, ""));
+}
+
+/** Returns a function that calls `compute` only the first time. */
+function lazy<Value>(compute: () => Value): () => Value {
+  let value: Value | undefined;
+  return () => {
+    value ??= compute();
+    return value;
+  };
 }

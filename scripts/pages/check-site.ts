@@ -227,10 +227,10 @@ function checkPageHasRun(
 function findLinkedRuns(base: string, { url, references }: BuiltPage): ReadonlySet<string> {
   const pageUrl = new URL(url, "https://site.example");
   const link = new RegExp(`^${pageUrl.origin}${base}${languagePattern}/runs/([^#]+)/(?:#.*)?$`);
+  // Thousands of line numbers link to their own page, and differ only in the fragment.
+  const targets = new Set(references.map((reference) => reference.replace(/#.*/s, "")));
   return new Set(
-    references.flatMap(
-      (reference) => link.exec(URL.parse(reference, pageUrl)?.href ?? "")?.[1] ?? [],
-    ),
+    [...targets].flatMap((target) => link.exec(URL.parse(target, pageUrl)?.href ?? "")?.[1] ?? []),
   );
 }
 
