@@ -162,26 +162,23 @@ async function build(options: BuildOptions): Promise<number> {
   // Combine this machine's verdicts with those from other machines.
   const builders = await withOtherBuilders(describeThisBuilder(rerun), options.builder);
   for (const message of findDisagreements(builders)) warn("Another builder", message);
-  const packages = await buildAllPackages();
-  const downloads = await buildDownloads(rerun, packages);
-  await writePageData({
-    "reference.json": JSON.stringify(await generateReferencePages(packages)),
-    "take-home.json": JSON.stringify(hashDownloads(downloads)),
-    "former-download-bytes.json": JSON.stringify(
-      listFormerDownloads(downloads).reduce((sum, [, bytes]) => sum + bytes.length, 0),
-    ),
-  });
   const directory = path.resolve(inRoot(), out);
-  const render = () => renderSite(out);
-  const renderExitCode = await (reuse
-    ? renderUnlessUnchanged({
-        root: inRoot(),
-        outDirectory: directory,
-        environment: process.env,
-        render,
-      })
-    : render());
+  printLine("\nPacking the downloads and rendering the pages.");
+  const packing = packDownloads(rerun);
+  const render = () => renderSite(out, packing);
+  const [downloads, renderExitCode] = await Promise.all([
+    packing,
+    reuse
+      ? renderUnlessUnchanged({
+          root: inRoot(),
+          outDirectory: directory,
+          environment: process.env,
+          render,
+        })
+      : render(),
+  ]);
   if (renderExitCode !== 0) return renderExitCode;
+  printLine("Checking the site and adding its results.");
   const violations =
     (withAccessibilityReport ? await writeAccessibilityReport(directory) : 0) +
     (await writePageSizes(directory));
@@ -307,6 +304,21 @@ async function retainPreviousAssets(
   if (previous === undefined) return new Map();
   const onWarning = (message: string) => warn("Earlier deploys", message);
   return retainAssets(directory, previous.copy, { now: new Date(), onWarning });
+}
+
+/** Builds the packages and the other downloads, and writes what the pages say about them. */
+async function packDownloads(rerun: RerunResult): Promise<ReadonlyMap<string, Buffer>> {
+  const packages = await buildAllPackages();
+  const downloads = await buildDownloads(rerun, packages);
+  await writePageData({
+    "reference.json": JSON.stringify(await generateReferencePages(packages)),
+    "take-home.json": JSON.stringify(hashDownloads(downloads)),
+    "former-download-bytes.json": JSON.stringify(
+      listFormerDownloads(downloads).reduce((sum, [, bytes]) => sum + bytes.length, 0),
+    ),
+  });
+  printLine(`Packed ${downloads.size} downloads.`);
+  return downloads;
 }
 
 /** Writes generated JSON files to build/deploy/, where the pages read them. They must depend only on the sources. */

@@ -33,7 +33,7 @@ test.each([
   [".github/workflows/deploy.yml", "second"],
   ["package-lock.json", "second"],
   ["artifacts/a/b/result.json", "second"],
-  ["build/deploy/diff.json", "second"],
+  ["build/deploy/take-home.json", "first"],
   ["build/programs/yichus.mjs", "first"],
   ["artifacts/reuse.json", "first"],
   ["node_modules/.cache/a", "first"],

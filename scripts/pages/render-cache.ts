@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import {
   cpSync,
   existsSync,
+  mkdirSync,
   readdirSync,
   readFileSync,
   renameSync,
@@ -19,9 +20,12 @@ type RenderOptions = {
   readonly render: () => Promise<number>;
 };
 
-/** Paths that pages never read. The installed packages are covered by hashing the lock file instead. */
+/**
+ * Paths that pages never read, or that follow from the others: the installed packages from the lock file, and
+ * `build/deploy/`, which is written while Astro starts, from the sources and the results.
+ */
 const ignoredPaths =
-  /^(?:\.git|\.astro|dist|build\/(?!deploy\b).*|artifacts\/(?:reuse\.json|\..*))$|\bnode_modules$/;
+  /^(?:\.git|\.astro|dist|build|artifacts\/(?:reuse\.json|\..*))$|\bnode_modules$/;
 
 /**
  * Renders the pages, or restores the previous rendering into the same directory if no repository file, result or
@@ -33,10 +37,8 @@ export async function renderUnlessUnchanged(options: RenderOptions): Promise<num
   const digest = hashInputs(options);
   const cachedSite = path.join(cacheDirectory, digest);
   if (existsSync(cachedSite)) {
-    // Remove everything from an earlier build, except a git repository that the pages are published from.
-    for (const name of existsSync(outDirectory) ? readdirSync(outDirectory) : []) {
-      if (name !== ".git") rmSync(path.join(outDirectory, name), { recursive: true });
-    }
+    for (const name of listSiteEntries(outDirectory))
+      rmSync(path.join(outDirectory, name), { recursive: true });
     cpSync(cachedSite, outDirectory, { recursive: true });
     return 0;
   }
@@ -44,12 +46,19 @@ export async function renderUnlessUnchanged(options: RenderOptions): Promise<num
   // A file that changed during rendering may or may not be reflected in the pages.
   if (status !== 0 || hashInputs(options) !== digest) return status;
   rmSync(cacheDirectory, { recursive: true, force: true });
-  cpSync(outDirectory, `${cachedSite}.new`, {
-    recursive: true,
-    filter: (file) => path.basename(file) !== ".git",
-  });
+  mkdirSync(`${cachedSite}.new`, { recursive: true });
+  // With its `filter` option, `cpSync` takes four times as long.
+  for (const name of listSiteEntries(outDirectory))
+    cpSync(path.join(outDirectory, name), path.join(`${cachedSite}.new`, name), {
+      recursive: true,
+    });
   renameSync(`${cachedSite}.new`, cachedSite);
   return 0;
+}
+
+/** Lists the top of the output directory, except a git repository that the pages are published from. */
+function listSiteEntries(outDirectory: string): readonly string[] {
+  return existsSync(outDirectory) ? readdirSync(outDirectory).filter((it) => it !== ".git") : [];
 }
 
 function hashInputs({ root, outDirectory, environment }: RenderOptions): string {

@@ -1,4 +1,6 @@
 import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { killOnExit } from "@receipts/disk/cleanup-on-exit.ts";
 import { parseRepositoryUrl } from "@receipts/formats/site/repository-url.ts";
 import { inRoot } from "../common/paths.ts";
 
@@ -8,20 +10,31 @@ const machineVariables =
 /** The variables that `execution.json` records as settings. */
 const settingVariables = /^(?:RECEIPTS_SITE|RECEIPTS_BASE|GITHUB_REF)$/;
 
-/** Renders the pages with Astro into `outDirectory`. Returns Astro's exit code. */
-export function renderSite(outDirectory: string): Promise<number> {
+/**
+ * Renders the pages with Astro into `outDirectory`, and returns Astro's exit code. Astro compiles the site while the
+ * caller writes the files that pages read, and renders once `pageData` has resolved. If it rejects, Astro is stopped.
+ */
+export async function renderSite(
+  outDirectory: string,
+  pageData: Promise<unknown>,
+): Promise<number> {
   const astro = inRoot("node_modules", "astro", "bin", "astro.mjs");
   // Rendering allocates many short-lived strings. A larger young generation makes V8 collect garbage less often.
   const args = ["--min-semi-space-size=64", astro, "build", "--silent", "--outDir", outDirectory];
   const child = spawn(process.execPath, args, {
     cwd: inRoot(),
     env: getRenderEnvironment(process.env),
-    stdio: ["ignore", "inherit", "inherit"],
+    // site/build/wait-for-page-data.ts waits until the channel is closed.
+    stdio: ["ignore", "inherit", "inherit", "ipc"],
   });
-  return new Promise((resolve, reject) => {
-    child.on("error", reject);
-    child.on("close", (code) => resolve(code ?? 1));
-  });
+  killOnExit(child, "KILL");
+  const release = () => child.connected && child.disconnect();
+  try {
+    const [[code]] = await Promise.all([once(child, "exit"), pageData.then(release)]);
+    return code ?? 1;
+  } finally {
+    child.kill("SIGKILL");
+  }
 }
 
 /** Returns the renderer's environment. It is an allow-list, so that no page can depend on another variable. */
