@@ -45,23 +45,3 @@ test("the published results list exactly the measurements that their benchmarks 
     .map(({ id }) => id);
   expect(plannedCurveIds).toEqual(expect.arrayContaining(curves.map(({ id }) => id)));
 });
-
-test("the README quotes the published results", () => {
-  const getMeasurement = (id: string) => {
-    const outcome = figures.find((figure) => figure.id === id)?.outcome;
-    if (outcome?.status !== "measured") throw new Error(`${id} was not measured`);
-    return outcome;
-  };
-  const raceGain = (1 / getMeasurement("interleaving/race-doctors").ratio.median).toFixed(1);
-  const [gain, hotGain] = ["uniform", "hot"].map((workload) =>
-    getMeasurement(`admission/postgres-history-${workload}-100`).ratio.median.toFixed(1),
-  );
-  const readme = readFileSync("README.md", "utf8").replaceAll("\n", " ");
-  expect(readme).toContain(`${raceGain} times as fast as PostgreSQL's \`isolationtester\``);
-  expect(readme).toContain(`commits ${gain} times as many`);
-  expect(readme).toContain(`${hotGain} times with a hot account`);
-  expect(readme).toContain("with one in flight, it is slower");
-  for (const workload of ["uniform", "hot"]) {
-    expect(getMeasurement(`admission/postgres-history-${workload}-1`).ratio.median).toBeLessThan(1);
-  }
-});

@@ -40,9 +40,9 @@ describe("a curve on logarithmic axes", () => {
 
   test("has ticks at the positions of their values", () => {
     expect(layout.xTicks).toEqual([
-      { position: 114, text: "1" },
-      { position: 164, text: "10" },
-      { position: 214, text: "100" },
+      { position: 114, value: 1, text: "1" },
+      { position: 164, value: 10, text: "10" },
+      { position: 214, value: 100, text: "100" },
     ]);
     expect(layout.yTicks.map(({ position }) => position)).toEqual([126, 76, 26]);
   });

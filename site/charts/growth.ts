@@ -21,7 +21,7 @@ export const wideGrowthFrame: GrowthFrame = { width: 720, plotHeight: 250, gutte
 export const narrowGrowthFrame: GrowthFrame = { width: 340, plotHeight: 220, gutter: 76 };
 
 /** An axis tick at a round value. `position` is its coordinate along the axis. */
-type GrowthTick = { readonly position: number; readonly text: string };
+type GrowthTick = { readonly position: number; readonly value: number; readonly text: string };
 
 export type GrowthPoint = {
   readonly x: number;
@@ -77,6 +77,7 @@ export function layOutGrowthChart(
   ) =>
     amounts.map((amount) => ({
       position: toCoordinate(amount),
+      value: amount,
       text: formatMeasurement(amount),
     }));
   return {

@@ -5,6 +5,7 @@ import {
   decodeBenchmark,
 } from "@receipts/formats/site/benchmark.ts";
 import { fileLink } from "../i18n/links.ts";
+import { selectHeadlines } from "./benchmark-headlines.ts";
 import { failBuild } from "./fail-build.ts";
 import { readRepositoryFile } from "./repository.ts";
 
@@ -51,29 +52,15 @@ const subjectsByProgram = [
   ["receipts", ["manifest", "site"]],
 ] as const satisfies readonly (readonly [string, readonly BenchmarkSubject[]])[];
 
-/**
- * The ids of the results that each section shows as bars, in order. A bar reads as a win or a loss, so its baseline must
- * do the same work.
- */
-const headlinePatterns = [
-  /^interleaving\/race-doctors$/,
-  /^interleaving\/race-scan$/,
-  /^interleaving\/(seven-different|outbox-)/,
-  /^ledger\/append-transfer-[18]$/,
-  /^manifest\/(no|one)-change$/,
-];
-
-/** Groups the results (`figures`) and the scaling curves by program and subject, and selects each program's headline results. */
+/** Groups the results (`figures`) and the scaling curves by program and subject, and selects each subject's headline results. */
 export function groupBenchmarkSections({ figures, curves }: BenchmarkReport) {
-  const headlines = headlinePatterns.flatMap((pattern) =>
-    figures.filter(({ id }) => pattern.test(id)),
-  );
+  const headlines = selectHeadlines(figures);
   return subjectsByProgram.map(([program, subjects]) => ({
     program,
-    headline: subjects.flatMap((subject) => headlines.filter((it) => it.subject === subject)),
     subjects: subjects
       .map((subject) => ({
         subject,
+        headlines: headlines.filter((it) => it.subject === subject),
         figures: figures.filter((it) => it.subject === subject),
         curves: curves.filter((curve) => curve.subject === subject),
       }))

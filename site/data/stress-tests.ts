@@ -20,6 +20,9 @@ const files = {
 
 export type StressTestKind = keyof typeof files;
 
+/** The documentation page that ends with the counts. */
+export const stressTestPage = "docs/benchmarks";
+
 /** The kinds of stress test, in the order in which the page lists them. */
 export const stressTestKinds: readonly StressTestKind[] = ["fuzz", "faults", "mutation"];
 

@@ -45,7 +45,7 @@ function resolveFileLink(
 ): string | undefined {
   const path = getPagePath(file);
   if (path !== undefined) return page(path);
-  if (file === "bench/results/published.json") return page("bench");
+  if (/^bench\/results\/\w+\.json$/.test(file)) return page("bench");
   if (file.startsWith("schemas/") || file === "THIRD-PARTY.txt") return published(file);
   return repository === undefined ? undefined : getFileUrl(repository, file);
 }

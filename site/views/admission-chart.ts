@@ -2,15 +2,8 @@ import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
 import type { LineChart } from "../charts/growth.ts";
 import type { BenchmarkMessages } from "../i18n/en/benchmark.ts";
 
-/** The workloads of `bench/admission/postgres.ts`, in the order of the legend. */
-const workloads = [
-  "rules-hot",
-  "hot",
-  "rules-uniform",
-  "uniform",
-  "history-hot",
-  "history-uniform",
-] as const;
+/** The workloads of the admission article, in the order of the legend. */
+const workloads = ["history-hot", "history-uniform"] as const;
 
 /**
  * Builds the chart of `yichus/postgres` against its baseline: a line for each workload, with a point for every

@@ -1,8 +1,8 @@
-import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
-import { formatRatio } from "@receipts/formats/site/benchmark-format.ts";
+import { type BenchmarkFigure, getGain } from "@receipts/formats/site/benchmark.ts";
 import { type Language, localize } from "@receipts/formats/site/languages.ts";
 import type { BenchmarkMessages } from "../i18n/en/benchmark.ts";
 import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
+import { formatGain, formatGainTick, isTie } from "./benchmark-ratio.ts";
 import { getFigureAnchor } from "./benchmark-table.ts";
 import { renderInlineCode } from "./inline-code.ts";
 
@@ -24,11 +24,11 @@ export function renderBenchmarkChart(
 ): MarkupElement {
   const rows = figures.flatMap((figure): readonly ChartRow[] => {
     if (figure.outcome.status !== "measured") return [];
-    const { median } = figure.outcome.ratio;
-    return [{ figure, speedup: figure.better === "more" ? median : 1 / median }];
+    return [{ figure, speedup: getGain(figure.outcome, figure.better).median }];
   });
-  const { slower, faster } = context.messages;
-  const ticks = [slower("10×"), "1×", faster("10×")].map((text) => element("span", {}, text));
+  const ticks = [0.1, 1, 10].map((gain) =>
+    element("span", {}, formatGainTick(gain, context.messages)),
+  );
   return element(
     "ul",
     { class: "wide benchmark-chart" },
@@ -39,6 +39,7 @@ export function renderBenchmarkChart(
 
 function renderRow({ figure, speedup }: ChartRow, { language, messages }: RenderContext): Markup {
   const isWin = speedup >= 1;
+  const outcome = isWin ? "win" : "loss";
   const length = 50 * Math.min(1, Math.abs(Math.log(speedup)) / extent);
   const bar = {
     x: (isWin ? 50 : 50 - length).toFixed(1),
@@ -50,7 +51,7 @@ function renderRow({ figure, speedup }: ChartRow, { language, messages }: Render
   const baseline = renderInlineCode(localize(figure.reference, language));
   return element(
     "li",
-    { class: isWin ? "win" : "loss" },
+    { class: isTie(speedup) ? "tie" : outcome },
     element(
       "span",
       {},
@@ -64,10 +65,6 @@ function renderRow({ figure, speedup }: ChartRow, { language, messages }: Render
       element("rect", bar),
       element("path", { d: "M50 0v10" }),
     ),
-    element(
-      "b",
-      {},
-      isWin ? messages.faster(formatRatio(speedup)) : messages.slower(formatRatio(1 / speedup)),
-    ),
+    element("b", {}, formatGain(speedup, messages, figure.unit)),
   );
 }

@@ -29,14 +29,14 @@ const cases: readonly (readonly [string, BenchmarkFigure, readonly string[], rea
     [
       "without its internal target",
       createFigure(createMeasuredOutcome(false), 9),
-      ["10 ms", "9× to 12×", "5 rounds"],
+      ["10 ms", "9.0× to 12× slower", "5 rounds"],
       ['class="mark', "≤", "Target"],
     ],
     [
       "that was measured once",
       createFigure(createMeasuredOutcome(null, 1)),
-      ["10×", "measured once"],
-      ["9× to 12×"],
+      ["10× slower", "measured once"],
+      ["12×"],
     ],
     [
       "that is a count",
@@ -61,6 +61,27 @@ test.each(cases)(
     expect(html).toContain("reading &lt;rows&gt;");
     for (const part of expectedParts) expect(html).toContain(part);
     for (const part of unexpectedParts) expect(html).not.toContain(part);
+  },
+);
+
+test.for([
+  ["per second", "more", [2.4, 2.51, 2.6], "2.5× faster", "2.4× to 2.6× faster"],
+  ["per second", "more", [0.25, 0.4, 0.5], "2.5× slower", "2.0× to 4.0× slower"],
+  ["ms", "less", [2.4, 2.51, 2.6], "2.5× slower", "2.4× to 2.6× slower"],
+  ["ms", "less", [0.25, 0.4, 0.5], "2.5× faster", "2.0× to 4.0× faster"],
+  ["ms", "less", [0.5, 1.25, 4], "1.3× slower", "4.0× slower to 2.0× faster"],
+  ["ms", "less", [0.5, 1.001, 4], "equal", "4.0× slower to 2.0× faster"],
+  ["s", "less", [1.41, 1.42, 1.43], "1.4× slower", "1.4× slower"],
+  ["MB", "less", [14, 15, 16], "15× larger", "14× to 16× larger"],
+  ["kB", "less", [0.25, 0.4, 0.5], "2.5× smaller", "2.0× to 4.0× smaller"],
+] as const)(
+  "a ratio of %s, where %s is better, with the quartiles %j reads %s",
+  ([unit, better, [low, median, high], text, range]) => {
+    const outcome = { ...createMeasuredOutcome(null), ratio: { low, median, high } };
+    const figure = { ...createFigure(outcome), unit, better };
+    expect(renderHtml(renderBenchmarkTable("A table", [figure], context))).toContain(
+      `>${text}<span class="range">${range}</span>`,
+    );
   },
 );
 

@@ -1,16 +1,14 @@
-import type {
-  BenchmarkFigure,
-  BenchmarkMeasurement,
-  UnavailableMeasurement,
-} from "@receipts/formats/site/benchmark.ts";
 import {
-  formatRatio,
-  formatWithUnit,
-  isCountUnit,
-} from "@receipts/formats/site/benchmark-format.ts";
+  type BenchmarkFigure,
+  type BenchmarkMeasurement,
+  getGain,
+  type UnavailableMeasurement,
+} from "@receipts/formats/site/benchmark.ts";
+import { formatWithUnit, isCountUnit } from "@receipts/formats/site/benchmark-format.ts";
 import { type Language, localize } from "@receipts/formats/site/languages.ts";
 import { type BenchmarkMessages, translateUnit } from "../i18n/en/benchmark.ts";
 import { createVerdictBadge, element, type Markup, type MarkupElement } from "../markup/markup.ts";
+import { formatGain, formatGainRange } from "./benchmark-ratio.ts";
 import { renderInlineCode } from "./inline-code.ts";
 import { scrollable } from "./table.ts";
 
@@ -70,7 +68,7 @@ function renderRow(
     .map(({ name, href }) => [" · ", element("a", { href }, name)]);
   const rounds =
     measurement && element("span", { class: "range" }, messages.rounds(measurement.rounds));
-  const ratio = measurement && renderRatio(measurement, messages);
+  const ratio = measurement && renderRatio(measurement, figure, messages);
   // On a phone each cell shows its column's name, and the header row is exposed only to screen readers.
   const { columns } = messages;
   const cell = (column: string, ...content: readonly Markup[]) =>
@@ -108,11 +106,15 @@ function renderRow(
   );
 }
 
-function renderRatio({ ratio, rounds }: BenchmarkMeasurement, messages: BenchmarkMessages): Markup {
-  const { low, median, high } = ratio;
-  if (rounds === 1) return formatRatio(median);
-  const range = messages.range(formatRatio(low), formatRatio(high));
-  return [formatRatio(median), element("span", { class: "range" }, range)];
+function renderRatio(
+  measurement: BenchmarkMeasurement,
+  { better, unit }: BenchmarkFigure,
+  messages: BenchmarkMessages,
+): Markup {
+  const gain = getGain(measurement, better);
+  const median = formatGain(gain.median, messages, unit);
+  if (measurement.rounds === 1) return median;
+  return [median, element("span", { class: "range" }, formatGainRange(gain, messages, unit))];
 }
 
 function renderAbsence(

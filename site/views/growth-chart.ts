@@ -11,11 +11,12 @@ import {
 } from "../charts/growth.ts";
 import { type BenchmarkMessages, translateUnit } from "../i18n/en/benchmark.ts";
 import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
+import { formatGain, formatGainTick } from "./benchmark-ratio.ts";
 
 type ChartOptions = {
   readonly frame: GrowthFrame;
   readonly language: Language;
-  readonly messages: BenchmarkMessages["curve"];
+  readonly messages: BenchmarkMessages;
   /** The prefix of the chart's ids, unique on the page. */
   readonly name: string;
 };
@@ -37,13 +38,24 @@ export function renderGrowthChart(curve: LineChart, options: ChartOptions): Mark
     },
     element("title", { id: `${name}-title` }, stripBackticks(localize(curve.title, language))),
     element("desc", { id: `${name}-description` }, describeCurve(curve, options)),
-    renderAxes(curve, layout, language),
-    renderBaseline(layout, options.messages),
+    renderAxes(curve, layout, options),
+    renderBaseline(layout, options.messages.curve),
     layout.lines.map((points, seriesIndex) => renderSeries(points, seriesIndex)),
     curve.series.map(({ title }, seriesIndex) =>
       renderLegendEntry(stripBackticks(localize(title, language)), seriesIndex, layout),
     ),
   );
+}
+
+/** Formats a value with its unit, or a multiple of the baseline with its direction. */
+export function formatCurveValue(
+  value: number,
+  unit: LineChart["unit"],
+  { language, messages }: Pick<ChartOptions, "language" | "messages">,
+): string {
+  return unit === "×"
+    ? formatGain(value, messages)
+    : formatWithUnit(translateUnit(unit, language), value);
 }
 
 function describeCurve(
@@ -52,21 +64,21 @@ function describeCurve(
 ): string {
   const descriptions = series.map(({ title, points }) => {
     const endpointValues = [points[0], points.at(-1)].map((point) =>
-      formatWithUnit(translateUnit(unit, language), point?.value.median ?? 0),
+      formatCurveValue(point?.value.median ?? 0, unit, { language, messages }),
     );
-    return messages.line(
+    return messages.curve.line(
       stripBackticks(localize(title, language)),
       endpointValues[0] ?? "",
       endpointValues[1] ?? "",
     );
   });
-  return messages.describe(localize(xAxisLabel, language), descriptions);
+  return messages.curve.describe(localize(xAxisLabel, language), descriptions);
 }
 
 /** Draws the baseline of a chart of multiples, and shades the losses below it. */
 function renderBaseline(
   { baselineY: y, plotArea }: GrowthLayout,
-  messages: ChartOptions["messages"],
+  messages: BenchmarkMessages["curve"],
 ): Markup {
   if (y === undefined) return undefined;
   const { left, right, bottom } = plotArea;
@@ -88,17 +100,18 @@ function renderBaseline(
 function renderAxes(
   { along: xAxisLabel, unit }: LineChart,
   layout: GrowthLayout,
-  language: Language,
+  { language, messages }: ChartOptions,
 ): Markup {
   const { left, right, bottom } = layout.plotArea;
-  const unitLabel = translateUnit(unit, language);
   return [
-    layout.yTicks.map(({ position, text }) => [
+    layout.yTicks.map(({ position, value }) => [
       element("line", { class: "base", x1: left, x2: right, y1: position, y2: position }),
       element(
         "text",
         { class: "soft", x: left - 8, y: position + 4, "text-anchor": "end" },
-        unit === "×" ? `${text}×` : `${text} ${unitLabel}`,
+        unit === "×"
+          ? formatGainTick(value, messages)
+          : formatCurveValue(value, unit, { language, messages }),
       ),
     ]),
     element("line", { class: "edge", x1: left, x2: right, y1: bottom, y2: bottom }),

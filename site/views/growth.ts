@@ -1,9 +1,9 @@
-import { formatMeasurement, formatWithUnit } from "@receipts/formats/site/benchmark-format.ts";
+import { formatMeasurement } from "@receipts/formats/site/benchmark-format.ts";
 import { type Language, localize } from "@receipts/formats/site/languages.ts";
 import { type LineChart, narrowGrowthFrame, wideGrowthFrame } from "../charts/growth.ts";
-import { type BenchmarkMessages, translateUnit } from "../i18n/en/benchmark.ts";
+import type { BenchmarkMessages } from "../i18n/en/benchmark.ts";
 import { element, type MarkupElement } from "../markup/markup.ts";
-import { renderGrowthChart } from "./growth-chart.ts";
+import { formatCurveValue, renderGrowthChart } from "./growth-chart.ts";
 import { renderInlineCode } from "./inline-code.ts";
 import { columnHead, numberCell, numberHead, row, rowHead, scrollable, table } from "./table.ts";
 
@@ -17,12 +17,7 @@ export function renderGrowthFigure(curve: LineChart, context: RenderContext): Ma
   const { language, messages } = context;
   const name = `curve-${curve.id.replaceAll("/", "-")}`;
   const renderChart = (frame: typeof wideGrowthFrame, size: string) =>
-    renderGrowthChart(curve, {
-      frame,
-      language,
-      messages: messages.curve,
-      name: `${name}-${size}`,
-    });
+    renderGrowthChart(curve, { frame, language, messages, name: `${name}-${size}` });
   return element(
     "figure",
     { class: "wide growth" },
@@ -35,7 +30,7 @@ export function renderGrowthFigure(curve: LineChart, context: RenderContext): Ma
       element("summary", {}, messages.curve.asTable),
       scrollable(
         localize(curve.title, language).replaceAll("`", ""),
-        renderGrowthTable(curve, language),
+        renderGrowthTable(curve, context),
       ),
     ),
   );
@@ -44,8 +39,9 @@ export function renderGrowthFigure(curve: LineChart, context: RenderContext): Ma
 /** Renders a row for each size and a column for each series. */
 function renderGrowthTable(
   { series, along: xAxisLabel, unit }: LineChart,
-  language: Language,
+  context: RenderContext,
 ): MarkupElement {
+  const { language } = context;
   const sizes = [
     ...new Set(series.flatMap(({ points }) => points.map(({ at: inputSize }) => inputSize))),
   ];
@@ -54,7 +50,7 @@ function renderGrowthTable(
     .map((size) => {
       const cells = series.map(({ points }) => {
         const point = points.find(({ at: inputSize }) => inputSize === size);
-        return point && formatWithUnit(translateUnit(unit, language), point.value.median);
+        return point && formatCurveValue(point.value.median, unit, context);
       });
       return row(rowHead(formatMeasurement(size)), cells.map(numberCell));
     });

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
-import { decodeBenchmark } from "@receipts/formats/site/benchmark.ts";
+import { type BenchmarkFigure, decodeBenchmark } from "@receipts/formats/site/benchmark.ts";
 import { formatWithUnit } from "@receipts/formats/site/benchmark-format.ts";
 import { localize } from "@receipts/formats/site/languages.ts";
 import { describe, expect, test } from "vitest";
@@ -57,33 +57,69 @@ describe.each(["en", "ja"] as const)("the benchmarks page in %s", (language) => 
     expect(bars.filter((bar) => /such requests|race-scan-twenty/.test(bar))).toEqual([]);
   });
 
+  const visibleBars = removeFolds(html).match(/<li class="(?:win|loss|tie)".*?<\/li>/gs) ?? [];
+  const findBar = (id: string) =>
+    visibleBars.find((bar) => bar.includes(`href="#${id.replaceAll("/", "-")}"`));
+
+  test.for([
+    ["throughput", "one hand-tuned SQL statement", "per second"],
+    ["latency", "one hand-tuned SQL statement", "ms"],
+    ["throughput", "a hand-written PL/pgSQL loop", "per second"],
+  ] as const)("has a visible bar for the worst admission %s beside %s", ([, baseline, unit]) => {
+    const [worst] = figures
+      .filter((figure) => figure.reference.en.startsWith(baseline) && figure.unit === unit)
+      .toSorted((left, right) => getSpeedup(left) - getSpeedup(right));
+    expect(findBar(worst?.id ?? "")).toBeDefined();
+  });
+
+  test.for(["shared", "deferred", "failing", "half-failing", "locked", "loop"])(
+    "has a visible bar for the admission workload postgres-%s",
+    (workload) => {
+      expect(visibleBars.join()).toContain(`href="#admission-postgres-${workload}-`);
+    },
+  );
+
+  test("gives each ratio its direction, in the same words in its row and its bar", () => {
+    const [better, worse] =
+      language === "en"
+        ? ["× (faster|smaller)", "× (slower|larger)"]
+        : ["倍(速い|小さい)", "倍(遅い|大きい)"];
+    const measured = figures.filter(({ outcome }) => outcome.status === "measured");
+    expect(measured.length).toBeGreaterThan(0);
+    for (const figure of measured) {
+      const row = findElementHtml(html, "tr", figure.id.replaceAll("/", "-"));
+      const text = /.*<td[^>]*>([^<]*)/s.exec(row)?.[1];
+      const speedup = getSpeedup(figure);
+      const directed = new RegExp(`^[\\d.,]+${speedup >= 1 ? better : worse}$`);
+      const isTie = Math.max(speedup, 1 / speedup) < 1.005;
+      expect(text, figure.id).toMatch(isTie ? /^(equal|差なし)$/ : directed);
+      const bar = findBar(figure.id);
+      if (bar !== undefined) expect(bar).toContain(`<b>${text}</b>`);
+    }
+  });
+
   test("shows each program's wins and losses under its name", () => {
-    const unfolded = html.replaceAll(/<details class="wide fold.*?(?=<h2)/gs, "");
     for (const [program, id, kind] of [
       ["yichus", "interleaving-race-doctors", "win"],
       ["yichus", "interleaving-outbox-six", "loss"],
       ["evenly", "ledger-append-transfer-1", "(win|loss)"],
       ["receipts", "manifest-no-change", "win"],
     ]) {
-      const section = unfolded.split("<h2").find((it) => it.startsWith(` id="${program}"`));
+      const section = removeFolds(html)
+        .split("<h2")
+        .find((it) => it.startsWith(` id="${program}"`));
       const row = section?.split("<li").find((it) => it.includes(`#${id}"`));
       expect(row).toMatch(new RegExp(`^ class="${kind}".*?<a [^>]*>[^/]*${program}`));
     }
   });
 
-  test("draws every admission throughput that has a curve, with exactly the losses below the baseline", () => {
+  test("draws the article's two admission workloads, with exactly the losses below the baseline", () => {
     const chart = /<div class="wide in-flight">.*?<\/svg>/s.exec(html)?.[0] ?? "";
     const baselineY = Number(/class="baseline" d="M\S+ ([\d.]+)/.exec(chart)?.[1]);
     const drawnYs = [...chart.matchAll(/<polyline class="line" points="(.*?)"/g)].flatMap(
       ([, points = ""]) => points.split(" ").filter((_, index) => index % 2 === 1),
     );
-    const ratios = figures.flatMap(({ id, unit, outcome }) =>
-      /^admission\/(?!postgres-(?:counter|shared|loop|deferred|failing|locked)-)/.test(id) &&
-      unit === "per second" &&
-      outcome.status === "measured"
-        ? [outcome.ratio.median]
-        : [],
-    );
+    const ratios = recorded.figures.map(getSpeedup);
     const isLoss = drawnYs.map((y) => Number(y) > baselineY).sort();
     expect(isLoss).toEqual(ratios.map((ratio) => ratio < 1).sort());
     expect(isLoss).toContain(true);
@@ -156,6 +192,32 @@ test.for([
     );
   },
 );
+
+test.for(["en", "ja"])(
+  "in %s, the admission article opens with the recorded gains, and its chart marks the baseline",
+  (language) => {
+    const article = readSiteFile(`${language}/blog/admission-without-locks/index.html`).toString();
+    const opening = article.slice(0, article.indexOf('class="contents'));
+    const quoted = [...opening.matchAll(/receipts-recorded-figure"[^>]*>(.*?)</g)];
+    const gains = recorded.figures
+      .filter(({ id }) => id.endsWith("-100"))
+      .map((figure) => Number(getSpeedup(figure).toPrecision(2)));
+    expect(quoted.map(([, text]) => Number(text))).toEqual([100, ...gains]);
+    expect(opening).toContain('href="../../bench/#admission-workloads"');
+    expect(article).toContain('class="receipts-baseline"');
+  },
+);
+
+function getSpeedup({ outcome, better }: BenchmarkFigure): number {
+  if (outcome.status !== "measured") return Number.NaN;
+  return better === "more" ? outcome.ratio.median : 1 / outcome.ratio.median;
+}
+
+/** Removes the innermost folds until none is left. */
+function removeFolds(html: string): string {
+  const rest = html.replaceAll(/<details(?:(?!<details).)*?<\/details>/gs, "");
+  return rest === html ? html : removeFolds(rest);
+}
 
 function escapeHtml(content: string): string {
   return content.replaceAll("&", "&amp;").replaceAll("<", "&lt;");

@@ -12,7 +12,7 @@ import { mutationTargets } from "../../scripts/mutation/targets.ts";
 import { stressTestMessages } from "../../site/i18n/en/stress-tests.ts";
 import { FAULTS } from "../faults/fault-catalog.ts";
 import { subjects } from "../fuzz/subjects.ts";
-import { readSiteFile } from "../support/built-site.ts";
+import { base, readSiteFile } from "../support/built-site.ts";
 
 const files = {
   fuzz: "tests/results/fuzz.json",
@@ -37,10 +37,23 @@ test("the published stress test results cover every fuzz subject and fault, and 
 });
 
 describe.each(["en", "ja"] as const)(
-  "the stress test section of the benchmarks page in %s",
+  "the stress test section of the benchmark method in %s",
   (language) => {
     const getPageHtml = (path: string) => readSiteFile(`${language}/${path}/index.html`).toString();
-    const html = getPageHtml("bench").split('id="hard-use"')[1] ?? "";
+    const [method = "", html = ""] = getPageHtml("docs/benchmarks").split('id="hard-use"');
+
+    test("follows the description of the stress tests", () => {
+      expect(method.split("<h2").at(-1)).toMatch(/^ id="robustness"/);
+    });
+
+    test.each(["hard-use", "fuzz", "faults", "mutation"])(
+      "receives the links to #%s on the benchmarks page",
+      (id) => {
+        expect(getPageHtml("bench")).toContain(
+          `id="${id}" data-forward="${base}${language}/docs/benchmarks/"`,
+        );
+      },
+    );
 
     const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
     const totals = {

@@ -56,6 +56,25 @@ test("a logarithmic axis has decimal labels that enclose the values", () => {
   expect(labels).toEqual(["0.5", "1", "2", "5", "10"]);
 });
 
+test.for(["linear", "log"] as const)(
+  "a baseline outside the data extends a %s axis, and is drawn at its value",
+  (yScale) => {
+    const draw = (rows: string) =>
+      drawChart(parse(rows), { ...options, type: "line", yScale, baseline: 1 });
+    const getLineY = (svg: string) => Number(/receipts-baseline.*? y1="(.*?)"/.exec(svg)?.[1]);
+    const touching = draw("a,1 b,8");
+    expect(touching).toContain(`,${getLineY(touching)})`);
+    expect(getLineY(draw("a,6 b,8"))).toBe(getLineY(touching));
+  },
+);
+
+test.for([
+  [{ type: "bar", baseline: 1 }, "bars have no baseline"],
+  [{ type: "line", yScale: "log", baseline: 0 }, "positive numbers"],
+] as const)("a chart refuses a baseline with %j", ([settings, message]) => {
+  expect(() => drawChart(parse("a,2 b,3"), { ...options, ...settings })).toThrow(message);
+});
+
 test("bars start at zero, so their heights are proportional to the values", () => {
   const svg = drawChart(parse("a,50 b,100", "bar"), { ...options, type: "bar" });
   const [low = 0, high = 0] = [...svg.matchAll(/<rect[^>]* height="([\d.]+)"/g)].map(([, height]) =>

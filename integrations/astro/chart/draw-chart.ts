@@ -13,6 +13,7 @@ type ChartOptions = {
   readonly yLabel: string;
   readonly xScale?: XScale | undefined;
   readonly yScale: ChartScale;
+  readonly baseline?: number | undefined;
   readonly xFormat?: Intl.NumberFormatOptions | undefined;
   readonly yFormat?: Intl.NumberFormatOptions | undefined;
   /** In CSS pixels. */
@@ -21,6 +22,8 @@ type ChartOptions = {
 
 /** Each series has a shape as well as a colour. `styles/charts.css` repeats them in the legend. */
 const symbols = ["circle", "square", "triangle", "diamond2", "star", "cross"] as const;
+
+const baselineStyle = { className: "receipts-baseline", strokeWidth: 1.5 };
 
 const fontSize = 13;
 
@@ -87,6 +90,7 @@ function layOutPoints(data: ChartData, options: ChartOptions): Plot.PlotOptions 
     marks: [
       x.type === "log" ? Plot.axisX(labelEveryTick(x, options.xFormat)) : null,
       y.type === "log" ? Plot.axisY(labelEveryTick(y, options.yFormat)) : null,
+      options.baseline === undefined ? null : Plot.ruleY([options.baseline], baselineStyle),
       type === "line"
         ? Plot.line(ordered, { x: "x", y: "y", stroke: "series", strokeWidth: 2 })
         : null,
@@ -207,10 +211,10 @@ function isSequence(labels: readonly string[]): boolean {
 
 function getValueAxis(
   { points }: ChartData,
-  { type, yLabel, yScale, yFormat }: ChartOptions,
+  { type, yLabel, yScale, yFormat, baseline }: ChartOptions,
   count: number,
 ): Plot.ScaleOptions {
-  const values = points.flatMap(({ y }) => y ?? []);
+  const values = listAxisValues(points, baseline);
   return {
     type: yScale,
     label: yLabel,
@@ -269,8 +273,8 @@ function getEvenTicks(low: number, high: number, count: number): readonly number
 }
 
 /** Returns the room for the labels of the value axis. Its ticks have two significant digits, or more in a narrow range. */
-function getValueMargin({ points }: ChartData, { yFormat }: ChartOptions): number {
-  const values = points.flatMap(({ y }) => y ?? []);
+function getValueMargin({ points }: ChartData, { yFormat, baseline }: ChartOptions): number {
+  const values = listAxisValues(points, baseline);
   const [low, high] = [Math.min(...values), Math.max(...values)];
   const rounded = [low, high, (high - low) / 5].map((value) => Number(value.toPrecision(2)));
   const ticks = low < high ? getEvenTicks(low, high, 10) : [low];
@@ -278,15 +282,21 @@ function getValueMargin({ points }: ChartData, { yFormat }: ChartOptions): numbe
   return Math.min(measure(samples), 110) + 22;
 }
 
+function listAxisValues(points: ChartData["points"], baseline?: number): readonly number[] {
+  return [...points.map(({ y }) => y), baseline].filter((value) => value !== undefined);
+}
+
 function checkScales(
   { points, xKind }: ChartData,
-  { type, xScale, yScale }: ChartOptions,
+  { type, xScale, yScale, baseline }: ChartOptions,
   usage?: string,
 ): void {
   if (type === "bar" && (xScale === "log" || yScale === "log"))
     failBuild(usage, 'bars have no logarithmic scale. Use type="point"');
+  if (type === "bar" && baseline !== undefined)
+    failBuild(usage, 'bars have no baseline. Use type="point"');
   if (xScale === "log" && (xKind !== "number" || points.some(({ x }) => Number(x) <= 0)))
     failBuild(usage, 'xScale="log" needs positive numbers. Remove it');
-  if (yScale === "log" && points.some(({ y = 1 }) => y <= 0))
+  if (yScale === "log" && listAxisValues(points, baseline).some((y) => y <= 0))
     failBuild(usage, 'yScale="log" needs positive numbers. Remove it');
 }

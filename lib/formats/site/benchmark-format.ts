@@ -27,12 +27,23 @@ export function formatMeasurement(amount: number): string {
 
 /** Formats an amount as in `128 ms`. */
 export function formatWithUnit(unit: string, amount: number): string {
-  return unit === "×" ? formatRatio(amount) : `${formatMeasurement(amount)} ${unit}`;
+  return `${formatMeasurement(amount)} ${unit}`;
 }
 
 /** Formats a ratio as in `0.57×`. */
 export function formatRatio(ratio: number): string {
   return `${formatMeasurement(ratio)}×`;
+}
+
+/**
+ * Formats the factor between two amounts, given their ratio in either order: 2.5 and 0.4 are both `2.5`. It has two
+ * significant digits, or three below 1.1, where two would hide the difference or double it.
+ */
+export function formatFactor(ratio: number): string {
+  const factor = Math.max(ratio, 1 / ratio);
+  if (factor < 1.095) return factor.toFixed(2);
+  const rounded = Number(factor.toPrecision(2));
+  return rounded < 10 ? rounded.toFixed(1) : formatMeasurement(rounded);
 }
 
 /**

@@ -3,7 +3,7 @@
  * The site redirects them, and serves the new page's Markdown version at the old address.
  */
 export const movedPages: ReadonlyMap<string, string> = new Map([
-  ["hard-use", "bench#hard-use"],
+  ["hard-use", "docs/benchmarks#hard-use"],
   ["notes/how-the-ledger-works", "docs/evenly/how-it-works"],
   ["demos/anomalies", "demos/races#anomalies"],
   ["demos/break-it", "notes/how-admission-decides#negative-tests"],

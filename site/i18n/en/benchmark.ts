@@ -41,17 +41,24 @@ const messages = {
   },
   admissionChart: {
     intro:
-      "`yichus/postgres` commits transfers in batches. The chart shows its throughput as a multiple of one hand-tuned SQL statement per transfer.",
-    title: "Throughput of `yichus/postgres`. A hot account receives 90% of the transfers.",
+      "`yichus/postgres` commits transfers in batches. The chart compares it with one hand-tuned SQL statement per transfer, in a workload that suits batching: every transfer succeeds, and only appends history rows. The bars below it show harder workloads.",
+    title:
+      "Throughput of `yichus/postgres`. A transfer is in flight from when it is sent until it commits.",
     along: "transfers in flight",
     lines: {
-      "rules-hot": "hot account, JSON rules",
-      hot: "hot account, Bosatsu handlers",
-      "rules-uniform": "uniform accounts, JSON rules",
-      uniform: "uniform accounts, Bosatsu handlers",
-      "history-hot": "hot account, JSON rules with history",
-      "history-uniform": "uniform accounts, JSON rules with history",
+      "history-hot": "hot account: it receives 90% of transfers",
+      "history-uniform": "uniform accounts: evenly spread",
     },
+  },
+  admissionBars: {
+    intro:
+      "Plain SQL is faster when few transfers arrive at once, when half of them fail, or while a row stays locked. The bars include our worst throughput and latency beside it, and our worst throughput beside a hand-written batch.",
+    caveats: [
+      "The workloads with deferrals, failures or a locked row have uniform accounts. Their throughput counts every answer, including a rejection.",
+      "A shared limit reads other rows, such as the balances of a family of accounts. Its SQL baseline takes fewer locks than safety requires, so concurrent transfers could break the limit.",
+      "The hand-written batch has a single caller, stores only ids, and fails as a whole if one transfer fails.",
+      "One admitter uses one PostgreSQL server process, but separate statements can use every core. A server with more cores than ours therefore favours plain SQL where no row is hot.",
+    ],
   },
   models: "The Promela models for SPIN:",
   rounds: (count: number) => (count === 1 ? "measured once" : `${count} rounds`),
@@ -59,12 +66,15 @@ const messages = {
   methodDetails: "Rounds, ratios and the machine",
   method: [
     "Each result is measured in the same rounds as its baseline, so a slow machine affects both. With several rounds, the value is the median, and the range under the ratio is the interquartile range.",
-    "The ratio is the measured value divided by the baseline, round by round, so it can differ from the ratio of the two medians. Lower is better for time and size; higher is better for throughput.",
+    "The ratio is computed round by round, so it can differ from the ratio of the two medians. “2× faster” means twice the throughput or half the time, and “2× slower” means the reverse.",
     "Single-threaded work is measured in CPU time, and multi-process work in wall-clock time.",
   ],
   rerunTitle: "Run the benchmarks",
   rerunHelp:
     "Run these commands in a clone of the repository, on an otherwise idle machine. With `--compare`, the command reports regressions and exits with an error.",
+  contributorsNote:
+    "For each baseline’s setup, and the results of fuzzing, fault injection and mutation testing, see",
+  contributorsLink: "How benchmarks are measured",
   columns: {
     figure: "Benchmark",
     measured: "Measured",
@@ -114,8 +124,12 @@ const messages = {
     belowBaseline: "slower",
     asTable: "View as a table",
   },
+  times: (factor: string) => `${factor}×`,
   faster: (ratio: string) => `${ratio} faster`,
   slower: (ratio: string) => `${ratio} slower`,
+  equal: "equal",
+  smaller: (ratio: string) => `${ratio} smaller`,
+  larger: (ratio: string) => `${ratio} larger`,
   allResults: (subject: string) => `${subject}: all results`,
   baselineNote:
     "Each bar compares a program with another way to do the same work. The tables also have baselines that are not alternatives: a lower bound, such as an empty process, or the same program on a smaller input. Those ratios show overhead or growth.",

@@ -4,10 +4,9 @@ import { withFallback } from "../fallback.ts";
 type Counts<Name extends string> = Readonly<Record<Name, string>>;
 
 const messages = {
-  title: "Robustness",
+  title: "Latest counts",
   notAudited:
     "These counts depend on randomness and timing, so they are checked in and not audited.",
-  method: "How they are measured",
   fuzz: {
     title: "Fuzzing.",
     summary: ({ parsers, inputs, failing }: Counts<"parsers" | "inputs" | "failing">) =>

@@ -1,10 +1,9 @@
 import type { StressTestMessages } from "../en/stress-tests.ts";
 
 export const messages: StressTestMessages = {
-  title: "堅牢性",
+  title: "最新の結果",
   notAudited:
     "これらの数は乱数と時刻に左右されるため、リポジトリに保存したものを表示しており、監査の対象ではありません。",
-  method: "測定方法",
   fuzz: {
     title: "ファジング：",
     summary: ({ parsers, inputs, failing }) =>

@@ -101,8 +101,11 @@ describe.each(languages)("the lock-free admission figure in %s", (language) => {
     const { length } = admission.admitted;
     expect(renderHtml(renderEscrowStatus(batch))).toContain(String(length));
     const deferredId = admission.operations.find(({ verdict }) => verdict !== "admitted")?.id ?? "";
-    expect(renderHtml(renderTransferVerdict(batch, deferredId))).toContain("data-force");
+    expect(renderHtml(renderTransferVerdict(batch, deferredId))).toMatch(
+      /^<span class="mark deferred">(deferred|見送り)<.*data-force/,
+    );
     const forced = { ...batch, forced: deferredId };
+    expect(renderHtml(renderTransferVerdict(forced, deferredId))).not.toContain("mark deferred");
     expect(renderHtml(renderEscrowStatus(forced))).toContain("mark bad");
     expect(renderHtml(renderEscrowChart(forced))).toMatch(/class="violation"[^>]*>\u221210</);
     expect(renderHtml(renderEscrowChart(batch))).not.toContain("violation");

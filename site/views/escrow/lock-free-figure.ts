@@ -30,7 +30,7 @@ export function getSliderRange(transfers: readonly Transfer[]) {
   return { min: 5, max: Math.max(...transfers.map(({ amount }) => amount)) + 20, step: 5 };
 }
 
-/** Renders the "any order" badge for an admitted transfer, or a button that forces a deferred transfer into the batch. */
+/** Renders a transfer's verdict. A deferred transfer also has a button that forces it into the batch. */
 export function renderTransferVerdict(figureState: EscrowFigureState, id: string): Markup {
   const messages = lockFreeMessages[figureState.language];
   const decision = decideTransfers(figureState.accounts, figureState.transfers).find(
@@ -38,7 +38,10 @@ export function renderTransferVerdict(figureState: EscrowFigureState, id: string
   );
   if (decision?.violation === undefined) return createVerdictBadge("good", messages.anyOrder);
   const isForced = figureState.forced === id;
-  return element(
+  const badge = isForced
+    ? createVerdictBadge("bad", messages.forced)
+    : createVerdictBadge("deferred", messages.deferred);
+  const button = element(
     "button",
     {
       type: "button",
@@ -47,6 +50,7 @@ export function renderTransferVerdict(figureState: EscrowFigureState, id: string
     },
     isForced ? messages.undo : messages.force,
   );
+  return [badge, " ", button];
 }
 
 /** Renders the escrow chart of the transfers. If one is forced in, a cross marks the balance that violates a bound. */
