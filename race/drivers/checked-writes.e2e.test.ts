@@ -65,9 +65,18 @@ test.for<[string, Answers, Partial<RaceOptions>?]>([
   ["reports success with a remark", [ok, used, { ...ok, remark: "nothing changed" }]],
   ["reports success where the check throws", [{ ...ok, rows: 1 }, usedError, { ...ok, rows: 0 }]],
   ["reports success with a flag", [{ ...ok, paid: true }, used, { ...ok, paid: false }]],
-  ["hands out a token", [() => ({ token: randomUUID() }), used, () => ({ token: randomUUID(), remark: "late" })]],
-  ["has another status of success", [{ status: 201 }, { status: 410 }, { status: 200, text: "done" }]],
-  ["has the status of a server error", [{ status: 200 }, { status: 410 }, { status: 500, text: "oops" }]],
+  [
+    "hands out a token",
+    [() => ({ token: randomUUID() }), used, () => ({ token: randomUUID(), remark: "late" })],
+  ],
+  [
+    "has another status of success",
+    [{ status: 201 }, { status: 410 }, { status: 200, text: "done" }],
+  ],
+  [
+    "has the status of a server error",
+    [{ status: 200 }, { status: 410 }, { status: 500, text: "oops" }],
+  ],
   ["returns another amount", [5, 0, 10]],
   ["returns undefined for the row", [{ id: 1 }, usedError, undefined]],
   ["returns no rows", [[{ id: 1 }], usedError, []]],
@@ -96,15 +105,18 @@ test.for<[string, (tag: unknown, isNew: boolean) => unknown]>([
   ["returns null", (tag) => tag ?? null],
   ["returns only its flag", (tag, isNew) => (tag ? { tag, isNew } : { isNew })],
   ["throws", (tag, isNew) => (tag ? { tag, isNew } : Promise.reject(new Error("no result")))],
-])("a call that should find or create a row, and %s after a conflict, fails", async ([, toResult]) => {
-  const findOrCreate: Call = async (pool) => {
-    const [found] = (await pool.query("select id from tags")).rows;
-    if (found) return toResult(found, false);
-    const [created] = (await pool.query(addTag)).rows;
-    return toResult(created, created !== undefined);
-  };
-  expect(await judge(tags, findOrCreate)).toMatch(fails);
-});
+])(
+  "a call that should find or create a row, and %s after a conflict, fails",
+  async ([, toResult]) => {
+    const findOrCreate: Call = async (pool) => {
+      const [found] = (await pool.query("select id from tags")).rows;
+      if (found) return toResult(found, false);
+      const [created] = (await pool.query(addTag)).rows;
+      return toResult(created, created !== undefined);
+    };
+    expect(await judge(tags, findOrCreate)).toMatch(fails);
+  },
+);
 
 test("a call that should insert or update a row, and does neither, fails", async () => {
   const count: Call = async (pool) => {

@@ -7,6 +7,7 @@ import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
 import type { RuleCheck } from "./backend.ts";
 import { listDoubtfulTables } from "./hidden-differences.ts";
 import { roundingMs } from "./masked-times.ts";
+import type { KeyPatterns } from "./random-keys.ts";
 import { judgeRun, type SerialFinding } from "./serial.ts";
 import type { Comparison } from "./serial-comparison.ts";
 import type { SerialOptions } from "./serial-options.ts";
@@ -23,6 +24,7 @@ type SerialCheck = SerialRunner & { readonly options: SerialOptions; baseline: B
 /** What the check of one isolation level has seen besides its findings. */
 type SerialObservations = {
   readonly erratic: Set<string>;
+  readonly keyPatterns: KeyPatterns;
   /** The oids of the tables in which a masked value may hide a difference. */
   readonly doubtfulTables: Set<number>;
 };
@@ -40,7 +42,7 @@ export function createSerialCheck(
   return async (executed) => {
     // A warm-up, which is serial too, has shown its varying values by the first check.
     if (check === undefined) {
-      const runner = createSerialRunner(options, observations.erratic);
+      const runner = createSerialRunner(options, observations.erratic, observations.keyPatterns);
       check = { ...runner, options, baseline: runner.createBaseline() };
     }
     const finished = await check.finish(executed);

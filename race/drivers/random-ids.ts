@@ -13,6 +13,7 @@ import type { ExecutedStep } from "../scheduler/executed-step.ts";
 import { isMasked, maskComparedValue, type VaryingValues } from "../scheduler/varying.ts";
 import type { Fact } from "../search/renaming.ts";
 import { readStatementAccess } from "../sql/statement-access.ts";
+import { getSetupKeys } from "./random-keys.ts";
 
 /** A row or a return value: its fact, and its values before masking. `place` identifies a column. */
 type IdHolder = {
@@ -124,15 +125,17 @@ export function listRandomChoices(
 function listInitialReferences(
   table: SchemaTable,
   row: TableSnapshot[number][number],
-  { initial }: InitialState,
+  dbState: InitialState,
   masked: ReadonlySet<string>,
 ): readonly { readonly key: string; readonly id: string }[] {
-  const ids = getInitialIds(initial);
-  return getColumnKeys(table).flatMap((key, column) =>
-    isMasked(masked, key)
-      ? listWords(row[column] ?? "").flatMap((id) => (ids.has(id) ? { key, id } : []))
-      : [],
-  );
+  const [ids, setupKeys] = [getInitialIds(dbState.initial), getSetupKeys(dbState)];
+  return getColumnKeys(table).flatMap((key, column) => {
+    if (!isMasked(masked, key)) return [];
+    const value = row[column] ?? "";
+    // A key such as `u1` is too short to be recognized in any other column.
+    if (setupKeys.get(key)?.has(value)) return { key, id: value };
+    return listWords(value).flatMap((id) => (ids.has(id) ? { key, id } : []));
+  });
 }
 
 function getInitialIds(initial: TableSnapshot): ReadonlySet<string> {

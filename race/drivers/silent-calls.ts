@@ -6,10 +6,11 @@ import { type FactContext, type RowFact, toResponseFact } from "../result/facts.
 import { readReturnedLeaves } from "../result/returned-leaves.ts";
 import type { RaceDatabaseState } from "../scheduler/database-state.ts";
 import { changesTable, type SentStatement } from "../scheduler/executed-step.ts";
-import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
 import { toPositionKey, type VaryingValues } from "../scheduler/varying.ts";
 import { replaceLiterals } from "../sql/literals.ts";
 import { getRowCount, readCallWrites } from "./call-writes.ts";
+import type { RandomKeyTest } from "./random-keys.ts";
+import type { FinishedRun } from "./serial-runs.ts";
 
 const uuid = "[\\da-f]{8}(?:-[\\da-f]{4}){3}-[\\da-f]{12}";
 const time = "\\d{4}-\\d\\d-\\d\\d[ T][\\d:.]+|\\b1\\d{9}(?:\\d{3})?\\b";
@@ -22,13 +23,16 @@ const uuidOrTimePattern = new RegExp(`${uuid}|${time}`, "gi");
  */
 export function isShownByWrites(
   { rows }: RowFact,
-  { steps, ended }: ExecutedInterleaving,
+  { executed: { steps, ended }, isRandomKey }: FinishedRun,
   call: number,
   dbState: RaceDatabaseState,
 ): boolean {
   const blanks = ["undefined", newIdMarker, `"${newIdMarker}"`];
   const isSilent = readReturnedLeaves(ended[call]).every(
-    ({ text }, index) => blanks.includes(String(rows[index]?.[1])) || uuidLeafPattern.test(text),
+    ({ text }, index) =>
+      blanks.includes(String(rows[index]?.[1])) ||
+      uuidLeafPattern.test(text) ||
+      isRandomKey(text.slice(1, -1)),
   );
   const kept = readCallWrites(steps, call, dbState)?.kept;
   if (!isSilent || kept === undefined) return false;
@@ -45,7 +49,7 @@ export function isShownByWrites(
  * A value that the call reads back counts too: no write shows it, and it may be a duplicate ticket number.
  */
 export function getWriteFacts(
-  { steps }: ExecutedInterleaving,
+  { executed: { steps }, isRandomKey }: FinishedRun,
   call: number,
   dbState: RaceDatabaseState,
   context: FactContext,
@@ -53,7 +57,7 @@ export function getWriteFacts(
   const writes = readCallWrites(steps, call, dbState);
   if (writes === undefined) return undefined;
   return [...writes.kept, ...writes.readBacks].flatMap(({ statement, response }, index) => {
-    const rows = [listSentValues(statement, context.varying)];
+    const rows = [listSentValues(statement, context.varying, isRandomKey)];
     return [
       { text: JSON.stringify([["writes", call, index], rows]), ids: [], rows },
       toResponseFact([call, index], statement.text, response, context),
@@ -61,10 +65,18 @@ export function getWriteFacts(
   });
 }
 
-/** Masks only the UUIDs and times in a value that varies. The rest of it may come from a stale read. */
-function listSentValues({ text, parameters }: SentStatement, { positions }: VaryingValues) {
+/** Masks only the UUIDs, random keys and times in a value that varies. The rest of it may come from a stale read. */
+function listSentValues(
+  { text, parameters }: SentStatement,
+  { positions }: VaryingValues,
+  isRandomKey: RandomKeyTest,
+) {
   const mask = (value: string, kind: "literal" | "parameter", index: number) =>
-    positions.has(toPositionKey(text, kind, index)) ? value.replace(uuidOrTimePattern, "?") : value;
+    positions.has(toPositionKey(text, kind, index))
+      ? value
+          .replace(/[\w-]+/g, (word) => (isRandomKey(word) ? "?" : word))
+          .replace(uuidOrTimePattern, "?")
+      : value;
   return [
     replaceLiterals(text, (value, index) => mask(value, "literal", index)),
     ...parameters
