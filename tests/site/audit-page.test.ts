@@ -112,6 +112,20 @@ async function findRowsWithMark(mark: string): Promise<readonly string[]> {
   );
 }
 
+function isTableVisible(): Promise<boolean> {
+  return page.locator("audit-here table").isVisible();
+}
+
+/** Starts an audit that lasts until it is stopped, because its worker never responds. Waits for its first rerun. */
+async function startEndlessAudit(): Promise<void> {
+  await page.route("**/_astro/*.worker-*.js", (route) =>
+    route.fulfill({ contentType: "text/javascript", body: "onmessage = () => {}" }),
+  );
+  await toggleOption("Include pages");
+  await page.locator("audit-here button.go").press("Enter");
+  await getStatus().getByText("Rerunning programs").waitFor();
+}
+
 async function getRowText(row: string): Promise<string> {
   return (await page.locator(`audit-here tr[data-row="${row}"]`).textContent()) ?? "";
 }
@@ -155,6 +169,9 @@ test("an audit that is started by keyboard passes, and its report can be copied 
   expect(await getRowText(unavailable?.id ?? "")).toContain("needs a PostgreSQL server");
   expect(await getRowText("admission/escrow")).toMatch(/match \d+ filesreproduced$/);
   expect(await isFocused("button.go")).toBe(true);
+  expect(await isTableVisible()).toBe(false);
+  expect(await page.locator("audit-here progress").isVisible()).toBe(false);
+  await page.locator("audit-here .fold > summary").press("Enter");
 
   await page.getByText("Copy as JSON").press("Enter");
   await page.getByText("Copied.").waitFor();
@@ -279,7 +296,20 @@ test("an altered program marks the runs whose outputs change as bad", async () =
   await openAuditPage();
   // Only the nightly run also downloads the pages and scripts, which `audit.test.ts` alters too.
   if (!includesNightly) await toggleOption("Include pages");
+  const announcements = await getStatus().evaluateHandle((status) => {
+    const texts: string[] = [];
+    new MutationObserver((changes) => {
+      for (const { addedNodes } of changes) texts.push(addedNodes[0]?.textContent ?? "");
+    }).observe(status, { childList: true });
+    return texts;
+  });
   expect(await runAudit()).toContain("Result: failed.");
+  const texts = await announcements.jsonValue();
+  expect(texts).toContainEqual(
+    expect.stringMatching(/^failed .* 1 run produced different output\. Rerunning programs/),
+  );
+  expect(texts).toEqual([...new Set(texts)]);
+  expect(await isTableVisible()).toBe(true);
   const admissions = rerunnableRuns.filter(({ id }) => id.startsWith("admission/"));
   expect(await findRowsWithMark("bad")).toEqual([
     ...nightly("pages bad/none"),
@@ -391,19 +421,35 @@ test("the runs share one worker, and a run that crashes it does not affect the o
   await expect.poll(() => page.workers()).toEqual([]);
 });
 
-test("stopping the audit marks the unchecked runs as unknown", async () => {
-  // A worker that never responds keeps the audit running until it is stopped.
-  await page.route("**/_astro/*.worker-*.js", (route) =>
-    route.fulfill({ contentType: "text/javascript", body: "onmessage = () => {}" }),
-  );
+test("during the reruns, the progress is beside the button, and matching files are not shown as a pass", async () => {
   await openAuditPage();
-  await toggleOption("Include pages");
-  await page.locator("audit-here button.go").press("Enter");
-  await getStatus().getByText("Rerunning programs").waitFor();
+  await startEndlessAudit();
+  expect(await getStatus().textContent()).toMatch(
+    /^not finished All \d+ files checked match their digests\. .* The audit can still fail\.$/,
+  );
+  expect(await page.locator("audit-here .mark.good:visible").count()).toBe(0);
+  const [button, bar] = await Promise.all(
+    ["button.go", "progress"].map((part) => page.locator(`audit-here ${part}`).boundingBox()),
+  );
+  expect(Math.abs(Number(bar?.y) - Number(button?.y))).toBeLessThan(Number(button?.height));
+});
+
+test("a changed file fails the audit and unfolds the table before the reruns end", async () => {
+  editSiteFiles(["artifacts/ledger/rebuild/rebuild.json"], (text) => `${text} `);
+  await openAuditPage();
+  await startEndlessAudit();
+  expect(await getStatus().textContent()).toMatch(/^failed \d file problems? w\w+ found\./);
+  expect(await isTableVisible()).toBe(true);
+});
+
+test("stopping the audit marks the unchecked runs as unknown", async () => {
+  await openAuditPage();
+  await startEndlessAudit();
   await page.locator("audit-here button.stop").press("Enter");
   await page.locator("audit-here .not-checked").waitFor();
   expect(await getStatus().textContent()).toContain("You stopped the audit");
   expect((await findRowsWithMark("unknown")).length).toBe(rerunnableRuns.length);
+  expect(await isTableVisible()).toBe(false);
   expect(await isFocused("button.go")).toBe(true);
 });
 

@@ -48,7 +48,7 @@ describe.skipIf(nginx === undefined)("on nginx", () => {
     });
     await page.goto(`${host.origin}${base}en/audit/`);
     await page.locator("audit-here button.go").press("Enter");
-    await page.locator("audit-here tr[data-row='admission/escrow']").waitFor();
+    await page.locator("audit-here tr[data-row='admission/escrow']").waitFor({ state: "attached" });
     await page.close();
     expect(scripts.filter((script) => script.endsWith(`${base}audit.js`))).toHaveLength(1);
     expect(scripts.filter((script) => !/^\w+\/(x-)?javascript/.test(script))).toEqual([]);

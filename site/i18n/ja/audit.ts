@@ -1,7 +1,7 @@
 import type { AuditMessages } from "../en/audit.ts";
 
 export const messages: AuditMessages = {
-  start: "すべてのファイルを検証する",
+  start: "サイト全体を検証する",
   options: "検証する範囲を選ぶ",
   runAgain: "もう一度すべて検証する",
   includePages: "ページ、スクリプト、スタイルを含める",
@@ -22,8 +22,12 @@ export const messages: AuditMessages = {
   starting: "監査プログラムとマニフェストを取得しています…",
   readingFiles: "ファイルを読み、ダイジェストを比べています…",
   running: "このブラウザーで再実行しています…",
+  runningUndecided: "このブラウザーで再実行しています。結果によっては不合格になります。",
+  unfinished: "未完了",
+  startingProgress: "準備中",
   fileProgress: (done, total) => `ファイル ${done} / ${total}`,
   runProgress: (done, total) => `実行 ${done} / ${total}`,
+  showTable: "実行とファイルの種類ごとの結果",
   caption: "検証結果",
   itemColumn: "対象",
   publishedColumn: "公開中のファイル",

@@ -18,9 +18,13 @@ import type { AuditModule } from "./audit-module.ts";
 import { createInputEditor, type InputEditor } from "./input-editor.ts";
 import { createOptionsForm } from "./options-form.ts";
 import { createReportFooter } from "./report-footer.ts";
-import { type BrowserAuditOptions, runBrowserAudit } from "./run-checks.ts";
+import {
+  type BrowserAuditOptions,
+  type BrowserAuditResult,
+  runBrowserAudit,
+} from "./run-checks.ts";
 import { fetchSiteSize } from "./site-size.ts";
-import { summarizeAudit } from "./summary.ts";
+import { summarizeAudit, summarizeUnfinishedAudit } from "./summary.ts";
 import { createAuditTable } from "./table.ts";
 import { getUnavailableVerdict } from "./verdicts.ts";
 
@@ -58,10 +62,9 @@ defineWidget("audit-here", (host) => {
   });
   setContent(
     host,
-    buttonRow(startButton, stopButton),
-    notice,
-    state.meter.host,
+    buttonRow(startButton, stopButton, state.meter.host),
     state.status,
+    notice,
     form.host,
     state.resultsArea,
   );
@@ -88,10 +91,11 @@ async function runAudit(
   const insecureMessage = getInsecureContextMessage();
   showStatus(status, insecureMessage ?? messages.starting);
   if (insecureMessage !== undefined) return;
+  meter.show(0, 0, messages.startingProgress);
   const { run, end } = createCommandRunner();
   try {
     const module = await loadAudit(base);
-    const results = createAuditTable(titles);
+    const results = createAuditTable(titles, signal);
     const auditResult = await runBrowserAudit(options, {
       module,
       base,
@@ -103,11 +107,9 @@ async function runAudit(
         showStatus(status, messages.readingFiles);
       },
       onProgress: (kind, done, total) => meter.show(done, total, messages[kind](done, total)),
-      onFiles(files) {
-        results.showFiles(files);
-        showStatus(status, messages.running);
-      },
+      onFiles: results.showFiles,
       onRun: results.showRun,
+      onPartialResult: (result) => showPartialResult(status, result),
     });
     const { mark, reasons } = summarizeAudit(auditResult, signal.aborted, messages);
     const { tampered } = options;
@@ -129,6 +131,14 @@ async function runAudit(
   } finally {
     end();
   }
+}
+
+/** Shows what is known while the runs are repeated. Unchanged text is kept, or a screen reader would repeat it. */
+function showPartialResult(status: HTMLElement, result: BrowserAuditResult): void {
+  const { mark, reasons } = summarizeUnfinishedAudit(result, messages);
+  const label = mark === "bad" ? messages.results.bad : messages.unfinished;
+  const content = verdictLine(mark, label, reasons.join(messages.sentenceSeparator));
+  if (content.textContent !== status.textContent) setContent(status, content);
 }
 
 /** Creates the editor for the inputs of the runs that this page can repeat. */

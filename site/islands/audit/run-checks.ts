@@ -53,6 +53,8 @@ export type BrowserAuditContext = {
   readonly onProgress: (kind: "fileProgress" | "runProgress", done: number, total: number) => void;
   readonly onFiles: (files: ReadonlyMap<string, ServedFilesResult>) => void;
   readonly onRun: (manifestRun: AuditedRun, verdict: RerunVerdict) => void;
+  /** Receives the result so far before each run, so all files have been checked and at least one run has not. */
+  readonly onPartialResult: (result: BrowserAuditResult) => void;
 };
 
 const progressUpdatesMax = 50;
@@ -104,7 +106,9 @@ export async function runBrowserAudit(
   );
   context.onFiles(files);
   const runs = new Map<string, RerunVerdict>();
+  const result = { report, manifestRuns, files, runs };
   for (const manifestRun of manifestRuns) {
+    context.onPartialResult(result);
     context.onProgress("runProgress", runs.size, manifestRuns.length);
     const verdict =
       getUnavailableVerdict(manifestRun, options.withDatabase) ??
@@ -112,7 +116,7 @@ export async function runBrowserAudit(
     runs.set(manifestRun.id, verdict);
     context.onRun(manifestRun, verdict);
   }
-  return { report, manifestRuns, files, runs };
+  return result;
 }
 
 /** Wraps a site so that it returns the reader's modified text for one file. */

@@ -1,6 +1,6 @@
 import type { AuditMessages } from "../../i18n/en/audit.ts";
 import type { RerunResult } from "../rerun/rerun.ts";
-import type { AuditModule } from "./audit-module.ts";
+import type { AuditModule, AuditModuleReport } from "./audit-module.ts";
 import type { BrowserAuditResult } from "./run-checks.ts";
 import { type AuditMark, getWorstMark, isSkipped, type RerunVerdict } from "./verdicts.ts";
 
@@ -13,20 +13,15 @@ export function summarizeAudit(
   isStopped: boolean,
   messages: AuditMessages,
 ): { readonly mark: AuditMark; readonly reasons: readonly string[] } {
-  const { report, files, runs } = audit;
-  const checkResults = [
-    ...[...files.values()].filter(({ readCount, problems }) => readCount + problems.length > 0),
-    ...runs.values(),
-  ];
+  const { report, runs } = audit;
   const count = (mark: AuditMark) => [...runs.values()].filter((run) => run.mark === mark).length;
   const skipped = [...runs.values()].filter(isSkipped).length;
   const recorded = [...runs.values()].filter(
     (run) => "needs" in run && run.needs === "author",
   ).length;
   const unavailable = count("unavailable") - skipped - recorded;
-  const problemCount = report.problems.length;
   const reasons = [
-    problemCount === 0 ? messages.allFilesMatch(report.files) : messages.fileProblems(problemCount),
+    describeFiles(report, messages),
     ...(report.figures > 0 ? [messages.figuresCompared(report.figures)] : []),
     messages.runsReproduced(count("good"), runs.size),
     ...(count("bad") > 0 ? [messages.runsDiffering(count("bad"))] : []),
@@ -37,10 +32,37 @@ export function summarizeAudit(
     ...(recorded > 0 ? [messages.runsRecorded(recorded)] : []),
     ...(isStopped ? [messages.stopped] : []),
   ];
-  const mark = isStopped
-    ? getWorstMark([...checkResults.map((entry) => entry.mark), "unknown"])
-    : getWorstMark(checkResults.map((entry) => entry.mark));
-  return { mark, reasons };
+  const marks = listMarks(audit);
+  return { mark: getWorstMark(isStopped ? [...marks, "unknown"] : marks), reasons };
+}
+
+/** Summarizes an audit with runs left. It may have failed already, but it cannot have passed. */
+export function summarizeUnfinishedAudit(
+  audit: BrowserAuditResult,
+  messages: AuditMessages,
+): { readonly mark: "bad" | "unknown"; readonly reasons: readonly string[] } {
+  const hasFailed = listMarks(audit).includes("bad");
+  const differing = [...audit.runs.values()].filter(({ mark }) => mark === "bad").length;
+  const reasons = [
+    describeFiles(audit.report, messages),
+    ...(differing > 0 ? [messages.runsDiffering(differing)] : []),
+    hasFailed ? messages.running : messages.runningUndecided,
+  ];
+  return { mark: hasFailed ? "bad" : "unknown", reasons };
+}
+
+function describeFiles({ problems, files }: AuditModuleReport, messages: AuditMessages): string {
+  return problems.length === 0
+    ? messages.allFilesMatch(files)
+    : messages.fileProblems(problems.length);
+}
+
+/** Returns the verdict on each rerun, and on the files of each row that has any. */
+function listMarks({ files, runs }: BrowserAuditResult): readonly AuditMark[] {
+  return [
+    ...[...files.values()].filter(({ readCount, problems }) => readCount + problems.length > 0),
+    ...runs.values(),
+  ].map(({ mark }) => mark);
 }
 
 /** The verdicts that the text report words as the page does. The JSON report keeps their codes. */

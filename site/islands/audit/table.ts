@@ -17,8 +17,16 @@ import {
 
 const messages = auditMessages[pageLanguage];
 
-/** Creates a table with a row for each group of files and each run. The caller fills it in as results arrive. */
-export function createAuditTable(titles: Readonly<Record<string, string>>) {
+/**
+ * Creates a folded table with a row for each group of files and each run. The caller fills it in as results arrive.
+ * It unfolds when a row has something to explain, unless `signal` shows that the reader stopped the audit.
+ */
+export function createAuditTable(titles: Readonly<Record<string, string>>, signal: AbortSignal) {
+  const fold = element("details", "fold", element("summary", "", messages.showTable));
+  const addReasons = (cell: HTMLElement, reasons: readonly HTMLElement[]) => {
+    cell.append(...reasons);
+    if (reasons.length > 0 && !signal.aborted) fold.open = true;
+  };
   const cells = new Map<string, Readonly<Record<"reasons" | "files" | "run", HTMLElement>>>();
   const addRow = (key: string, name: Content, runText: string) => {
     const reasonsCell = element("div", "why");
@@ -28,13 +36,16 @@ export function createAuditTable(titles: Readonly<Record<string, string>>) {
     return element("tr", { "data-row": key }, head, files, run);
   };
   return {
-    start: (rows: readonly AuditedRun[], groups: readonly FileGroup[]) =>
-      createScrollableTable([
+    start(runs: readonly AuditedRun[], groups: readonly FileGroup[]): HTMLElement {
+      const rows = [
         groups.map((group) => addRow(group, messages.groups[group], messages.noRun)),
-        rows.map(({ id }) =>
+        runs.map(({ id }) =>
           addRow(getRunKey(id), createRunLabel(id, titles[id]), messages.waiting),
         ),
-      ]),
+      ];
+      fold.append(createScrollableTable(rows));
+      return fold;
+    },
     showFiles(files: ReadonlyMap<string, ServedFilesResult>): void {
       for (const [key, { mark: verdict, readCount, problems }] of files) {
         const rowCells = cells.get(key);
@@ -47,7 +58,7 @@ export function createAuditTable(titles: Readonly<Record<string, string>>) {
           ),
           ` ${messages.files(readCount)}`,
         );
-        rowCells.reasons.append(...problems.map(createProblemLine));
+        addReasons(rowCells.reasons, problems.map(createProblemLine));
       }
     },
     showRun(run: AuditedRun, verdict: RerunVerdict): void {
@@ -62,7 +73,7 @@ export function createAuditTable(titles: Readonly<Record<string, string>>) {
       );
       if ("needs" in verdict)
         rowCells.run.append(element("span", "needs", messages.needs[verdict.needs]));
-      rowCells.reasons.append(...getReasons(run, verdict).map(line));
+      addReasons(rowCells.reasons, getReasons(run, verdict).map(line));
     },
   };
 }
