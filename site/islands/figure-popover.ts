@@ -27,7 +27,13 @@ export async function showFigurePopover(figure: HTMLAnchorElement): Promise<void
     element("p", "", isFromStdout ? messages.printed : messages.wrote(line.file)),
     element("pre", "", renderOutputLine(line)),
     line.value === "" ? element("p", "", messages.entries(figure.textContent)) : undefined,
-    element("p", "links", element("a", { href: origin.href }, messages.run), close),
+    element(
+      "p",
+      "links",
+      element("a", { href: origin.href }, messages.run),
+      element("a", { href: artifactLink(origin.run, line.file) }, messages.raw(line.file)),
+      close,
+    ),
   );
   popover.tabIndex = -1;
   popover.autofocus = true;

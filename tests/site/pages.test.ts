@@ -266,7 +266,10 @@ describe("a figure in a post", () => {
     await line.waitFor({ state: "detached" });
     expect(await figure.evaluate((element) => element === document.activeElement)).toBe(true);
     await figure.click();
-    await line.getByRole("link").click();
+    const rawUrl = await line.getByRole("link", { name: "Raw stdout.txt" }).getAttribute("href");
+    const raw = await page.request.get(new URL(rawUrl ?? "", page.url()).href);
+    expect(await raw.text()).toContain(await line.locator("samp").textContent());
+    await line.getByRole("link", { name: "Run details" }).click();
     const link = page.locator(":target").first();
     await link.waitFor({ state: "visible" });
     expect(await link.textContent()).toContain(figureText);

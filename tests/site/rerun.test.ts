@@ -89,6 +89,29 @@ describe("a rerun in the browser", () => {
   });
 });
 
+describe("a run's page", () => {
+  test.each([runPage, "ja/runs/ledger/verify-broken/", "en/runs/interleaving/lost-update/"])(
+    "%s has its button on a phone's first screen",
+    async (path) => {
+      page = await openFreshTab({ viewport: { width: 390, height: 844 } });
+      await page.goto(site.url(path));
+      const box = await page.locator("rerun-here button.go").boundingBox();
+      expect(Number(box?.y) + Number(box?.height)).toBeLessThan(844);
+    },
+  );
+
+  test("shows the command and its output first, and folds the installation", async () => {
+    await page.goto(site.url(runPage));
+    const blocks = await page.locator("main pre:visible").allTextContents();
+    expect(blocks[0]).toMatch(/^yichus admit /);
+    expect(blocks[1]).toBe(readSiteFile("artifacts/admission/escrow/stdout.txt").toString().trim());
+    const installation = page.locator("main pre", { hasText: "npm install" });
+    expect(await installation.isVisible()).toBe(false);
+    await page.getByText("How to get yichus").press("Enter");
+    expect(await installation.isVisible()).toBe(true);
+  });
+});
+
 describe("a browser rerun with altered files", () => {
   test("reports bad with the differing JSON pointer when the solver is changed", async () => {
     page = await openIsolatedTab(site);

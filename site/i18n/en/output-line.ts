@@ -7,6 +7,7 @@ const messages = {
   wrote: (file: string) => `The run wrote to ${file}:`,
   entries: (count: string) => `The list has ${count} entries.`,
   run: "Run details",
+  raw: (file: string) => `Raw ${file}`,
   close: "Close",
 };
 

@@ -33,8 +33,11 @@ const messages = {
     `You must provide ${needs.join(", ")}, which the site does not publish.`,
   rerunExecutes: "The rerun executes this command:",
   cloneRepository: "The inputs and the source code are in the repository:",
-  thenRunCommand: "Then run the command from the directory shown.",
+  thenRunCommand:
+    "Once you have the program and its inputs, run the command from the directory shown.",
   howToGet: (program: string) => `How to get ${program}`,
+  getSources: "How to get the source code",
+  publishedOutput: "The published run printed:",
   runHere: "run it here",
   needsScript:
     "Rerunning in the browser requires JavaScript. You can run the same command on your machine.",

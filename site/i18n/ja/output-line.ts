@@ -6,5 +6,6 @@ export const messages: OutputLineMessages = {
   wrote: (file) => `${file} への書き込み：`,
   entries: (count) => `このリストの項目は${count}件です。`,
   run: "この実行の詳細",
+  raw: (file) => `${file} の生データ`,
   close: "閉じる",
 };

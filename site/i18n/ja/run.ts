@@ -31,8 +31,11 @@ export const messages: RunMessages = {
     `${needs.join("、")}は公開していないため、手元で用意してください。`,
   rerunExecutes: "再実行では、次のコマンドを実行します。",
   cloneRepository: "入力とソースはリポジトリにあります。",
-  thenRunCommand: "コマンドは、添えてあるディレクトリで実行してください。",
+  thenRunCommand:
+    "プログラムと入力を用意したら、添えてあるディレクトリでコマンドを実行してください。",
   howToGet: (program) => `${program} の入手方法`,
+  getSources: "ソースの入手方法",
+  publishedOutput: "公開中の実行の出力：",
   runHere: "ここで実行する",
   needsScript:
     "ブラウザーで再実行するにはJavaScriptが必要です。コマンドを使えば、手元で実行できます。",
