@@ -81,6 +81,7 @@ describe.skipIf(!hasFirefox)("in Firefox", () => {
     await click("ledger-live button.go");
     await waitForElement("ledger-live .opened .mark.good");
     const before = await count(".journal-list tbody");
+    await click(".story .part > summary");
     await click("[data-step=spend]");
     await waitForElement("li:has([data-step=spend]) .verdict ::-p-text(as predicted)");
     expect(await count(".journal-list tbody")).toBe(before + 1);
@@ -127,6 +128,7 @@ describe.skipIf(!hasFirefox)("in Firefox", () => {
   test("the audit checks every file, and reruns until it is stopped", async () => {
     await open("en/audit/");
     await click("audit-here button.go");
+    await click("audit-here .fold > summary");
     await waitForElement("audit-here tr[data-row] td:nth-of-type(2) .mark.good");
     await click("audit-here button.stop");
     await waitForElement("audit-here .not-checked");

@@ -99,7 +99,10 @@ describe("the live ledger", () => {
   });
 
   test("runs the guided tour by keyboard, and each step has the predicted outcome", async () => {
+    const firstSteps = ["drift", "heal", "forge"];
     const steps = [
+      ...firstSteps,
+      "remains",
       "spend",
       "amend",
       "remove",
@@ -108,12 +111,13 @@ describe("the live ledger", () => {
       "forgive",
       "rewrite",
       "force",
-      "drift",
-      "heal",
-      "forge",
-      "remains",
     ];
+    expect(await page.locator("[data-step]:visible").count()).toBe(firstSteps.length);
     for (const name of steps) {
+      if (name === steps[firstSteps.length]) {
+        await tabTo(".story .part > summary");
+        await page.keyboard.press("Enter");
+      }
       await tabTo(`[data-step=${name}]`);
       await page.keyboard.press("Enter");
       const step = page.locator("li", { has: page.locator(`[data-step=${name}]`) });
@@ -395,6 +399,21 @@ describe("the live ledger", () => {
         () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
       );
       expect(excess, `${width} pixels`).toBe(0);
+    }
+  });
+
+  test("keeps the balances in view on a phone, without covering the focused step", async () => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    const buttons = await page.locator("[data-step]").all();
+    expect(buttons).not.toEqual([]);
+    // Going backwards brings each button in from the top of the screen, where the balances are.
+    for (const button of buttons.toReversed()) {
+      await button.evaluate((element) => scrollBy(0, element.getBoundingClientRect().top - 10));
+      await button.focus();
+      const balances = await page.locator(".ledger-now .balances").boundingBox();
+      const bottom = Number(balances?.y) + Number(balances?.height);
+      expect(balances?.y).toBeGreaterThanOrEqual(0);
+      expect(bottom).toBeLessThan(Number((await button.boundingBox())?.y));
     }
   });
 

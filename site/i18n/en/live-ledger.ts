@@ -36,10 +36,35 @@ const messages = {
 
   tourTitle: "Things to try",
   tourIntro: "Run the steps in order. Each one predicts its outcome, then shows what happened.",
+  moreSteps: (count: number) => `${count} more steps: expenses, payments and safeguards`,
   runStepFirst: (step: number) => `Run step ${step} first.`,
 
   // The steps of the guided tour.
   steps: {
+    drift: {
+      title: "Break it: edit a balance",
+      action: "Edit and verify",
+      prediction:
+        "You own the database, so nothing stops you. But the verifier adds up the postings, the amounts paid and owed, and reports the difference.",
+    },
+    heal: {
+      title: "Repair it: rebuild the balances",
+      action: "Rebuild and verify",
+      prediction:
+        "A balance is only a sum of postings. The rebuild corrects one row, and verification passes.",
+    },
+    forge: {
+      title: "Hide it better: forge a journal",
+      action: "Forge and verify",
+      prediction:
+        "You disable the triggers, move money between two postings of one expense, and adjust the balances. Every sum is correct, but the journal no longer matches its digest or its event, and the verifier reports both.",
+    },
+    remains: {
+      title: "A rebuild can’t repair history",
+      action: "Rebuild again",
+      prediction:
+        "The rebuild changes nothing, and the findings remain. It recomputes only balances, never postings.",
+    },
     spend: {
       title: "Asha and Jonas pay for dinner together",
       action: "Record the dinner",
@@ -84,29 +109,6 @@ const messages = {
       title: "The table owner tries the same update",
       action: "Update as the owner",
       prediction: "The owner has the privilege, but a trigger rejects the update.",
-    },
-    drift: {
-      title: "The owner edits a balance",
-      action: "Edit and verify",
-      prediction:
-        "No trigger protects this table, because balances are a projection. The verifier reports the balance and its drift.",
-    },
-    heal: {
-      title: "The projection is rebuilt from the postings",
-      action: "Rebuild and verify",
-      prediction: "The rebuild corrects one row, and verification passes.",
-    },
-    forge: {
-      title: "The owner moves money inside a journal",
-      action: "Forge and verify",
-      prediction:
-        "The owner disables the triggers, edits two postings and the balances, and re-enables the triggers. Every sum is correct, but the journal no longer matches its digest or its event, and the verifier reports both.",
-    },
-    remains: {
-      title: "A rebuild can’t repair history",
-      action: "Rebuild again",
-      prediction:
-        "The rebuild changes nothing, and the findings remain. It recomputes only balances, never postings.",
     },
   } satisfies Record<TourStepName, Readonly<Record<"title" | "action" | "prediction", string>>>,
 

@@ -9,10 +9,11 @@ import {
   tamperingStatements,
 } from "./corruptions.ts";
 import { createUuid } from "./events.ts";
+import { createCollapsibleSection } from "./layout.ts";
 import { messages } from "./messages.ts";
 import { createActionArea, type LedgerState, type RecordResult } from "./state.ts";
 import { createSqlBox, renderStatementResult } from "./statement-result.ts";
-import { type TourStepName, tourStepNames } from "./steps.ts";
+import { type TourStepName, tourStepNames, unfoldedStepCount } from "./steps.ts";
 import { rebuildBalances, verifyLedger } from "./verification.ts";
 
 /** The outcome of a step of the guided tour, and whether it matches the step's prediction. */
@@ -44,8 +45,18 @@ export function createTourSection(page: LedgerState): HTMLElement {
       result,
     );
   });
-  const heading = element("h3", "", messages.tourTitle);
-  return element("section", "story", heading, line(messages.tourIntro), element("ol", "", steps));
+  const foldedSteps = steps.slice(unfoldedStepCount);
+  return element(
+    "section",
+    "story",
+    element("h3", "", messages.tourTitle),
+    line(messages.tourIntro),
+    element("ol", "", steps.slice(0, unfoldedStepCount)),
+    createCollapsibleSection(
+      messages.moreSteps(foldedSteps.length),
+      element("ol", { start: unfoldedStepCount + 1 }, foldedSteps),
+    ),
+  );
 }
 
 const tourSteps: Readonly<Record<TourStepName, TourStep>> = {

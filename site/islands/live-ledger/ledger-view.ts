@@ -1,5 +1,5 @@
 import { type Markup, element as markup } from "../../markup/markup.ts";
-import { cell, columnHead, numberCell, row, table } from "../../views/table.ts";
+import { cell, columnHead, numberCell, row, scrollAttributes, table } from "../../views/table.ts";
 import { element, setContent } from "../widget/elements.ts";
 import { createScrollBox, createTableSection } from "./layout.ts";
 import { messages } from "./messages.ts";
@@ -8,7 +8,7 @@ import type { LedgerState, LiveLedgerView } from "./state.ts";
 
 /** Creates the views of the balances, journals, outbox and activity feed, which are redrawn after each change. */
 export function createLedgerView(page: LedgerState): HTMLElement {
-  const balances = element("div", "scroll");
+  const balances = element("div", scrollAttributes(messages.balances, "scroll"));
   const journals = createScrollBox(messages.journals, "journal-list");
   const outbox = createScrollBox(messages.outbox, "outbox-list");
   const relayStatus = element("p", "soft");
@@ -28,7 +28,7 @@ export function createLedgerView(page: LedgerState): HTMLElement {
     "div",
     "ledger-now",
     element("h3", "", messages.ledger),
-    createTableSection(messages.balances, balances),
+    element("div", "current-balances", createTableSection(messages.balances, balances)),
     createTableSection(messages.journals, journals),
     createTableSection(messages.feed, feed),
     createTableSection(messages.outbox, relayStatus, outbox),

@@ -41,7 +41,9 @@ export async function openLedgerPage(session: LedgerSession, host: HTMLElement):
     element("div", "ledger-page", actions, createLedgerView(page)),
   );
   // The button that had the focus has been removed.
-  openedNotice.focus();
+  openedNotice.focus({ preventScroll: true });
+  // On a phone, the first step would otherwise be below the screen.
+  openedNotice.scrollIntoView();
 }
 
 function createRecordSection(page: LedgerState): HTMLElement {

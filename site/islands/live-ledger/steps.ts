@@ -1,5 +1,9 @@
 /** The steps of the guided tour, in order. */
 export const tourStepNames = [
+  "drift",
+  "heal",
+  "forge",
+  "remains",
   "spend",
   "amend",
   "remove",
@@ -8,10 +12,9 @@ export const tourStepNames = [
   "forgive",
   "rewrite",
   "force",
-  "drift",
-  "heal",
-  "forge",
-  "remains",
 ] as const;
+
+/** The tour shows this many steps at first, and folds the others. */
+export const unfoldedStepCount = 3;
 
 export type TourStepName = (typeof tourStepNames)[number];
