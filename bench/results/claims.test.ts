@@ -21,15 +21,15 @@ const latencies = besideSql.filter(({ unit }) => unit === "ms");
 /** The workloads behind each clause of the sentence on when plain SQL is faster. */
 const lossPatterns = {
   "few transfers arrive at once": /-1$/,
-  "half of them fail": /postgres-half-failing-/,
+  "half of them fail with a database error": /postgres-half-failing-/,
   "a row stays locked": /postgres-locked-/,
 };
 
 const tiePattern = /postgres-(deferred|failing)-/;
 
 const lossSentences = {
-  en: "faster when few transfers arrive at once, when half of them fail, or while a row stays locked",
-  ja: "同時に届く振替が少ない場合、振替の半数が失敗する場合、行がロックされたままの場合は、",
+  en: "faster when few transfers arrive at once, when half of them fail with a database error, or while a row stays locked",
+  ja: "同時に届く振替が少ない場合、振替の半数がデータベースのエラーで失敗する場合、行がロックされたままの場合は、",
 };
 
 test.for([
