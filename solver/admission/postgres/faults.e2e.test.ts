@@ -299,7 +299,12 @@ const workloads = [
   ["in transactions, with its history and outbox rows", { newKeys: 0, writes }, 240, "callback"],
   ...nightly(["under a shared limit", sharedLimit, 150, "callback"]),
   ["in operation loops, under a shared limit", sharedLimit, 240, "loop"],
-  ["in guarded writes and their fallback, with its history", { newKeys: 0, writes }, 120, "guarded"],
+  [
+    "in guarded writes and their fallback, with its history",
+    { newKeys: 0, writes },
+    120,
+    "guarded",
+  ],
 ] as const;
 
 const routes = ["directly", "behind PgBouncer"];
