@@ -9,7 +9,7 @@ export const samplePagePaths: readonly string[] = [
   "en/demos/admission/",
   "ja/demos/interleavings/",
   "en/demos/ledger-live/",
-  "ja/demos/races/",
+  "ja/blog/races/",
   "en/docs/race/",
   "en/notes/how-admission-decides/",
   "en/audit/",

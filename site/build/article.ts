@@ -17,9 +17,9 @@ export type FeedArticle = {
   readonly html: string;
 };
 
-/** Elements that a feed reader cannot run, or that duplicate the feed's own fields. */
+/** Elements that a feed reader cannot run or lay out, or that duplicate the feed's own fields. */
 const excludedSelector =
-  "script, style, noscript, rerun-here, race-here, orders-here, forgery-steps, no-lock, correct-bill, button, nav, h1, .dateline, .untranslated, .visually-hidden, .receipts-whole";
+  "script, style, noscript, rerun-here, race-here, orders-here, forgery-steps, no-lock, correct-bill, button, nav, h1, .board, .ways, .dateline, .untranslated, .visually-hidden, .receipts-whole";
 
 /** Attributes that are meaningful outside the site. */
 const allowedAttributes = new Set([

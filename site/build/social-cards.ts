@@ -57,13 +57,16 @@ export function socialCards(): AstroIntegration {
   };
 }
 
-/** Publishes the home page's card in place of each moved article's own, because link previews may still request it. */
+/**
+ * Keeps the address of each moved article's card, because link previews may still request it. It serves the new
+ * page's card, or the home page's if that page has none.
+ */
 function addMovedCards(cards: Map<string, SocialCard>, language: string): void {
-  const homeCard = cards.get(`cards/${language}/home.png`);
-  if (homeCard === undefined) return;
-  for (const page of movedPages.keys()) {
-    if (/^(blog|demos|notes)\//.test(page))
-      cards.set(`cards/${language}/${page.replaceAll("/", "-")}.png`, homeCard);
+  const getName = (page: string) =>
+    `cards/${language}/${page.replace(/#.*/, "").replaceAll("/", "-")}.png`;
+  for (const [page, target] of movedPages) {
+    const card = cards.get(getName(target)) ?? cards.get(getName("home"));
+    if (card !== undefined && /^(blog|demos|notes)\//.test(page)) cards.set(getName(page), card);
   }
 }
 

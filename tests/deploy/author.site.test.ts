@@ -296,7 +296,7 @@ describe("a newly accepted demo in another checkout", () => {
     const pages = listSiteFiles().filter(
       (name) => name.endsWith(".html") && !listingPages.test(name),
     );
-    expect(pages).toContain("ja/demos/races/index.html");
+    expect(pages).toContain("ja/demos/interleavings/index.html");
     const differs = (name: string) =>
       stripRunCount(readSiteFile(name)) !==
       stripRunCount(readFileSync(resolveInCopy(`dist/${name}`)));

@@ -18,7 +18,12 @@ test("the pages that open with an image have a social card in each language", ()
   }
 });
 
-test.each(cards)("the social card %s has a light background and is not blank", (name) => {
+test("the former address of a moved article's card serves the article's card", () => {
+  const card = readSiteFile("cards/en/blog-races.png");
+  expect(readSiteFile("cards/en/demos-races.png").equals(card)).toBe(true);
+});
+
+test.each(cards)("the social card %s is light, not blank and not cut off", (name) => {
   const pixels = renderPixels(name);
   const counts = new Map<number, number>();
   for (const pixel of pixels) counts.set(pixel, (counts.get(pixel) ?? 0) + 1);
@@ -26,4 +31,6 @@ test.each(cards)("the social card %s has a light background and is not blank", (
   const [colour = 0, count = 0] = mostCommon ?? [];
   expect(colour).toBeGreaterThan(0xf00000);
   expect(count / pixels.length).toBeLessThan(0.985);
+  const rightEdge = pixels.filter((_, index) => index % 300 === 298).slice(1, -1);
+  expect(new Set(rightEdge)).toEqual(new Set([colour]));
 });

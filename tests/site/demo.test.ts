@@ -2,6 +2,7 @@ import type { Locator, Page } from "playwright-core";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { encodeFragment } from "../../site/islands/workbench/fragment.ts";
+import { presetNames } from "../../site/islands/workbench/presets.ts";
 import { readSiteFile } from "../support/built-site.ts";
 import { includesNightly, nightly } from "../support/nightly.ts";
 import { tabThroughElement } from "./support/keyboard-walk.ts";
@@ -244,6 +245,21 @@ describe("the admission workbench", () => {
       expect(await readText(".editor-verdict .counts")).toContain(counts);
       expect(await readText(".editor-verdict .finding")).toMatch(finding);
       expect(await readText(".flaws")).toBe("");
+    },
+  );
+
+  test.for(["en", "ja"])(
+    "each preset has a link in the text in %s, which applies it and returns to the workbench",
+    async (language) => {
+      page = await openFreshTab({ viewport: { width: 390, height: 664 }, reducedMotion: "reduce" });
+      await openDemo("", language);
+      // The first link is followed before the workbench has loaded, and again after other presets.
+      for (const preset of [...presetNames, presetNames[0]]) {
+        const name = (await button(preset).textContent()) ?? "";
+        await page.getByRole("link", { name, exact: true }).press("Enter");
+        await expect.poll(() => button(preset).getAttribute("aria-current")).toBe("true");
+        await expectInWindow(".presets", ".headline");
+      }
     },
   );
 

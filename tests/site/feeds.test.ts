@@ -95,6 +95,13 @@ describe.each(feeds)("the feed %s/%s", (language, name) => {
     }
   });
 
+  test("shows a race as its SQL log, without the diagrams that need the site's styles", async () => {
+    const { items } = await parseFeed(xml);
+    const html = items.find(({ link }) => link.endsWith("/races/"))?.html;
+    expect(html).toContain("<kbd>ana&gt; commit;</kbd>");
+    expect(html).not.toContain("<svg");
+  });
+
   test("fails to parse when a closing tag is removed", async () => {
     expect((await parseFeed(xml.replace("</title>", ""))).parseError).toBeDefined();
   });

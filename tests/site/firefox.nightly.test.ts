@@ -71,7 +71,7 @@ describe.skipIf(!hasFirefox)("in Firefox", () => {
   });
 
   test("a race runs a step and shows PostgreSQL's response", async () => {
-    await open("en/demos/races/");
+    await open("en/blog/races/");
     await click("race-here .board button[data-does='go 0']");
     await waitForElement("race-here .turn .box:not(.ghost)");
   });

@@ -66,7 +66,7 @@ describe("the relay interleavings widget", () => {
   test("steps through all of the model's interleavings, and responds to the keyboard", async () => {
     const page = await open("en/blog/why-the-watermark/");
     expect(await page.locator("h1").textContent()).toContain(
-      `${failingCount} of ${interleavingCount} interleavings`,
+      `outbox fix still fails in ${failingCount} of ${interleavingCount} interleavings`,
     );
     const slider = page.locator("orders-here input[type=range]");
     const status = page.locator("orders-here [data-part=says]");
@@ -143,20 +143,6 @@ test("the ledger article's findings show no raw UUID and no problem code", async
   expect(values).toContain("its contents do not match its digest");
   expect(values.filter((text) => /[\da-f]{8}-|^payload$/.test(text))).toEqual([]);
 });
-
-test.each(["ja", ...nightly("en")])(
-  "the home page's headline and first figure fit on a phone's first screen, and the figure shows its output, in %s",
-  async (language) => {
-    const page = await open(`${language}/`, { viewport: { width: 390, height: 844 } });
-    expect(await page.locator(".home > :first-child").evaluate((it) => it.localName)).toBe("h1");
-    const figure = page.locator(".example .receipts-figure").first();
-    expect((await figure.boundingBox())?.y).toBeLessThan(844);
-    await figure.press("Enter");
-    await page.locator(".said-line", { hasText: "admitted" }).waitFor();
-    const sections = await page.locator("h2[id]").evaluateAll((all) => all.map(({ id }) => id));
-    expect(sections).toEqual(["admission", "ledger", "tools", "demos"]);
-  },
-);
 
 describe("the widget that demonstrates ledger tampering", () => {
   test("steps through the tampering attempts by keyboard, and shows the output of each", async () => {
@@ -359,7 +345,7 @@ const formerAnchors = {
     "the-escrow-interval",
     "soundness-rules",
   ],
-  "en/demos/races/": [
+  "en/blog/races/": [
     "both-doctors-go-home",
     "a-deposit-disappears",
     "sources",
@@ -372,7 +358,16 @@ const formerAnchors = {
     "a-relay-that-reads-by-id-skips-an-event",
     "fix-take-the-lock-before-the-id",
   ],
-  "en/": ["puzzle", "tools", "your-code", "ledger", "admission", "demos"],
+  "en/": [
+    "puzzle",
+    "race-last-ticket",
+    "race-last-ticket-for-update",
+    "tools",
+    "your-code",
+    "ledger",
+    "admission",
+    "demos",
+  ],
   "en/audit/": ["here", "runs", "since", "elsewhere", "proof"],
 };
 

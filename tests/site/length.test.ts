@@ -19,7 +19,7 @@ const articles = listContentPages()
 const heightMax = 9000;
 
 test("there are articles and demos in both languages", () => {
-  expect(articles).toEqual(expect.arrayContaining(["en/demos/races/", "ja/demos/races/"]));
+  expect(articles).toEqual(expect.arrayContaining(["en/blog/races/", "ja/blog/races/"]));
 });
 
 const measuredArticles = articles.filter((path) => includesNightly || path.startsWith("en/"));

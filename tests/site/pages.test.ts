@@ -95,7 +95,7 @@ function listPagesToVisit(): readonly BuiltPage[] {
   return listContentPages().filter(({ url }) => {
     const path = url.slice(base.length);
     if (samplePages.some(([, sample]) => sample === path)) return true;
-    if (!includesNightly) return /^en\/(?:audit|demos\/races|search|accessibility)\//.test(path);
+    if (!includesNightly) return /^en\/(?:audit|blog\/races|search|accessibility)\//.test(path);
     if (/^\w+\/docs\//.test(path)) return false;
     return !path.includes("/sources/") || path.startsWith("ja/sources/content/demos/admission/");
   });

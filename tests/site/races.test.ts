@@ -54,7 +54,7 @@ const [forUpdateResult] = readLevels("last-ticket-for-update");
 
 describe("the last-ticket race widget", () => {
   test("can be played by keyboard alone, and the pressed button keeps the focus", async () => {
-    const page = await open("en/demos/races/");
+    const page = await open("en/blog/races/");
     const { race, button, status, boxes } = getRaceWidget(page, "last-ticket");
     await button("go 0").focus();
     await page.keyboard.press("Enter");
@@ -96,7 +96,7 @@ describe("the last-ticket race widget", () => {
   });
 
   test("shows the run's count of failing interleavings at each isolation level", async () => {
-    const page = await open("en/demos/races/");
+    const page = await open("en/blog/races/");
     const { race, button, status } = getRaceWidget(page, "last-ticket");
     const summary = race.locator("[data-part=fact]");
     expect(await summary.textContent()).toContain(
@@ -117,7 +117,7 @@ describe("the last-ticket race widget", () => {
   });
 
   test("with `for update`, blocks the second buyer, who then sees no stock, and never sells twice", async () => {
-    const page = await open("en/demos/races/");
+    const page = await open("en/blog/races/");
     const { race, button, status, boxes } = getRaceWidget(page, "last-ticket");
     await race.getByLabel("for update").press("Space");
     await expect
@@ -130,7 +130,7 @@ describe("the last-ticket race widget", () => {
     await button("link").press("Enter");
     await expect.poll(() => page.url()).toContain("run=race/last-ticket-for-update&");
     const stepCount = await boxes.count();
-    // The home page once had this race, so it forwards the link.
+    // The home page has the same race.
     const restoredPage = await open(`ja/${new URL(page.url()).hash}`);
     const restoredWidget = getRaceWidget(restoredPage, "last-ticket");
     await expect.poll(() => restoredWidget.boxes.count()).toBe(stepCount);
@@ -140,7 +140,7 @@ describe("the last-ticket race widget", () => {
   test.each(["ja", ...nightly("en")])(
     "fits on a phone's screen together with its result summary, in %s",
     async (language) => {
-      const page = await open(`${language}/demos/races/#race-last-ticket`, {
+      const page = await open(`${language}/blog/races/#race-last-ticket`, {
         viewport: { width: 390, height: 844 },
       });
       const { race, button, status } = getRaceWidget(page, "last-ticket");
@@ -157,7 +157,7 @@ describe("the last-ticket race widget", () => {
     const page = await createSharedTab(renderedSite)();
     const code = recordRequests(page, /\/play-race\./);
     const resultRequests = recordRequests(page, /\/race\.json$/);
-    await page.goto(site.url("en/demos/races/"), { waitUntil: "networkidle" });
+    await page.goto(site.url("en/blog/races/"), { waitUntil: "networkidle" });
     expect([...code, ...resultRequests]).toEqual([]);
     const { race, button } = getRaceWidget(page, "last-ticket");
     await button("go 0").hover();
@@ -167,7 +167,7 @@ describe("the last-ticket race widget", () => {
   });
 
   test("shows an error when the results cannot be fetched, and retries on the next press", async () => {
-    const page = await open("ja/demos/races/");
+    const page = await open("ja/blog/races/");
     const { button, status, boxes } = getRaceWidget(page, "last-ticket");
     await page.route("**/race.json", (route) => route.abort());
     await button("go 0").press("Enter");
@@ -179,7 +179,7 @@ describe("the last-ticket race widget", () => {
 
   test("plays an interleaving step by step, or all at once with reduced motion", async () => {
     const recordPlayback = async (reducedMotion: "reduce" | "no-preference") => {
-      const page = await open("en/demos/races/", { reducedMotion });
+      const page = await open("en/blog/races/", { reducedMotion });
       const { race, button, boxes } = getRaceWidget(page, "last-ticket");
       // Load the results first, so that only the playback is observed.
       await button("go 0").press("Enter");
@@ -208,7 +208,7 @@ describe("the last-ticket race widget", () => {
 describe("the race of the Node application", () => {
   test("fails in as many interleavings as the SQL file, and can be played", async () => {
     const { race, button, status } = getRaceWidget(
-      await open("en/demos/races/#race-shop-last-ticket"),
+      await open("en/blog/races/#race-shop-last-ticket"),
       "shop/last-ticket",
     );
     expect(await race.locator("[data-part=fact]").textContent()).toContain(
@@ -221,7 +221,7 @@ describe("the race of the Node application", () => {
   test.for(["en", ...nightly("ja")])(
     "in %s, the page shows the command of the application's run",
     async (language) => {
-      const page = await open(`${language}/demos/races/`);
+      const page = await open(`${language}/blog/races/`);
       const command = await page.locator("pre.typed", { hasText: "--scan" }).textContent();
       const args = execFileSync("sh", ["-c", `printf '%s\\n' ${command}`], { encoding: "utf8" });
       const { runs } = decodeManifest(readSiteFile("deploy-manifest.json").toString());
@@ -233,7 +233,7 @@ describe("the race of the Node application", () => {
 
 describe("a share link of a race", () => {
   test("restores the isolation level and the steps in a new page", async () => {
-    const page = await open("en/demos/races/");
+    const page = await open("en/blog/races/");
     const { race, button, boxes } = getRaceWidget(page, "doctors");
     await race.locator("input[type=radio]").nth(2).press("Space");
     for (const action of ["go 1", "go 0", "go 1"]) await button(action).press("Enter");
@@ -242,14 +242,14 @@ describe("a share link of a race", () => {
     await expect
       .poll(() => page.url())
       .toContain("#r1:run=race/doctors&level=serializable&turns=101");
-    const restoredPage = await open(`ja/demos/races/${new URL(page.url()).hash}`);
+    const restoredPage = await open(`ja/blog/races/${new URL(page.url()).hash}`);
     const restoredWidget = getRaceWidget(restoredPage, "doctors");
     await expect.poll(() => restoredWidget.boxes.count()).toBe(3);
     expect(await restoredWidget.race.locator("input[type=radio]").nth(2).isChecked()).toBe(true);
   });
 
   test("opens the fold around its race", async () => {
-    const page = await open("en/demos/races/#r1:run=race/voucher&level=read-committed&turns=01");
+    const page = await open("en/blog/races/#r1:run=race/voucher&level=read-committed&turns=01");
     const { race, boxes } = getRaceWidget(page, "voucher");
     await expect.poll(() => boxes.count()).toBe(2);
     expect(await race.isVisible()).toBe(true);
@@ -259,7 +259,7 @@ describe("a share link of a race", () => {
     "with the invalid fields %s shows an error",
     async (fields) => {
       const level = fields.startsWith("level") ? "" : "level=read-committed&";
-      const page = await open(`en/demos/races/#r1:run=race/last-ticket&${level}${fields}`);
+      const page = await open(`en/blog/races/#r1:run=race/last-ticket&${level}${fields}`);
       const { status, boxes } = getRaceWidget(page, "last-ticket");
       await expect.poll(() => status.textContent()).toContain("not valid for this race");
       expect(await boxes.count()).toBe(0);
@@ -268,7 +268,7 @@ describe("a share link of a race", () => {
 });
 
 test("a race with many interleavings has a slider that works by keyboard", async () => {
-  const page = await open("en/demos/races/#race-outbox");
+  const page = await open("en/blog/races/#race-outbox");
   const { race, status } = getRaceWidget(page, "outbox");
   const slider = race.locator("input[type=range]");
   await slider.press("End");
@@ -280,7 +280,7 @@ test("a race with many interleavings has a slider that works by keyboard", async
 });
 
 test("a cell of the anomaly table opens that anomaly at that isolation level", async () => {
-  const page = await open("en/demos/races/");
+  const page = await open("en/blog/races/");
   const cells = page.locator(".race-table td a");
   expect(await cells.count()).toBe(33);
   const cell = page.locator('.race-table a[data-race="race/g2"][data-level="1"]');
@@ -303,8 +303,14 @@ test.for(["#otv-observed-transaction-vanishes", "#r1:run=race/otv&level=serializ
   },
 );
 
+test("a link to a section at the article's former address opens that section", async () => {
+  const page = await open("en/demos/races/#why-begin-does-not-help");
+  await page.waitForURL(site.url("en/blog/races/#why-begin-does-not-help"));
+  expect(await page.locator(":target").textContent()).toContain("does not help");
+});
+
 test("without JavaScript, the simplest failing interleaving is shown complete and the widget is hidden", async () => {
-  const page = await open("en/demos/races/", { javaScriptEnabled: false });
+  const page = await open("en/blog/races/", { javaScriptEnabled: false });
   const staticView = page.locator("#race-last-ticket .read");
   expect(await staticView.locator(".says").textContent()).toBe(
     "Sold twice. PostgreSQL reported no error.",
@@ -317,7 +323,7 @@ test("without JavaScript, the simplest failing interleaving is shown complete an
 // `race-report.test.ts` runs axe on the player.
 if (includesNightly) {
   test("a played race has no axe violations in either colour scheme", async () => {
-    const page = await open("en/demos/races/#race-transfer");
+    const page = await open("en/blog/races/#race-transfer");
     const { button, boxes } = getRaceWidget(page, "transfer");
     await button("clearest").press("Enter");
     await expect.poll(() => boxes.count()).toBeGreaterThan(0);

@@ -5,7 +5,8 @@
 export const movedPages: ReadonlyMap<string, string> = new Map([
   ["hard-use", "docs/benchmarks#hard-use"],
   ["notes/how-the-ledger-works", "docs/evenly/how-it-works"],
-  ["demos/anomalies", "demos/races#anomalies"],
+  ["demos/anomalies", "blog/races#anomalies"],
+  ["demos/races", "blog/races"],
   ["demos/break-it", "notes/how-admission-decides#negative-tests"],
   ["docs/admit/batches", "docs/admit/tables"],
   ["docs/admit/commands", "docs/admit/tables"],
@@ -39,4 +40,8 @@ export const movedPages: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** The moved pages whose anchors and share links all work on the new page. Their redirects keep the fragment. */
-export const mergedPages: ReadonlySet<string> = new Set(["demos/anomalies", "hard-use"]);
+export const mergedPages: ReadonlySet<string> = new Set([
+  "demos/anomalies",
+  "demos/races",
+  "hard-use",
+]);

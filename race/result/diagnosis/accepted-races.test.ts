@@ -54,7 +54,7 @@ function diagnoseAll(race: RaceResult) {
 }
 
 test("the table of expected names covers every case in the anomaly table", () => {
-  const page = readRepositoryFile("content/notes/en/races.mdx");
+  const page = readRepositoryFile("content/posts/en/races.mdx");
   const runs = [...page.matchAll(/<RaceCase run="race\/([^"]+)"/g)].map(([, run]) => run);
   expect(runs).toEqual(Object.keys(pageAnomalies));
 });

@@ -9,6 +9,7 @@ const messages = {
   fontFamily: "Source Serif 4",
   /** Splits a title at the positions where a line may break. */
   splitAtBreaks: (text: string): readonly string[] => text.split(/(?<= )/),
+  home: ["An engineering blog on money,", "concurrency and PostgreSQL."] as Caption,
   admission: (admitted: number, all: number): Caption => [
     `${admitted} of these ${all} transfers`,
     "need no lock.",

@@ -4,6 +4,7 @@ export const messages: CardMessages = {
   fontFamily: "Zen Antique, Source Serif 4",
   // A line may break anywhere except before punctuation.
   splitAtBreaks: (text) => text.match(/.[、。」』）・ー]*/gu) ?? [],
+  home: ["お金、並行処理、PostgreSQLの", "技術ブログ"],
   admission: (admitted, all) => [
     `${all}件の振替のうち${admitted}件は、`,
     "ロックなしで実行できます。",

@@ -1,4 +1,4 @@
-import { defineWidget } from "../widget/define.ts";
+import { defineWidget, queryRequired } from "../widget/define.ts";
 import { lazy, preload } from "../widget/load.ts";
 
 /**
@@ -34,4 +34,9 @@ defineWidget("admission-workbench", (host) => {
   host.addEventListener("click", onClick, { signal });
   addEventListener("hashchange", loadForShareLink, { signal });
   loadForShareLink();
+  // A link in the text presses the button of its preset: `data-preset="parity"`.
+  for (const link of document.querySelectorAll<HTMLElement>("a[data-preset]")) {
+    const button = queryRequired(host, `button[data-does="${link.dataset["preset"]}"]`);
+    link.addEventListener("click", () => button.click());
+  }
 });

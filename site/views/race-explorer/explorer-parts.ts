@@ -168,10 +168,10 @@ function renderStatus(view: InterleavingView): Markup {
   ];
 }
 
-/** Renders a square for each interleaving. Failing ones are red, and the selected one is outlined. */
-function renderStrip(
+/** Renders a square for each interleaving. Failing ones are red, and the selected one, if any, is outlined. */
+export function renderStrip(
   interleavings: readonly CompletedInterleaving[],
-  selectedIndex: number,
+  selectedIndex?: number,
 ): Markup {
   const getSquarePaths = (isBroken: boolean) =>
     interleavings.flatMap((interleaving, index) =>
@@ -186,9 +186,11 @@ function renderStrip(
     },
     element("path", { class: "all", d: getSquarePaths(false).join("") }),
     element("path", { class: "bad", d: getSquarePaths(true).join("") }),
-    element("path", {
-      class: interleavings[selectedIndex]?.isBroken === true ? "now bad" : "now",
-      d: `M${selectedIndex * 10 + 1} 0h8v20h-8z`,
-    }),
+    selectedIndex === undefined
+      ? undefined
+      : element("path", {
+          class: interleavings[selectedIndex]?.isBroken === true ? "now bad" : "now",
+          d: `M${selectedIndex * 10 + 1} 0h8v20h-8z`,
+        }),
   );
 }

@@ -1,0 +1,53 @@
+import type { Page } from "playwright-core";
+import { describe, expect, test } from "vitest";
+import { base, readSiteFile } from "../support/built-site.ts";
+import { createSharedTab } from "./support/shared-tab.ts";
+import { setUpSite } from "./support/site-fixture.ts";
+
+const site = setUpSite({ rendersFrames: false });
+const openFreshTab = createSharedTab(site);
+const phone = { width: 390, height: 844 };
+
+async function open(path: string): Promise<Page> {
+  const page = await openFreshTab({ viewport: phone, reducedMotion: "reduce" });
+  await page.goto(site.url(path));
+  return page;
+}
+
+describe.each(["en", "ja"])("the home page in %s", (language) => {
+  test("names its subject and offers a race to play on a phone's first screen, with the counts of its run", async () => {
+    const page = await open(`${language}/`);
+    expect(await page.locator("h1").textContent()).toContain("PostgreSQL");
+    const button = page.locator('race-here button[data-does="go 0"]');
+    const bottom = await button.evaluate((it) => it.getBoundingClientRect().bottom);
+    expect(bottom).toBeLessThanOrEqual(phone.height);
+    await button.press("Enter");
+    await page.locator("race-here .turn.now").waitFor();
+
+    const race = JSON.parse(readSiteFile("artifacts/race/last-ticket/race.json").toString());
+    const counts = await page.locator("race-here .fact .receipts-figure").allTextContents();
+    expect(counts.sort()).toEqual([race.levels[0].broken, race.levels[0].orders].sort());
+    expect(await page.locator(".race .receipts-receipt").first().textContent()).toContain(
+      "yichus race last-ticket.sql",
+    );
+  });
+
+  test("lists four articles with pictures above the programs, under their names in the blog and the feed", async () => {
+    const listArticles = (page: Page) =>
+      page
+        .locator(".posts > li:has(figure) :is(h2, h3) a")
+        .evaluateAll((links) =>
+          links.map((link) => ({ href: link.getAttribute("href"), title: link.textContent })),
+        );
+    const page = await open(`${language}/`);
+    const sections = await page.locator("h2[id]").evaluateAll((all) => all.map(({ id }) => id));
+    expect(sections).toEqual(["articles", "tools", "demos"]);
+    const articles = await listArticles(page);
+    expect(articles).toHaveLength(4);
+    expect(articles.map(({ href }) => href)).toContain(`${base}${language}/blog/races/`);
+    expect(await page.locator('main a[href*="/blog/"]').count()).toBe(articles.length);
+    expect(await listArticles(await open(`${language}/blog/`))).toEqual(articles);
+    const feed = readSiteFile(`${language}/rss.xml`).toString();
+    for (const { title } of articles) expect(feed).toContain(`<title><![CDATA[${title}]]></title>`);
+  });
+});
