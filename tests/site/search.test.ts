@@ -154,7 +154,7 @@ describe("the search form", () => {
       await page.keyboard.press(key);
       await page.keyboard.type("when you/upgrade");
       expect(await page.locator("#query").inputValue()).toBe("when you/upgrade");
-      const name = /^The project Changelog › [\d.]+ › When you upgrade yichus/;
+      const name = /^The project Changelog › [\d.]+ › The site/;
       await dialog.getByRole("link", { name }).first().waitFor();
       await page.keyboard.press("Escape");
       expect(await dialog.count()).toBe(0);
