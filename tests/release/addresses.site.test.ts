@@ -6,7 +6,7 @@ import { base, listSiteFiles, readSiteFile } from "./support.ts";
 // For each English page or social card in the list, the Japanese version is checked too. A page that moves must leave
 // a redirect file at its old URL.
 
-test.each(["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"])(
+test.each(["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0"])(
   "every page and file of release %s keeps its URL",
   (release) => {
     const listed = fixtureLines(`${release}/routes.txt`).flatMap((name) => [

@@ -5,7 +5,7 @@ import { listManualAnchors } from "./support.ts";
 // Each line of a fixture has a manual page and the anchors that it had on the site. If you rename or move a heading,
 // leave `<a id="old-anchor"></a>` at the sentence that now covers the topic or links to it.
 
-describe.each(["0.7.0", "0.8.0"])("the manual of release %s", (release) => {
+describe.each(["0.7.0", "0.8.0", "0.9.0"])("the manual of release %s", (release) => {
   const pages = fixtureLines(`${release}/anchors.txt`).map((line) => {
     const [file = "", ...released] = line.split(" ");
     return [file, released] as const;

@@ -103,6 +103,9 @@ const evenlyLines = [
   "import table.csv --group Flat --currency EUR",
   // Since 0.7.0.
   "import table.csv --group Flat --column Jour=date --column Avec=other-sharers",
+  // Since 0.9.0.
+  `backup ledger.backup --overwrite ${storageFlags}`,
+  `restore ledger.backup ${storageFlags}`,
 ];
 
 const digest = "0".repeat(64);
@@ -155,7 +158,7 @@ function readFlags(release: string) {
   });
 }
 
-const programCommands = ["0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"]
+const programCommands = ["0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.9.0"]
   .flatMap(readFlags)
   .filter(({ command }) => !command.startsWith("npm "));
 const commands = [
