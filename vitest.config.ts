@@ -1,6 +1,7 @@
 import { availableParallelism } from "node:os";
 import { defineConfig } from "vitest/config";
 import { inRoot } from "./scripts/common/paths.ts";
+import { SlowFirstSequencer } from "./scripts/testing/slow-files.ts";
 import { getTestSet, listTestFiles, testSets } from "./scripts/testing/test-files.ts";
 
 /**
@@ -25,6 +26,7 @@ export default defineConfig({
     execArgv: ["--import=./tests/support/with-empty-cluster.ts"],
     setupFiles: ["tests/support/fixed-seed.ts"],
     isolate: false,
+    sequence: { sequencer: SlowFirstSequencer },
     testTimeout: timeoutMs,
     hookTimeout: timeoutMs,
     slowTestThreshold: 60_000,
