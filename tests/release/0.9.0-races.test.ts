@@ -1,0 +1,127 @@
+import { randomBytes } from "node:crypto";
+import { createRequire } from "node:module";
+import path from "node:path";
+import { pathToFileURL } from "node:url";
+import type { Pool } from "pg";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { installedPackages } from "./installed-packages.ts";
+
+const installed = installedPackages("yichus");
+
+type RaceOptions = Parameters<typeof import("yichus/race").expectNoRace>[0];
+type Call = (pool: Pool, name: string) => Promise<unknown>;
+type Verdict = "passes" | "warns" | "fails";
+
+/** Races a call against itself. */
+async function judge(schema: string, call: Call, options?: Partial<RaceOptions>): Promise<Verdict> {
+  const { resolve } = createRequire(path.join(installed.directoryOf("yichus"), "package.json"));
+  const { expectNoRace }: typeof import("yichus/race") = await import(
+    pathToFileURL(resolve("yichus/race")).href
+  );
+  const warn = vi.spyOn(console, "warn").mockImplementation(() => undefined);
+  onTestFinished(() => warn.mockRestore());
+  const calls: RaceOptions["calls"] = {
+    ana: (pool) => call(pool, "ana"),
+    ben: (pool) => call(pool, "ben"),
+  };
+  try {
+    const { notes } = await expectNoRace({ schema, calls, first: true, ...options });
+    return notes === undefined ? "passes" : "warns";
+  } catch (error) {
+    // Only a failed interleaving has a schedule.
+    if (/replay: "rc/.test(String(error))) return "fails";
+    throw error;
+  }
+}
+
+function give(answer: unknown): unknown {
+  if (answer instanceof Error) throw answer;
+  return answer;
+}
+
+class ConflictError extends Error {}
+
+const conflictError = new ConflictError("someone was faster");
+const ok = { ok: true };
+const used = { ok: false, reason: "used" };
+const conflict = { ok: false, reason: "conflict" };
+
+const vouchers = "create table vouchers (owner text); insert into vouchers values (null)";
+
+test.for<[string, Verdict, refused: unknown, lost: unknown, Partial<RaceOptions>?]>([
+  ["has its own wording", "warns", used, conflict],
+  ["throws its own error", "warns", new Error("already used"), conflictError],
+  ["has its own wording in a strict race", "fails", used, conflict, { strict: true }],
+  ["reports success", "fails", used, { ...ok, remark: "nothing changed" }],
+  ["throws a TypeError", "fails", used, new TypeError("no row")],
+])(
+  "as in release 0.9.0, a race whose loser passes a check and %s %s",
+  async ([, verdict, refused, lost, options]) => {
+    const redeem: Call = async (pool, name) => {
+      if ((await pool.query("table vouchers")).rows[0].owner !== null) return give(refused);
+      const claim = "update vouchers set owner = $1 where owner is null";
+      return (await pool.query(claim, [name])).rowCount ? ok : give(lost);
+    };
+    expect(await judge(vouchers, redeem, options)).toBe(verdict);
+  },
+);
+
+const wallets = "create table wallets (cents int); insert into wallets values (0)";
+const rule = () => true;
+
+test.for<[string, Verdict, lost: unknown, Partial<RaceOptions>?]>([
+  ["returns undefined", "warns", undefined],
+  ["answers as the winner does", "fails", ok],
+  ["throws an unlisted error", "fails", conflictError, { expectedErrors: ["stale"] }],
+  ["returns a listed text", "warns", "stale", { expectedErrors: ["stale"] }],
+  [
+    "throws a listed class",
+    "passes",
+    conflictError,
+    { expectedErrors: [ConflictError], strict: true },
+  ],
+  ["throws under a rule", "fails", conflictError, { rule }],
+  [
+    "throws a listed message under a rule",
+    "passes",
+    conflictError,
+    { rule, expectedErrors: [/faster$/] },
+  ],
+])(
+  "as in release 0.9.0, a race whose compare-and-set loser %s %s",
+  async ([, verdict, lost, options]) => {
+    const topUp: Call = async (pool) => {
+      const { cents } = (await pool.query("table wallets")).rows[0];
+      const save = "update wallets set cents = $1 where cents = $2";
+      return (await pool.query(save, [cents + 10, cents])).rowCount ? ok : give(lost);
+    };
+    expect(await judge(wallets, topUp, options)).toBe(verdict);
+  },
+);
+
+const users = `create table users (id text primary key, email text unique, position serial);
+  create table jobs (name text, subject text)`;
+
+const createCuid = () =>
+  `c${[...randomBytes(24)].map((byte) => (byte % 36).toString(36)).join("")}`;
+
+test("as in release 0.9.0, an upsert with a random text key passes without a note", async () => {
+  const signUp: Call = async (pool, name) => {
+    const upsert = `insert into users values ($1, 'kim@example.test')
+      on conflict (email) do update set email = excluded.email returning id`;
+    const { id } = (await pool.query(upsert, [createCuid()])).rows[0];
+    await pool.query("insert into jobs values ($1, $2)", [name, id]);
+    return id;
+  };
+  expect(await judge(users, signUp)).toBe("passes");
+});
+
+test("as in release 0.9.0, a reference to the other call's random text key fails", async () => {
+  const signUp: Call = async (pool, name) => {
+    await pool.query("insert into users values ($1, $2)", [createCuid(), name]);
+    const addJob = "insert into jobs select $1, id from users order by position desc limit 1";
+    await pool.query(addJob, [name]);
+    return "queued";
+  };
+  expect(await judge(users, signUp)).toBe("fails");
+});
