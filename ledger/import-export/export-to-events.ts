@@ -6,7 +6,7 @@ import { createUuidv7Generator, seededBits } from "../journal/uuidv7.ts";
 import { type EntryContent, getEntryContent } from "./entry-content.ts";
 import { entryToEvents } from "./entry-events.ts";
 import type { ImportEntry } from "./import-entry.ts";
-import type { ImportProblem, RowProblem } from "./import-problem.ts";
+import type { ImportNote, ImportProblem, RowProblem } from "./import-problem.ts";
 import type { ParsedExport } from "./parsed-export.ts";
 import { buildRoundingEntries } from "./rounding.ts";
 import { findUnreadSharers } from "./sheets/unread-sharers.ts";
@@ -15,7 +15,11 @@ import { findUnreadSharers } from "./sheets/unread-sharers.ts";
  * The events of a converted export. `rounding` describes the extra entries that cancel out the errors from rounding
  * fractional amounts.
  */
-type ConvertedExport = { readonly events: EventsFile; readonly rounding: readonly EntryContent[] };
+type ConvertedExport = {
+  readonly events: EventsFile;
+  readonly rounding: readonly EntryContent[];
+  readonly notes: readonly ImportNote[];
+};
 
 /**
  * Converts an export to events. Their ids are derived from `seed`, which is the file's digest, so applying the events
@@ -33,8 +37,8 @@ export function exportToEvents(
   const createIdAt = (day: string) => createUuidv7Generator(() => Date.parse(day), randomBits)();
   const startDay = firstDay ?? "2000-01-01";
   const members = people.map((name) => ({ id: createIdAt(startDay), name }));
-  const unreadSharers = file.sheet && findUnreadSharers(file.sheet, members);
-  if (unreadSharers !== undefined) return failure(unreadSharers);
+  const { problem, notes } = checkUnknownColumns(file);
+  if (problem !== undefined) return failure(problem);
   const group = createIdAt(startDay);
   const problems: RowProblem[] = [];
   const convert = (entry: ImportEntry): readonly Event[] => {
@@ -55,7 +59,20 @@ export function exportToEvents(
   const needsVersion2 = events.some(({ type }) => type === "exchange.recorded");
   const schema = needsVersion2 ? "evenly.events/2" : "evenly.events/1";
   const rounding = roundingEvents.filter(createsPostings).map(getEntryContent);
-  return success({ events: { schema, replay: { seed }, groups, events }, rounding });
+  return success({ events: { schema, replay: { seed }, groups, events }, rounding, notes });
+}
+
+/** Checks a sheet's columns against its own people, who share every row that names no sharers. */
+function checkUnknownColumns({ sheet, people }: ParsedExport) {
+  if (sheet === undefined) return { problem: undefined, notes: [] };
+  const everyone = people.map((name) => ({ name, weight: 1n }));
+  const bills = sheet.bills.map((bill) =>
+    bill.sharers.length > 0 ? bill : { ...bill, sharers: everyone },
+  );
+  return findUnreadSharers(
+    { ...sheet, bills },
+    people.map((name) => ({ id: name, name })),
+  );
 }
 
 /** Returns a problem for an invalid or duplicate name. */

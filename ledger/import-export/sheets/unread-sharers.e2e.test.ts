@@ -32,6 +32,9 @@ describe("a sheet with a column that has no role", () => {
     ["参加者", "葵と太郎", '--column "参加者=sharers"'],
     ["For,Share Ann,Share Bea", '"Ann, Bea",200,100', '"Share Ann=ignore" --column "Share Bea='],
     ["For,Bea owes", '"Ann, Bea",€ 100.00', 'the amounts under "Bea owes"'],
+    ["For,Ann owes,Bea owes", '"Ann, Bea",150,100', 'the amounts under "Bea owes"'],
+    ["Ann share,Bea share", "150,150", '"Ann share", "Bea share" name members'],
+    ["Ann balance,Bea balance", "240,-70", '"Ann balance", "Bea balance" name members'],
     ["Bea,葵", "x,x", '"Bea", "葵" name members'],
   ])("is refused if %j has %j, with: %s", async (headers, cells, message) => {
     const { run, balances } = await createFlat();
@@ -51,6 +54,9 @@ describe("a sheet with a column that has no role", () => {
     ["Entered by", '"Roy, Zoë"'],
     ["Ann's remarks", "good"],
     ["Ann share,Bea share", ","],
+    ["Ann share,Bea share", '€60.00,"60,00 EUR"'],
+    ["Ann owes,Bea owes", "-,60"],
+    ["For,Ann net,Bea net", ",240,(60.00)"],
     ["Split between,Booked by", ',"Ann, Bea"'],
   ])("is split among everyone if %j has %j", async (headers, cells) => {
     const { run, balances } = await createFlat();
@@ -67,6 +73,25 @@ describe("a sheet with a column that has no role", () => {
       status: 2,
       out: "",
       err: expect.stringContaining('a.csv:1: the column "Teilnehmer" lists members'),
+    });
+  });
+
+  const rows = ["Tea,10,Ann", "Jam,20,Bea", "Oil,40,Ann", "Gas,5,Bea"];
+  test.each([
+    ["Ann balance,Bea balance", ["8,-2", "4,14", "36,6", "35,10"], 0, ""],
+    ["Ann balance,Bea balance", ["108,-52", "104,-36", "136,-44", "135,-40"], 0, ""],
+    ["Ann balance,Bea balance", ["35,10", "27,12", "31,-4", "-1,4"], 0, ""],
+    ["Ann balance,Bea balance", ["8,-2", "4,14", "24,-6", "23,-2"], 2, "name members"],
+    ["Shop", ["Aldi", "Aldi", "Bea & Sons", "Aldi"], 0, 'warning: the column "Shop" lists'],
+    ["Avec", ["", "", "Bea & Sons", "Aldi"], 2, 'the column "Avec" lists'],
+    ["Avec", ["all", "all", "Ann & Bea", "All"], 2, 'the column "Avec" lists'],
+  ])("with %j and the cells %j exits with %i", async (headers, cells, status, message) => {
+    const { run } = await createFlat();
+    const lines = rows.map((row, index) => `2026-10-13,${row},${cells[index]}`);
+    const text = [`Date,Description,Amount,Payer,${headers}`, ...lines].join("\n");
+    expect(await run(`${command} --currency EUR`, { csv: text })).toMatchObject({
+      status,
+      err: expect.stringContaining(message),
     });
   });
 

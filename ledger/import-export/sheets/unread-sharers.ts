@@ -1,21 +1,36 @@
 import type { ParsedTable } from "@receipts/formats/tables/find-table.ts";
+import type { Bill } from "../bill.ts";
 import type { UnreadSharers } from "../import-problem.ts";
 import type { Person } from "../matching/match-people.ts";
+import type { UnknownColumn } from "../parsed-export.ts";
+import { isComputedColumn } from "./computed-columns.ts";
 import type { SheetColumn } from "./sheet-columns.ts";
-import { createListTest, createMentionTest, createOpenListTest } from "./sheet-names.ts";
+import {
+  containsName,
+  createListTest,
+  createMentionTest,
+  createOpenListTest,
+} from "./sheet-names.ts";
 
 // If a sheet names its sharers under an unknown header, ignoring that column would charge every row to everyone.
 
 /** A number with at most a currency or a percent sign beside it. */
 const amountPattern = /^\D{0,4}\d[\d\s.,'’/]*\D{0,4}$/;
 
-/** A column that has no role. `row` is the row of its header, and `values` has its distinct, non-empty cells. */
-export type UnknownColumn = {
-  readonly row: number;
-  readonly header: string;
-  /** The position of the column, from 1. */
-  readonly number: number;
-  readonly values: readonly string[];
+/** The words with which a cell names all members. */
+const everyonePattern = /^(?:all|both|every(?:one|body)|alle|beide|tous|todos|tutti|全員)$/i;
+
+type SheetColumns = {
+  readonly hasSharersColumn: boolean;
+  readonly unknownColumns: readonly UnknownColumn[];
+  /** Each bill lists its sharers, and refers to people by id. */
+  readonly bills: readonly Bill[];
+};
+
+/** `problem` rejects the sheet, and `notes` are warnings. */
+type ColumnFindings = {
+  readonly problem: UnreadSharers | undefined;
+  readonly notes: readonly UnreadSharers[];
 };
 
 /** Lists the columns without a role. That includes the empty ones, such as that of a member who shares nothing. */
@@ -25,10 +40,8 @@ export function listUnknownColumns(
 ): readonly UnknownColumn[] {
   return columns.flatMap(({ header, role }, index) => {
     if (role !== undefined) return [];
-    const values = new Set(rows.map(({ cells }) => (cells[index] ?? "").trim()));
-    return [
-      { row, header, number: index + 1, values: [...values].filter((value) => value !== "") },
-    ];
+    const cells = rows.map((each) => [each.row, (each.cells[index] ?? "").trim()] as const);
+    return [{ row, header, number: index + 1, cells: new Map(cells.filter(([, text]) => text)) }];
   });
 }
 
@@ -36,25 +49,51 @@ export function listUnknownColumns(
  * Finds the unknown columns that seem to say who shares the rows. A single name, as in the header "Ann's remarks" or in
  * a cell under "Entered by", says nothing about sharing.
  */
-export function findUnreadSharers(
-  sheet: { readonly hasSharersColumn: boolean; readonly unknownColumns: readonly UnknownColumn[] },
+export function findUnreadSharers(sheet: SheetColumns, people: readonly Person[]): ColumnFindings {
+  const lists = sheet.hasSharersColumn ? [] : findMemberLists(sheet.unknownColumns, people);
+  return {
+    problem: lists.find(({ isRare }) => !isRare)?.list ?? findMemberColumns(sheet, people),
+    notes: lists.filter(({ isRare }) => isRare).map(({ list }) => list),
+  };
+}
+
+/** Finds the columns with a list of members. It `isRare` if most cells name no member, as with one shop "Ben & Sons". */
+function findMemberLists(columns: readonly UnknownColumn[], people: readonly Person[]) {
+  const [isList, isOpenList] = [createListTest(people), createOpenListTest(people)];
+  const names = people.flatMap(({ name }) => name.split(/\s+/));
+  const namesMember = (text: string) =>
+    everyonePattern.test(text) || names.some((name) => containsName(text, name));
+  return columns.flatMap(({ row, header, cells }) => {
+    const values = [...new Set(cells.values())];
+    const example = values.find(isList) ?? values.find(isOpenList);
+    if (example === undefined) return [];
+    const naming = new Set(values.filter(namesMember));
+    const isRare = 2 * [...cells.values()].filter((text) => naming.has(text)).length < cells.size;
+    return [{ list: { code: "member_lists", row, column: header, example } as const, isRare }];
+  });
+}
+
+/** Finds the columns whose headers name members, unless their amounts agree with the equal split. */
+function findMemberColumns(
+  { hasSharersColumn, unknownColumns, bills }: SheetColumns,
   people: readonly Person[],
 ): UnreadSharers | undefined {
-  const mentionsMember = createMentionTest(people.map(({ name }) => name));
-  const personal = sheet.unknownColumns.filter(({ header }) =>
-    mentionsMember({ title: header }, ""),
+  const findOwners = ({ header }: UnknownColumn) =>
+    people.filter(({ name }) => createMentionTest([name])({ title: header }, ""));
+  const personal = unknownColumns.filter((column) => findOwners(column).length > 0);
+  const unexplained = personal.filter(
+    (column) =>
+      column.cells.size > 0 &&
+      !findOwners(column).some(({ id }) => isComputedColumn(column.cells, id, bills)),
   );
-  if (sheet.hasSharersColumn) {
-    const amounts = personal.filter(({ values }) => values.some((it) => amountPattern.test(it)));
+  if (hasSharersColumn) {
+    const amounts = unexplained.filter(({ cells }) =>
+      [...cells.values()].some((text) => amountPattern.test(text)),
+    );
     const columns = amounts.map(({ header }) => header);
     return amounts[0] && { code: "member_amounts", row: amounts[0].row, columns };
   }
-  const [isList, isOpenList] = [createListTest(people), createOpenListTest(people)];
-  for (const { row, header, values } of sheet.unknownColumns) {
-    const example = values.find(isList) ?? values.find(isOpenList);
-    if (example !== undefined) return { code: "member_lists", row, column: header, example };
-  }
-  const filled = personal.find(({ values }) => values.length > 0);
-  if (personal.length < 2 || filled === undefined) return undefined;
-  return { code: "member_headers", row: filled.row, columns: personal.map(({ header }) => header) };
+  if (personal.length < 2 || unexplained[0] === undefined) return undefined;
+  const columns = personal.map(({ header }) => header);
+  return { code: "member_headers", row: unexplained[0].row, columns };
 }
