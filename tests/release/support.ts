@@ -16,6 +16,7 @@ import { shellProgram } from "../../solver/shell-commands.ts";
 
 export { createTemporaryDirectory } from "../../lib/disk/cleanup-on-exit.ts";
 export { decodeFragment } from "../../site/islands/workbench/fragment.ts";
+export { createAstroProject } from "../packages/astro-project.ts";
 export { getPackage, type PackageName } from "../packages/packed.ts";
 export { runScript, runWorkflow } from "../packages/pages-runner.ts";
 export { createSharedTab } from "../site/support/shared-tab.ts";

@@ -78,17 +78,9 @@ export function checkCopies(
   const { run, verdict } = comparison;
   if (outputs === undefined || !isPassing(verdict)) return comparison;
   const copies = findDifferingCopies(run, outputs.products, getPlaces);
-  const stale = copies.filter(isStale);
-  const restorable = copies.filter((copy) => isRestorable(run, copy));
-  // A placeholder of `normalize` would show on the page, or break the file.
-  const written = run.normalize ? outputs.rawProducts : outputs.products;
-  const updates = [...stale.filter(isRefreshable), ...restorable].flatMap((copy) => {
-    const bytes = written?.get(copy.name);
-    return bytes === undefined ? [] : [{ ...copy, bytes }];
-  });
-  placeFiles(updates);
-  const refreshed = updates.map(({ file }) => file);
-  const findings = stale
+  const refreshed = updateCopies(run, copies, outputs);
+  const findings = copies
+    .filter(isStale)
     .filter(({ file }) => !refreshed.includes(file))
     .map((copy) => {
       const line = copy.bytes
@@ -104,6 +96,24 @@ export function checkCopies(
   const result = { ...comparison, ...(refreshed.length > 0 && { refreshed }) };
   if (findings.length === 0) return result;
   return { ...result, verdict: "bad", findings: [...comparison.findings, ...findings] };
+}
+
+/** Writes the copies that can be refreshed or restored, and returns their paths. */
+export function updateCopies(
+  run: Run,
+  copies: readonly DifferingCopy[],
+  outputs: Outputs,
+): readonly string[] {
+  // A placeholder of `normalize` would show on the page, or break the file.
+  const written = run.normalize ? outputs.rawProducts : outputs.products;
+  const updates = copies
+    .filter((copy) => isRefreshable(copy) || isRestorable(run, copy))
+    .flatMap((copy) => {
+      const bytes = written?.get(copy.name);
+      return bytes === undefined ? [] : [{ ...copy, bytes }];
+    });
+  placeFiles(updates);
+  return updates.map(({ file }) => file);
 }
 
 export function describeStaleCopy({ file, bytes, state, ban }: DifferingCopy): string {
