@@ -1,39 +1,16 @@
-import { execFileSync } from "node:child_process";
 import { hash } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
 import path from "node:path";
-import { pathToFileURL } from "node:url";
-import { brotliDecompressSync } from "node:zlib";
 import pg from "pg";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { copyOfFixture, fixtureLines, fixtureText } from "./fixture-files.ts";
+import { fixtureText } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
+import { commandsOn, importEvenly, runLaterSteps, unpackLedger } from "./ledger-commands.ts";
 import { startPostgres } from "./support.ts";
 
-const { run, directoryOf } = installedPackages("evenly");
-
-/** Returns a function that runs a command on one ledger and checks its exit code. */
-function commandsOn(storageFlags: readonly string[], cwd?: string) {
-  return (line: string | readonly string[], expectedStatus = 0) => {
-    const args = typeof line === "string" ? line.split(" ") : line;
-    const { status, stdout, stderr } = run("evenly", [...args, ...storageFlags], cwd);
-    expect(status, `evenly ${args.join(" ")}: ${stdout}${stderr}`).toBe(expectedStatus);
-    return stdout;
-  };
-}
+const installed = installedPackages("evenly");
 
 describe("a data directory of release 0.8.0", () => {
-  function unpackLedger() {
-    const directory = copyOfFixture("0.8.0/ledger");
-    const input = brotliDecompressSync(readFileSync(path.join(directory, "folder.tar.br")));
-    execFileSync("tar", ["-xf", "-", "-C", directory], { input });
-    return {
-      directory,
-      folder: path.join(directory, "folder"),
-      evenly: commandsOn(["--data", "folder"], directory),
-    };
-  }
-
   /** Returns the digest of each file in a data directory, except the lock, which every command takes. */
   function hashFiles(folder: string) {
     const files = readdirSync(folder, { recursive: true, withFileTypes: true })
@@ -46,8 +23,8 @@ describe("a data directory of release 0.8.0", () => {
     ["as it was stored", false],
     ["without its empty directories", true],
   ])("keeps its balances and verifies, %s", (_, dropsEmptyDirectories) => {
-    const { folder, evenly } = unpackLedger();
-    if (dropsEmptyDirectories) execFileSync("find", [folder, "-type", "d", "-empty", "-delete"]);
+    const { evenly, dropEmptyDirectories } = unpackLedger(installed, "0.8.0");
+    if (dropsEmptyDirectories) dropEmptyDirectories();
     const balances = JSON.parse(fixtureText("0.8.0/ledger/expected/balances.json"));
     expect(JSON.parse(evenly("balances --format json"))).toMatchObject(balances);
     const report = JSON.parse(evenly("verify-ledger --format json"));
@@ -56,7 +33,7 @@ describe("a data directory of release 0.8.0", () => {
   });
 
   test("is refused by migrate if it lacks PG_VERSION, and loses no file", () => {
-    const { folder, evenly } = unpackLedger();
+    const { folder, evenly } = unpackLedger(installed, "0.8.0");
     rmSync(path.join(folder, "PG_VERSION"));
     const before = hashFiles(folder);
     expect(Object.keys(before)).toContain(path.join(folder, "global/pg_control"));
@@ -65,7 +42,7 @@ describe("a data directory of release 0.8.0", () => {
   });
 
   test("becomes an empty ledger if it has only a partly filled evenly.creating", () => {
-    const { directory, folder, evenly } = unpackLedger();
+    const { directory, folder, evenly } = unpackLedger(installed, "0.8.0");
     const parts = path.join(directory, "parts");
     renameSync(folder, parts);
     mkdirSync(path.join(folder, "evenly.creating"), { recursive: true });
@@ -79,19 +56,11 @@ describe("a data directory of release 0.8.0", () => {
   });
 
   test("recognises its imports, and drops missing rows only from the sheet that had them", () => {
-    const { evenly } = unpackLedger();
+    const { evenly } = unpackLedger(installed, "0.8.0");
     evenly("migrate");
-    const journalCounts = fixtureLines("0.8.0/ledger/expected/later.txt").map((step) => {
-      const [command = "", expected = ""] = step.split(" | ");
-      evenly([...command.split(" "), "--group", "Flat", "--column", "Who ate=sharers"]);
-      const balances: Record<string, string>[] = JSON.parse(evenly("balances --format json"))
-        .groups[0].balances;
-      const actual = balances.map(({ name, minor, currency }) => `${name} ${minor} ${currency}`);
-      expect(actual.sort(), step).toEqual(expected.split(", ").sort());
-      return JSON.parse(evenly("verify-ledger --format json")).scanned.journals;
-    });
+    const flags = ["--group", "Flat", "--column", "Who ate=sharers"];
     // The first import writes nothing, and the second reverses two rows.
-    expect(journalCounts).toEqual([8, 10]);
+    expect(runLaterSteps(evenly, "0.8.0", flags)).toEqual([8, 10]);
   });
 });
 
@@ -99,7 +68,7 @@ describe("a ledger on a server, as in release 0.8.0,", () => {
   async function createLedger() {
     const { url, psql, stop } = await startPostgres();
     onTestFinished(stop);
-    const evenly = commandsOn(["--database", url]);
+    const evenly = commandsOn(installed, ["--database", url]);
     evenly("migrate");
     evenly("group add Flat Ann Bea --yes");
     return { url, psql, evenly };
@@ -119,9 +88,7 @@ describe("a ledger on a server, as in release 0.8.0,", () => {
 
   test("reads amounts with the decimalMark of open and join", async () => {
     const { url } = await createLedger();
-    const { open, join, add, balances, orThrow }: typeof import("evenly") = await import(
-      pathToFileURL(path.join(directoryOf("evenly"), "bin", "index.mjs")).href
-    );
+    const { open, join, add, balances, orThrow } = await importEvenly(installed);
     const at = "2026-12-30T12:00:00.000Z";
     const lamp = { group: "Flat", title: "Lamp", paid: "Ann" };
 

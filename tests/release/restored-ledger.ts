@@ -1,20 +1,18 @@
-import { mkdirSync, symlinkSync } from "node:fs";
-import path from "node:path";
-import { pathToFileURL } from "node:url";
 import { expect, onTestFinished } from "vitest";
 import { copyOfFixture, fixtureDump } from "./fixture-files.ts";
 import { type Installed, runNode } from "./installed-packages.ts";
+import { importEvenly, linkEvenly } from "./ledger-commands.ts";
 import { startPostgres } from "./support.ts";
 
 /** Restores a release's ledger on a new server, for the running test. `evenly` runs a command and expects exit code 0. */
-export async function restoreLedger({ run, directoryOf }: Installed, release: string) {
+export async function restoreLedger(installed: Installed, release: string) {
   const { url, psql, stop } = await startPostgres();
   onTestFinished(stop);
   psql(`create role ledger_app;\n${fixtureDump(`${release}/ledger/ledger.sql`)}`);
   const directory = copyOfFixture(`${release}/ledger`);
   const runEvenly = (line: string) => {
     const args = [...line.split(" "), "--database", url];
-    const { status, stdout, stderr } = run("evenly", args, directory);
+    const { status, stdout, stderr } = installed.run("evenly", args, directory);
     expect(status, `evenly ${line}: ${stdout}${stderr}`).toBe(0);
     return { stdout, stderr };
   };
@@ -25,9 +23,7 @@ export async function restoreLedger({ run, directoryOf }: Installed, release: st
 
   /** Runs lines of `expected/later.txt`, and checks the group's balances after each, through the packed library. */
   const followSteps = async (steps: readonly string[]) => {
-    const { open, orThrow, balances }: typeof import("evenly") = await import(
-      pathToFileURL(path.join(directoryOf("evenly"), "bin", "index.mjs")).href
-    );
+    const { open, orThrow, balances } = await importEvenly(installed);
     const ledger = orThrow(await open({ server: url }));
     onTestFinished(() => ledger.close());
     for (const step of steps) {
@@ -43,8 +39,7 @@ export async function restoreLedger({ run, directoryOf }: Installed, release: st
   const retryCalls = () => {
     const countRows = () => psql("select count(*) from journals; select count(*) from outbox");
     const before = countRows();
-    mkdirSync(path.join(directory, "node_modules"));
-    symlinkSync(directoryOf("evenly"), path.join(directory, "node_modules", "evenly"));
+    linkEvenly(installed, directory);
     expect(runNode(["calls.mjs", "retry", url], directory)).toMatchObject({
       status: 0,
       stderr: "",

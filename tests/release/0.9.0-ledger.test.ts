@@ -1,0 +1,200 @@
+import { hash } from "node:crypto";
+import { readFileSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import pg from "pg";
+import { afterAll, describe, expect, onTestFinished, test } from "vitest";
+import { copyOfFixture, fixturePath, fixtureText, scratchDirectory } from "./fixture-files.ts";
+import { installedPackages, runNode } from "./installed-packages.ts";
+import {
+  commandsOn,
+  importEvenly,
+  type LedgerCommands,
+  linkEvenly,
+  runLaterSteps,
+  unpackLedger,
+} from "./ledger-commands.ts";
+import { startPostgres } from "./support.ts";
+
+const installed = installedPackages("evenly");
+const server = await startPostgres();
+afterAll(server.stop);
+
+const localBackup = fixtureText("0.9.0/ledger/local.backup");
+const localContent = localBackup.slice(0, localBackup.lastIndexOf('{"sha256"'));
+
+let databaseCount = 0;
+
+/** Creates an empty database. Its commands run in `directory`. */
+function createDatabase(directory?: string) {
+  databaseCount += 1;
+  const name = `ledger_${databaseCount}`;
+  server.psql(`create database ${name}`);
+  const url = server.url.replace(/\/postgres(?=$|\?)/, `/${name}`);
+  return {
+    url,
+    evenly: commandsOn(installed, ["--database", url], directory),
+    psql: (script: string) => server.psql(`\\connect ${name}\n${script}`),
+  };
+}
+
+/** Compares the balances, the log and the anchor with those that the release stored. */
+function expectStoredFacts(evenly: LedgerCommands, ledger: "local" | "server"): void {
+  const omitWording = (key: string, value: unknown) => (key === "text" ? undefined : value);
+  for (const command of ["balances", "log"]) {
+    const stored = fixtureText(`0.9.0/ledger/expected/${ledger}-${command}.json`);
+    expect(JSON.parse(evenly(`${command} --format json`))).toMatchObject(
+      JSON.parse(stored, omitWording),
+    );
+  }
+  // The server's ledger has one parked event, and no other finding.
+  const parkedCount = ledger === "server" ? 1 : 0;
+  const report = evenly(`verify-ledger --anchor ${ledger}-heads.json --format json`, parkedCount);
+  const { parkedEvents, anchor } = JSON.parse(report);
+  expect(parkedEvents).toHaveLength(parkedCount);
+  expect(anchor).toMatchObject({ lost: [] });
+}
+
+function expectLaterBalances(evenly: LedgerCommands): void {
+  // The first import writes nothing. The next two reverse one row each, and `undo` restores the second.
+  expect(runLaterSteps(evenly, "0.9.0", ["--group", "Flat"])).toEqual([9, 10, 11, 12]);
+}
+
+describe("a data directory of release 0.9.0", () => {
+  test("keeps its facts, and drops missing rows only from the sheet that had them", () => {
+    const { evenly } = unpackLedger(installed, "0.9.0");
+    expectStoredFacts(evenly, "local");
+    expectLaterBalances(evenly);
+  });
+
+  test("keeps its facts without its empty directories", () => {
+    const { evenly, dropEmptyDirectories } = unpackLedger(installed, "0.9.0");
+    dropEmptyDirectories();
+    expectStoredFacts(evenly, "local");
+  });
+});
+
+describe("a backup of release 0.9.0", () => {
+  test("from a directory restores on a server, with its facts and the records of its imports", () => {
+    const { evenly } = createDatabase(copyOfFixture("0.9.0/ledger"));
+    evenly("restore local.backup");
+    expectStoredFacts(evenly, "local");
+    expectLaterBalances(evenly);
+  });
+
+  test("restores with a byte order mark and CRLF, but not without its last line or into a ledger with data", () => {
+    const directory = scratchDirectory();
+    const { evenly } = createDatabase(directory);
+    writeFileSync(path.join(directory, "short"), localContent);
+    writeFileSync(path.join(directory, "crlf"), `\uFEFF${localBackup.replaceAll("\n", "\r\n")}`);
+    evenly("restore short", 2);
+    evenly("restore crlf");
+    evenly("restore crlf", 2);
+  });
+
+  test("from a server moves to a directory and back, where calls, consumers and the relay continue", () => {
+    const directory = copyOfFixture("0.9.0/ledger");
+    const local = commandsOn(installed, ["--data", "copy"], directory);
+    local("restore server.backup");
+    expectStoredFacts(local, "server");
+    local("backup local.backup --overwrite");
+    const { url, evenly, psql } = createDatabase(directory);
+    evenly("restore local.backup");
+    expectStoredFacts(evenly, "server");
+
+    const countJournals = () => Number(/\d+/.exec(psql("select count(*) from journals")));
+    const before = countJournals();
+    linkEvenly(installed, directory);
+    const { PATH } = process.env;
+    writeFileSync(
+      path.join(directory, "evenly"),
+      `#!/bin/sh\nexec "${process.execPath}" node_modules/evenly/bin/evenly.mjs "$@"\n`,
+      { mode: 0o755 },
+    );
+    const env = { DATABASE_URL: url, PATH: `${directory}${path.delimiter}${PATH}` };
+    expect(runNode(["continue.mjs"], directory, env)).toMatchObject({ status: 0 });
+    expect(countJournals()).toBe(before + 1);
+    expect(evenly("log --group Office")).toContain("Paper");
+  });
+});
+
+describe("the library, as in release 0.9.0,", () => {
+  const withDigest = (content: string) => `${content}{"sha256":"${hash("sha256", content)}"}\n`;
+  const problem = (code: string) => ({ ok: false, problem: { code } });
+
+  test("returns the problem codes of restore, and the parked events of a restored ledger", async () => {
+    const { restore, orThrow } = await importEvenly(installed);
+    const { url } = createDatabase();
+    const file = path.join(scratchDirectory(), "a.backup");
+    expect(await restore({ server: url }, { file: "" })).toMatchObject(problem("shape"));
+    expect(await restore({ server: url }, { file })).toMatchObject(problem("cannot_read"));
+    const redated = localContent.replace(/(?<="table":"journals".*\n.*?)"2026-/, '"2025-');
+    for (const [code, text] of [
+      ["not_a_backup", "date,title\n"],
+      ["backup_damaged", localContent],
+      ["backup_damaged", localBackup.replace("Flat", "Flap")],
+      ["backup_newer", withDigest(localContent.replace("backup/1", "backup/999"))],
+      ["backup_newer", withDigest(localContent.replace("0017_", "9999_"))],
+      ["verification_failed", withDigest(redated)],
+    ] as const) {
+      writeFileSync(file, text);
+      expect(await restore({ server: url }, { file })).toMatchObject(problem(code));
+    }
+
+    const statuses: string[] = [];
+    const stored = {
+      file: fixturePath("0.9.0/ledger/server.backup"),
+      progress: (status: string) => statuses.push(status),
+    };
+    server.psql("create role guest login");
+    expect(await restore({ server: url.replace("//postgres", "//guest") }, stored)).toMatchObject(
+      problem("not_permitted"),
+    );
+    expect(orThrow(await restore({ server: url }, stored))).toMatchObject({
+      journals: 21,
+      postings: 60,
+      parked: [{ code: "parkedEvents" }],
+    });
+    expect(statuses).not.toEqual([]);
+    expect(await restore({ server: url }, stored)).toMatchObject(problem("not_empty"));
+  });
+
+  test("returns the problem codes and findings of backup, and replaces a file only with an intact ledger", async () => {
+    const { backup, restore, open, join, orThrow } = await importEvenly(installed);
+    const { url, evenly, psql } = createDatabase();
+    orThrow(await restore({ server: url }, { file: fixturePath("0.9.0/ledger/local.backup") }));
+    const ledger = orThrow(await open({ server: url }));
+    onTestFinished(() => ledger.close());
+    const directory = scratchDirectory();
+    const named = (name: string) => ({ file: path.join(directory, name) });
+    const { file } = named("a");
+
+    const intact = { journals: 9, postings: 36, findings: [], warnings: [] };
+    expect(orThrow(await backup(ledger, { file }))).toMatchObject(intact);
+    expect(await backup(ledger, { file })).toMatchObject(problem("file_exists"));
+    expect(orThrow(await backup(ledger, { file, overwrite: true }))).toMatchObject(intact);
+    expect(await backup(ledger, named("missing/a"))).toMatchObject(problem("cannot_write"));
+    expect(await backup(ledger, { file: "" })).toMatchObject(problem("shape"));
+
+    const client = new pg.Client(url);
+    await client.connect();
+    onTestFinished(() => client.end());
+    await client.query("begin");
+    expect(await backup(await join(client), named("b"))).toMatchObject(problem("joined"));
+    await client.query("rollback");
+
+    const earlier = readFileSync(file, "utf8");
+    psql("update balances set amount_minor = amount_minor + 1");
+    expect(await backup(ledger, { file, overwrite: true })).toMatchObject(
+      problem("verification_failed"),
+    );
+    evenly(["backup", file, "--overwrite"], 2);
+    expect(readFileSync(file, "utf8")).toBe(earlier);
+    expect(orThrow(await backup(ledger, named("c"))).findings).toContainEqual(
+      expect.objectContaining({ code: "driftedBalances" }),
+    );
+    evenly(["backup", named("d").file], 1);
+
+    psql("alter table groups add column note text");
+    expect(await backup(ledger, named("e"))).toMatchObject(problem("unknown_column"));
+  });
+});
