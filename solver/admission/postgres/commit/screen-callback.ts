@@ -6,6 +6,7 @@ import { bisect } from "./bisect.ts";
 import type { BatchEntry } from "./model.ts";
 import { isLockTimeout, isRejection } from "./retry.ts";
 import { runCallback } from "./run-callback.ts";
+import { nameSavepoint } from "./savepoint-name.ts";
 import type { CommitTarget } from "./target.ts";
 
 /** When a screening last found each operation's callback blocked, on the clock of `performance.now`. */
@@ -16,6 +17,8 @@ export type BlockedCallbacks = WeakMap<BatchEntry, number>;
  * and come first in the next screening.
  */
 const recheckMsMax = 200;
+
+const savepoint = nameSavepoint("screening");
 
 type Candidate = { readonly entry: BatchEntry; readonly operation: EncodedOperation };
 
@@ -43,7 +46,7 @@ export async function screenCallback(
   const getTime = ({ entry }: Candidate) => blockedAt.get(entry) ?? 0;
   const earlier = candidates.filter(isBlocked).sort((a, b) => getTime(a) - getTime(b));
   const others = candidates.filter((candidate) => !isBlocked(candidate));
-  await session({ text: "set local lock_timeout = 1; savepoint yichus_screening" });
+  await session({ text: `set local lock_timeout = 1; savepoint ${savepoint}` });
   if (others.length > 0) await markBlocked(screening, others);
   const deadline = performance.now() + recheckMsMax;
   for (const candidate of earlier) {
@@ -72,7 +75,7 @@ async function tryCallback(
   { session, target, callback }: CallbackScreening,
   group: readonly Candidate[],
 ): Promise<"passed" | "failed" | "blocked"> {
-  const undo = "rollback to yichus_screening";
+  const undo = `rollback to ${savepoint}`;
   try {
     const operations = group.map(({ operation }) => operation);
     await runCallback(target.connection, callback, operations);

@@ -25,9 +25,6 @@ test.for([
 test.for([
   ["begin isolation level serializable", "is read committed"],
   ["set transaction read only, isolation level repeatable /**/ read", "is read committed"],
-  ['savepoint "yichus_callback"', "reserved"],
-  ["release YICHUS_STEP", "reserved"],
-  ["rollback to yichus_step", "reserved"],
   ["commit and chain", "plain BEGIN"],
   ["rollback and chain", "plain BEGIN"],
   ["commit prepared 'a'", "plain BEGIN"],

@@ -1,0 +1,186 @@
+import { symlinkSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import path from "node:path";
+import { pathToFileURL } from "node:url";
+import pg from "pg";
+import { afterAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
+import type { TransactionClient, WriteCallback } from "yichus/postgres";
+import { fixtureText, scratchDirectory } from "./fixture-files.ts";
+import { installedPackages, runNode } from "./installed-packages.ts";
+import { startPostgres } from "./support.ts";
+import { openYichusFixture } from "./yichus-fixture.ts";
+
+const installed = installedPackages("yichus");
+const fixture = "0.9.0/yichus/coupons";
+const { url, psql, stop } = await startPostgres();
+afterAll(stop);
+
+beforeEach(() => {
+  psql(`set client_min_messages = warning; drop schema public cascade; create schema public;
+    ${fixtureText(`${fixture}/schema.sql`)} create table mails (id text primary key);`);
+});
+
+const readIds = (table: string) =>
+  psql(`copy (select id from ${table} order by 1) to stdout`).split(/\s+/).filter(Boolean);
+
+async function open(write?: WriteCallback, rules = fixtureText(`${fixture}/rules.json`)) {
+  const { resolve } = createRequire(path.join(installed.directoryOf("yichus"), "package.json"));
+  const { openAdmitter }: typeof import("yichus/postgres") = await import(
+    pathToFileURL(resolve("yichus/postgres")).href
+  );
+  const { submit, close } = await openAdmitter({
+    sources: [{ path: "rules.json", text: rules }],
+    database: url,
+    table: "coupons",
+    keyColumn: "code",
+    balanceColumn: "used",
+    details: true,
+    write,
+    onNotice: () => undefined,
+  });
+  onTestFinished(close);
+  return {
+    submit,
+    redeem: (id: string, person = id, age = "30") =>
+      submit({ id, operation: "redeem", input: { code: "spring", person, age } }),
+  };
+}
+
+test("rules of release 0.9.0 with conditions on the input give the same verdicts", () => {
+  const { stdout } = openYichusFixture(installed, fixture).yichus(
+    `admit rules.json --batch batch.csv --database ${url} --table coupons --key-column code --balance-column used --format json`,
+  );
+  const { operations }: { operations: { id: string; verdict: string }[] } = JSON.parse(stdout);
+  const list = (verdict: string) =>
+    operations.filter((each) => each.verdict === verdict).map(({ id }) => id);
+  expect(["admitted", "refused", "deferred"].map(list)).toEqual([[..."adegh"], [..."bci"], ["f"]]);
+  expect(readIds("uses")).toEqual([..."adegh"]);
+});
+
+describe("an admitter of release 0.9.0", () => {
+  test("names the cause of each refusal in refusedBy", async () => {
+    psql(`alter table coupons alter uses_max drop not null;
+      insert into coupons values ('unset', null, 1)`);
+    const rules = JSON.parse(fixtureText(`${fixture}/rules.json`));
+    rules.operations.grant = { adds: ["code"], amount: "count", notes: ["person", "age"] };
+    const { submit, redeem } = await open(undefined, JSON.stringify(rules));
+    const grant = (code: string, count: number) =>
+      submit({ id: "grant", operation: "grant", input: { code, count } });
+    await redeem("a");
+    const verdicts = [
+      await redeem("b", "bo", "17"),
+      await redeem("a", "cy"),
+      await grant("spring", 0),
+      await grant("unset", 1),
+    ];
+    expect(verdicts).toMatchObject([
+      { verdict: "refused", refusedBy: { cause: "condition", name: "adult", key: "spring" } },
+      { verdict: "refused", refusedBy: { cause: "reused id" } },
+      { verdict: "refused", refusedBy: { cause: "invalid amount" } },
+      { verdict: "refused", refusedBy: { cause: "invalid limit", name: "uses", key: "unset" } },
+    ]);
+  });
+
+  test("rejects with the code setup once its ids table is lost", async () => {
+    const { redeem } = await open();
+    await redeem("a");
+    psql("drop table yichus_applied_coupons_used");
+    await expect(redeem("b")).rejects.toMatchObject({ code: "setup" });
+    expect(readIds("uses")).toEqual(["a"]);
+  });
+});
+
+describe("a write callback", () => {
+  const insert = "insert into mails values ($1)";
+
+  test.for<[string, (client: TransactionClient, id: string) => Promise<unknown>]>([
+    ["a pool", (client, id) => new pg.Pool(client).query(insert, [id])],
+    [
+      "transactions",
+      async ({ query }, id) => {
+        for (const [value, end] of [
+          [id, "commit"],
+          ["undone", "rollback"],
+        ] as const) {
+          await query("begin");
+          await query(insert, [value]);
+          await query(end);
+        }
+      },
+    ],
+    [
+      "a completion function",
+      (client, id) =>
+        new Promise((resolve, reject) => {
+          client.query(insert, [id], (error, result) =>
+            error === null && result.rowCount === 1 ? resolve(result) : reject(error),
+          );
+        }),
+    ],
+  ])("that uses %s commits its rows only with their operation", async ([, save]) => {
+    const { redeem } = await open(async (operations, client) => {
+      for (const { id } of operations) await save(client, id);
+      if (operations.some(({ id }) => id === "b")) throw new Error("no mail for b");
+    });
+    expect(await Promise.allSettled([..."abc"].map((id) => redeem(id)))).toMatchObject([
+      { value: { verdict: "admitted" } },
+      { reason: { code: "operation" } },
+      { value: { verdict: "admitted" } },
+    ]);
+    expect([readIds("uses"), readIds("mails")]).toEqual([[..."ac"], [..."ac"]]);
+  });
+
+  test.for(["yichus_write", "yichus_step", "yichus_callback", "yichus_screening"])(
+    "may name a savepoint %s, and a deferred operation still leaves no row",
+    async (name) => {
+      // The operation that does not fit is tried in a savepoint, because its callback might move the limit.
+      const rules = {
+        operations: { redeem: { adds: ["code"], notes: ["person", "age"] } },
+        limits: { mails: { atMost: { sql: "(select least(count(*), 2) from mails)" } } },
+        writesPer: "operation",
+      };
+      const { redeem } = await open(async (operations, { query }) => {
+        for (const { id } of operations) await query(insert, [id]);
+        await query(`savepoint ${name}`);
+        await query(`savepoint ${name}`);
+        await query(`release savepoint ${name}`);
+        await query("begin");
+        await query(insert, ["undone"]);
+        await query(`savepoint ${name}`);
+        await query("rollback");
+      }, JSON.stringify(rules));
+      const verdicts = await Promise.all([..."abc"].map((id) => redeem(id)));
+      expect(verdicts.map(({ verdict }) => verdict)).toEqual(["admitted", "admitted", "deferred"]);
+      expect(readIds("mails")).toEqual(["a", "b"]);
+    },
+  );
+});
+
+test("programs that wrap or call the callback's client as in releases 0.8.0 and 0.9.0 compile", () => {
+  const program = `
+    import type { Refusal, TransactionClient, Verdict } from "yichus/postgres";
+    type Query = TransactionClient["query"];
+    declare const client: TransactionClient;
+    declare const send: (query: Parameters<Query>[0], values?: readonly unknown[]) => ReturnType<Query>;
+
+    export const wrappers: TransactionClient[] = [
+      { query: (...args) => client.query(...args) },
+      { query: async (...args) => ({ ...(await client.query(...args)), command: "" }) },
+      { query: (query, values) => client.query(query, values) },
+      { query: (...args: Parameters<Query>) => send(...args) },
+      { query: send },
+      { ...client, query: client.query.bind(client) },
+    ];
+    export const count: Promise<number | null> = client.query({ text: "select" }).then(({ rowCount }) => rowCount);
+    export const complete = (): void => client.query("select", [], (error, { rows }) => error?.message ?? rows.length);
+    export const explain = ({ refusedBy }: Verdict): Refusal | undefined => refusedBy;`;
+  const directory = scratchDirectory();
+  symlinkSync(path.dirname(installed.directoryOf("yichus")), path.join(directory, "node_modules"));
+  writeFileSync(path.join(directory, "program.mts"), program);
+  const compiler = path.resolve("node_modules/typescript-native/bin/tsc");
+  const options = "--noEmit --strict --skipLibCheck --target es2022 --module nodenext program.mts";
+  expect(runNode([compiler, ...options.split(" ")], directory)).toMatchObject({
+    stdout: "",
+    status: 0,
+  });
+});
