@@ -9,8 +9,11 @@ import { fileURLToPath } from "node:url";
 
 /** @typedef {{ readonly file: string, readonly version: string }} Runtime */
 
+/** The oldest Node that can run the scripts. */
+export const minimumNodeForScripts = "22.12.0";
+
 /** The oldest Node that Astro supports. */
-export const minimumNodeForBuild = "22.12.0";
+export const minimumNodeForBuild = "22.23.4";
 
 /** The oldest Node that can run the tests. The test runner needs Node's module hooks and type stripping. */
 export const minimumNodeForTests = "24.0.0";
@@ -56,7 +59,5 @@ export function chooseNode(minimumVersion) {
  * @param {string} minimumVersion
  */
 export function isAtLeast(version, minimumVersion) {
-  const [major = 0, minor = 0] = version.split(".").map(Number);
-  const [minimumMajor = 0, minimumMinor = 0] = minimumVersion.split(".").map(Number);
-  return major > minimumMajor || (major === minimumMajor && minor >= minimumMinor);
+  return version.localeCompare(minimumVersion, "en", { numeric: true }) >= 0;
 }
