@@ -48,7 +48,7 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
       // When an admitter reconnects, and retries operations that wait for a locked row.
       "solver/admission/postgres/guarded/guarded-write.ts",
       "solver/admission/postgres/commit/retry.ts",
-      "solver/admission/postgres/commit/screen-callback.ts",
+      "solver/admission/postgres/faults/screen-callback.ts",
       "solver/admission/postgres/commit/wait-for-rows.ts",
       "solver/admission/postgres/connection.ts",
       "solver/admission/postgres/queue/batcher.ts",

@@ -5,4 +5,13 @@
 export const movedSources: ReadonlyMap<string, string> = new Map([
   ["docs/evenly/verification.md", "docs/evenly/server.md"],
   ["races/claims.ts", "examples/ledger-races/claims.ts"],
+  ["solver/admission/postgres/commit/bisect.ts", "solver/admission/postgres/faults/bisect.ts"],
+  [
+    "solver/admission/postgres/commit/server-loop.ts",
+    "solver/admission/postgres/commit/repeat-statements.ts",
+  ],
+  [
+    "solver/admission/postgres/guarded/row-test.ts",
+    "solver/admission/postgres/guarded/row-check.ts",
+  ],
 ]);

@@ -18,12 +18,12 @@ import { getDeferredOperations } from "../state/queue.ts";
 import { type BatchFiles, readBatchFiles } from "./batch-files.ts";
 import { announceWarnings } from "./commit/commit-batch.ts";
 import { compileModel } from "./commit/compile-model.ts";
-import { commitWithoutFaults, type IsolatedOutcome } from "./commit/isolate-faults.ts";
 import type { TableModel } from "./commit/model.ts";
 import { openTarget } from "./commit/open-target.ts";
 import { asAdmissionError } from "./commit/solver-errors.ts";
 import type { CommitTarget } from "./commit/target.ts";
 import { AdmissionError } from "./error.ts";
+import { commitWithoutFaults, type IsolatedOutcome } from "./faults/isolate-faults.ts";
 import { temporalTypes } from "./table/temporal-keys.ts";
 
 type DatabaseFlags = AdmitFlags & {

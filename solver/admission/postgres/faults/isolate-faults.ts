@@ -1,9 +1,9 @@
+import { type CommitOutcome, commitBatch } from "../commit/commit-batch.ts";
+import type { BatchEntry } from "../commit/model.ts";
+import type { CommitTarget } from "../commit/target.ts";
 import { AdmissionError, IdConflictError, LockTimeoutError, nameOperation } from "../error.ts";
 import { bisect } from "./bisect.ts";
-import { type CommitOutcome, commitBatch } from "./commit-batch.ts";
-import type { BatchEntry } from "./model.ts";
 import { screenBatch } from "./screen-batch.ts";
-import type { CommitTarget } from "./target.ts";
 
 /**
  * The maximum number of a batch's own operations that are set aside. More than that points to a common cause. Nothing

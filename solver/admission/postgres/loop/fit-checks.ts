@@ -3,20 +3,14 @@ import { isRowBound, isRowExpression, type RuleBound } from "../../rules/rules.t
 import { listRowBounds } from "../commit/broken-limits.ts";
 import type { Dependencies } from "../commit/dependencies.ts";
 import { hasInputConditions, selectInputFailures } from "../commit/input-conditions.ts";
-import {
-  createLoopSql,
-  createsRows,
-  getValue,
-  type LoopTests,
-  undoIf,
-} from "../commit/loop-sql.ts";
-import { quoteWithDollars } from "../commit/server-loop.ts";
+import { quoteWithDollars } from "../commit/repeat-statements.ts";
+import type { GuardedWriter } from "../guarded/guarded-write.ts";
+import { buildRowTest } from "../guarded/row-check.ts";
 import { toArrayLiteral } from "../session.ts";
 import { formatUnits } from "../table/column-types.ts";
 import { quoteColumns } from "../table/statements.ts";
 import type { BalanceTable } from "../table/table.ts";
-import type { GuardedWriter } from "./guarded-write.ts";
-import { buildRowTest } from "./row-test.ts";
+import { createLoopSql, createsRows, getValue, type LoopTests, undoIf } from "./loop-sql.ts";
 
 // The tests of the operation loop. They pass only if a step of `runSerially` would admit the operation without a warning.
 // They may fail in any other case, because the solver judges each operation that is undone.

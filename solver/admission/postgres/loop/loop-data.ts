@@ -1,20 +1,20 @@
 import pg from "pg";
 import { add, subtract } from "../../../bosatsu/evaluate/int.ts";
 import { trimKey } from "../../state/lookalike-keys.ts";
+import { listAdmittedOperations } from "../commit/admitted-operations.ts";
+import { encodeLegs } from "../commit/admitted-table.ts";
+import { encodeAppliedInput } from "../commit/applied-inputs.ts";
+import { findNewBalance } from "../commit/decide-rows.ts";
+import { type FailedLegs, hasInputConditions } from "../commit/input-conditions.ts";
+import { formatTotals, type KeyTotals } from "../commit/key-totals.ts";
+import { countMostLegs } from "../commit/loop-writes.ts";
+import type { BatchEntry } from "../commit/model.ts";
+import { startsAtInitialBalance } from "../commit/new-rows.ts";
+import type { CommitTarget } from "../commit/target.ts";
 import { QueryFailure, type QueryRows, toArrayLiteral } from "../session.ts";
 import { formatUnits } from "../table/column-types.ts";
 import { listSpellings } from "../table/padded-keys.ts";
-import { listAdmittedOperations } from "./admitted-operations.ts";
-import { encodeLegs } from "./admitted-table.ts";
-import { encodeAppliedInput } from "./applied-inputs.ts";
-import { findNewBalance } from "./decide-rows.ts";
-import { type FailedLegs, hasInputConditions } from "./input-conditions.ts";
-import { formatTotals, type KeyTotals } from "./key-totals.ts";
 import { createsRows, diagnostics } from "./loop-sql.ts";
-import { countMostLegs } from "./loop-writes.ts";
-import type { BatchEntry } from "./model.ts";
-import { startsAtInitialBalance } from "./new-rows.ts";
-import type { CommitTarget } from "./target.ts";
 
 // The values that the operation loop receives, and the report that it returns.
 

@@ -1,13 +1,13 @@
 import type { Int } from "../../../bosatsu/evaluate/int.ts";
+import { type EncodedOperation, listAdmittedOperations } from "../commit/admitted-operations.ts";
+import type { BatchEntry } from "../commit/model.ts";
+import { isLockTimeout, isRejection } from "../commit/retry.ts";
+import { runCallback } from "../commit/run-callback.ts";
+import { nameSavepoint } from "../commit/savepoint-name.ts";
+import type { CommitTarget } from "../commit/target.ts";
 import type { QuerySession } from "../session.ts";
 import type { WriteCallback } from "../types.ts";
-import { type EncodedOperation, listAdmittedOperations } from "./admitted-operations.ts";
 import { bisect } from "./bisect.ts";
-import type { BatchEntry } from "./model.ts";
-import { isLockTimeout, isRejection } from "./retry.ts";
-import { runCallback } from "./run-callback.ts";
-import { nameSavepoint } from "./savepoint-name.ts";
-import type { CommitTarget } from "./target.ts";
 
 /** When a screening last found each operation's callback blocked, on the clock of `performance.now`. */
 export type BlockedCallbacks = WeakMap<BatchEntry, number>;

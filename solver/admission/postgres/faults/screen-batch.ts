@@ -1,18 +1,18 @@
 import { getWitnessOrder } from "../../replay/orders.ts";
+import { decideRows } from "../commit/decide-rows.ts";
+import { sumByKey } from "../commit/key-totals.ts";
+import { lockAndRead } from "../commit/lock-and-read.ts";
+import type { BatchEntry } from "../commit/model.ts";
+import { transact } from "../commit/retry.ts";
+import { refreshSchema } from "../commit/schema.ts";
+import { computeScope } from "../commit/scope.ts";
+import { takeSnapshot } from "../commit/steps.ts";
+import type { CommitTarget } from "../commit/target.ts";
+import { waitForRows } from "../commit/wait-for-rows.ts";
+import { encodeLoopOperation, joinLoopOperations, parseLoopReport } from "../loop/loop-data.ts";
+import { bindLoopBlock, formatLoopBody } from "../loop/loop-sql.ts";
 import type { QuerySession } from "../session.ts";
-import { decideRows } from "./decide-rows.ts";
-import { sumByKey } from "./key-totals.ts";
-import { lockAndRead } from "./lock-and-read.ts";
-import { encodeLoopOperation, joinLoopOperations, parseLoopReport } from "./loop-data.ts";
-import { bindLoopBlock, formatLoopBody } from "./loop-sql.ts";
-import type { BatchEntry } from "./model.ts";
-import { transact } from "./retry.ts";
-import { refreshSchema } from "./schema.ts";
-import { computeScope } from "./scope.ts";
 import { type BlockedCallbacks, screenCallback } from "./screen-callback.ts";
-import { takeSnapshot } from "./steps.ts";
-import type { CommitTarget } from "./target.ts";
-import { waitForRows } from "./wait-for-rows.ts";
 
 // A screening is a trial run that is rolled back. It finds the operations that make a batch fail or wait.
 //

@@ -3,8 +3,6 @@ import type { RowSnapshot } from "../commit/decide-rows.ts";
 import { decideRows } from "../commit/decide-rows.ts";
 import type { Dependencies } from "../commit/dependencies.ts";
 import { hasInputConditions, indexInputFailures } from "../commit/input-conditions.ts";
-import type { UndoneOperation } from "../commit/loop-data.ts";
-import { loopStates } from "../commit/loop-sql.ts";
 import type { BatchEntry } from "../commit/model.ts";
 import { isLockTimeout, isRaised, isRejection } from "../commit/retry.ts";
 import { computeScope } from "../commit/scope.ts";
@@ -12,6 +10,8 @@ import { isAdmitted, toStep } from "../commit/serial-steps.ts";
 import { type DecidedStep, parseBalances } from "../commit/steps.ts";
 import type { CommitTarget } from "../commit/target.ts";
 import type { QueryRows } from "../session.ts";
+import type { UndoneOperation } from "./loop-data.ts";
+import { loopStates } from "./loop-sql.ts";
 
 /**
  * What becomes of an operation that the loop has undone. A step has its verdict. `commitBatch` decides it `afterwards`
