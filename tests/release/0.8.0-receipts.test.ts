@@ -3,8 +3,8 @@ import path from "node:path";
 import { describe, expect, test } from "vitest";
 import { fixtureLines, fixturePath, readTree, scratchDirectory } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
-import { deployProject, forgePage, upgradeProject } from "./project-site.ts";
-import { restoreProject } from "./restored-project.ts";
+import { deployProject, forgePage, listResults, upgradeProject } from "./project-site.ts";
+import { readRecordings, restoreProject } from "./restored-project.ts";
 import { runScript } from "./support.ts";
 
 const installed = installedPackages("receipts");
@@ -43,20 +43,6 @@ describe("a site published by release 0.8.0", () => {
 });
 
 describe("a project created by release 0.8.0", () => {
-  function readRecordings(manifest: string) {
-    const runs: { recorded?: object }[] = JSON.parse(readFileSync(manifest, "utf8")).runs;
-    return runs.flatMap(({ recorded }) => recorded ?? []);
-  }
-
-  /** Lists the text of each figure, table cell and listing of the post that uses components. */
-  function listResults(site: string) {
-    const page = readFileSync(path.join(site, "posts/components/index.html"), "utf8");
-    const marked = page.matchAll(/<(\w+)\b[^>]* data-receipts-mark="[^"]*"[^>]*>(.*?)<\/\1>/gs);
-    return [...marked].map(([, , html = ""]) =>
-      html.replace(/<\/t[dh]>/g, "|").replace(/<[^>]*>/g, ""),
-    );
-  }
-
   test("reproduces its results, and accept changes no output, page or recording", () => {
     const { inProject, receipts } = openProject();
     receipts("rerun");

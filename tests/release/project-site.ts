@@ -29,7 +29,8 @@ export async function deployProject(
 ): Promise<string> {
   await upgradeProject(project, archiveVersion);
   const served = scratchDirectory();
-  writeFileSync(path.join(served, "404.html"), "Not found");
+  const errorPage = path.join(served, "404.html");
+  writeFileSync(errorPage, "Not found");
   const { origin, close } = await serveSite(served, base);
   onTestFinished(close);
   const host = { scratch: scratchDirectory(), served, url: new URL(base, origin) };
@@ -37,9 +38,18 @@ export async function deployProject(
   // A step that fails rejects the promise.
   await runWorkflow(project, "receipts-check.yml", host);
   await runWorkflow(project, "receipts-pages.yml", host);
-  // This file belongs to the server, so the audit would report it.
-  rmSync(path.join(served, "404.html"));
+  // Unless the site has replaced it, this file belongs to the server, so the audit would report it.
+  if (readFileSync(errorPage, "utf8") === "Not found") rmSync(errorPage);
   return served;
+}
+
+/** Lists the text of each figure, table cell and listing of the post that uses components. */
+export function listResults(site: string): readonly string[] {
+  const page = readFileSync(path.join(site, "posts/components/index.html"), "utf8");
+  const marked = page.matchAll(/<(\w+)\b[^>]* data-receipts-mark="[^"]*"[^>]*>(.*?)<\/\1>/gs);
+  return [...marked].map(([, , html = ""]) =>
+    html.replace(/<\/t[dh]>/g, "|").replace(/<[^>]*>/g, ""),
+  );
 }
 
 /** Replaces text in a page of a built site, and records the page's new digest, as a dishonest publisher would. */

@@ -1,4 +1,5 @@
 import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect } from "vitest";
 import { copyOfFixture } from "./fixture-files.ts";
@@ -18,4 +19,10 @@ export function restoreProject({ run }: Installed, release: string, env: NodeJS.
     return stdout;
   };
   return { inProject, receipts };
+}
+
+/** Reads the recording of each recorded run in a manifest file. */
+export function readRecordings(manifest: string): readonly object[] {
+  const runs: { recorded?: object }[] = JSON.parse(readFileSync(manifest, "utf8")).runs;
+  return runs.flatMap(({ recorded }) => recorded ?? []);
 }
