@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import type pg from "pg";
 import { afterAll, expect, test } from "vitest";
+import { nightly } from "../../tests/support/nightly.ts";
 import { startServer } from "../database/start-server.ts";
 import { raceCalls } from "../front-ends/functions/race-calls.ts";
 import type { RaceOptions } from "../front-ends/functions/types.ts";
@@ -295,7 +296,11 @@ const timeFormats: [string, string, (time: number) => unknown][] = [
   ["JSON", "jsonb", (time) => ({ seen: time })],
 ];
 
-test.for(timeFormats.flatMap((format) => [3, 5, 7].map((period) => [period, ...format] as const)))(
+test.for(
+  timeFormats.flatMap((format) =>
+    [3, ...nightly(5, 7)].map((period) => [period, ...format] as const),
+  ),
+)(
   "a clock that ticks once in %i readings, stored in %s, does not leave a race undecided",
   async ([period, , type, write]) => {
     const schema = `create table visits (id int primary key, seen ${type}); insert into visits values (1);

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { cpSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { listBuiltFiles } from "../../scripts/pages/built-pages.ts";
 import { runScript } from "../packages/pages-runner.ts";
 import { serveSite } from "../site/support/static-server.ts";
@@ -80,14 +80,10 @@ const forgeries: readonly Forgery[] = [
   ["picture", findFile("**/cards/**/*.png"), "IDAT", "IDAX"],
 ];
 
-test.for(forgeries)(
-  "a changed %s with a matching digest fails only against the rebuild",
-  (forgery) => {
-    onTestFinished(forgeFile(published, forgery));
-    expect(copy.run("audit.ts", published)).toMatchObject({ status: 0 });
-    expect(copy.run("audit.ts", published, "--against", rebuilt)).toMatchObject({
-      status: 1,
-      output: expect.stringContaining(forgery[1]),
-    });
-  },
-);
+test("a changed word, number, script and picture with matching digests fail only against the rebuild", () => {
+  for (const forgery of forgeries) forgeFile(published, forgery);
+  expect(copy.run("audit.ts", published)).toMatchObject({ status: 0 });
+  const { status, output: report } = copy.run("audit.ts", published, "--against", rebuilt);
+  expect(status).toBe(1);
+  for (const [kind, file] of forgeries) expect(report, kind).toContain(file);
+});

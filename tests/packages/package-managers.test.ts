@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { getPackageFileName } from "@receipts/formats/site/downloads.ts";
 import { expect, onTestFinished, test } from "vitest";
+import { nightly } from "../support/nightly.ts";
 import { getPackage } from "./packed.ts";
 import { runScript, userEnvironment } from "./pages-runner.ts";
 
@@ -10,7 +11,7 @@ import { runScript, userEnvironment } from "./pages-runner.ts";
 
 test.for([
   ["pnpm@12.31.0", "pnpm", "pnpm exec"],
-  ["yarn@1.22.22", "yarn", "yarn run"],
+  ...nightly(["yarn@1.22.22", "yarn", "yarn run"]),
   ["@yarnpkg/cli-dist@4.19.0", "yarn", "yarn run"],
 ] as const)(
   "after an install with %s, init --site writes a blog that its workflow installs, builds and audits",
