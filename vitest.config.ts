@@ -24,6 +24,8 @@ export default defineConfig({
   test: {
     environment: "node",
     execArgv: ["--import=./tests/support/with-empty-cluster.ts"],
+    // The tests run commands that would otherwise write to a contributor's own ledger.
+    env: { EVENLY_DATABASE: "" },
     setupFiles: ["tests/support/fixed-seed.ts"],
     isolate: false,
     sequence: { sequencer: SlowFirstSequencer },

@@ -23,7 +23,7 @@ const progress: ValueCheck = (value) =>
 
 /**
  * Writes the whole ledger to a file, from one snapshot. If the result has `findings`, the ledger is damaged, and
- * `restore` will reject the file.
+ * `restore` will reject the file unless only balances are wrong.
  *
  *     const { findings } = orThrow(await backup(ledger, { file: "trip.backup" }));
  */
@@ -39,7 +39,8 @@ export function backup(ledger: Ledger, options: BackupOptions): Promise<Result<B
 }
 
 /**
- * Loads a backup into a new or empty ledger, as its owner, and verifies it. A failed restore changes no data.
+ * Loads a backup into a new or empty ledger, as its owner, and verifies it. Wrong balances are rebuilt from the
+ * postings. A failed restore changes no data.
  *
  *     orThrow(await restore({ server: "postgres://books@db.example/ledger" }, { file: "trip.backup" }));
  */

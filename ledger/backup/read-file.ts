@@ -75,6 +75,6 @@ async function* readChunks(file: string): AsyncGenerator<Uint8Array> {
   throw new BackupError(
     "cannot_read",
     file,
-    `cannot be read: ${reason}. Pass the path of a backup file`,
+    `cannot be read: ${reason}. Pass the path of a backup file, or pipe it to \`evenly restore -\``,
   );
 }

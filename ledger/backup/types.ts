@@ -16,7 +16,10 @@ export type BackupOptions = RestoreOptions & {
 
 /** The result of `backup`. `journals` and `postings` are the numbers of rows that were saved. */
 export type BackupResult = {
-  /** The damage in the ledger for which `restore` will reject the file. Empty for an intact ledger. */
+  /**
+   * The damage in the ledger. Empty for an intact ledger. `restore` repairs the codes `driftedBalances` and
+   * `misstampedBalances`, and rejects the file for any other.
+   */
   readonly findings: readonly Problem[];
   readonly warnings: readonly string[];
   readonly journals: number;
@@ -27,6 +30,8 @@ export type BackupResult = {
 export type RestoreResult = {
   /** The events that were parked in the original ledger, and still are. */
   readonly parked: readonly Problem[];
+  /** The balances that differed from their postings in the backup, and were rebuilt. Absent if there were none. */
+  readonly rebuilt?: readonly Problem[];
   readonly journals: number;
   readonly postings: number;
 };

@@ -22,7 +22,12 @@ export async function writeBackupFile<Value>(
 ): Promise<Value> {
   const onDisk = <Outcome>(step: () => Outcome | Promise<Outcome>) => explainDiskError(file, step);
   const target = await onDisk(() => resolveWriteTarget(file));
-  if (target.kind === "device") throw createWriteError(file, "it is not a regular file");
+  if (target.kind === "device") {
+    throw createWriteError(
+      file,
+      "it is not a regular file. To write to a pipe, run `evenly backup -`",
+    );
+  }
   if (target.kind === "file" && !overwrite) throw createExistsError(file);
   const directory = dirname(target.path);
   const staging = await onDisk(() => createTemporaryDirectory(join(directory, ".unfinished-")));

@@ -19,7 +19,9 @@ export type LedgerServices = {
 
 /** The user who runs the program in a shell. */
 export type ShellUser = {
-  /** Returns the default ledger directory, and whether it contains a ledger. */
+  /** The server that `EVENLY_DATABASE` names. It takes the place of the default directory. */
+  readonly defaultServer?: LocationFlags | undefined;
+  /** Returns the default ledger directory, and whether it contains a ledger or a file has replaced it. */
   readonly getDefaultDirectory: () => { readonly path: string; readonly hasLedger: boolean };
   /** Returns the local date. */
   readonly today: () => string;
