@@ -167,6 +167,12 @@ test("the web form recipe adds a resubmitted expense only once, and rejects an i
   }
 });
 
+test("the recipe for groups with the same name gives each customer a group of their own", async () => {
+  expect(await runRecipe(getRecipe("Groups with the same name"))).toBe(
+    "Added to Holiday: Bea.\n".repeat(2),
+  );
+});
+
 async function waitForPage(formUrl: string, form: ChildProcess): Promise<string> {
   while (form.exitCode === null) {
     const response = await fetch(formUrl).catch(() => undefined);

@@ -1,11 +1,4 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
-import { addExpense, addForgiveness, addPayment } from "../operations/add.ts";
-import { deleteEntry } from "../operations/delete.ts";
-import { editEntry } from "../operations/edit.ts";
-import { joinWithAnd } from "../operations/find-name.ts";
-import { getActiveMembers, readAllGroups } from "../operations/groups.ts";
-import { addPeople, leave, rename } from "../operations/people.ts";
-import { undoCommandOrEntry } from "../operations/undo.ts";
 import type {
   AddInput,
   AddPeopleInput,
@@ -14,7 +7,14 @@ import type {
   ForgiveInput,
   LeaveInput,
   PayInput,
-} from "../types.ts";
+} from "../input-types.ts";
+import { addExpense, addForgiveness, addPayment } from "../operations/add.ts";
+import { deleteEntry } from "../operations/delete.ts";
+import { editEntry } from "../operations/edit.ts";
+import { joinWithAnd } from "../operations/find-name.ts";
+import { getActiveMembers, readAllGroups } from "../operations/groups.ts";
+import { addPeople, leave, rename } from "../operations/people.ts";
+import { undoCommandOrEntry } from "../operations/undo.ts";
 import type { ConfirmWriteOptions } from "./confirm-write.ts";
 import { confirmAndWrite } from "./confirm-write.ts";
 import type { LedgerCommandContext } from "./context.ts";

@@ -1,7 +1,7 @@
 import { encodeBalanceExplanation, encodeLog } from "@receipts/formats/ledger/log.ts";
+import type { WhyQuery } from "../input-types.ts";
 import { explainBalance, readLog } from "../operations/explain-balance.ts";
 import { formatBalanceExplanations, formatLog } from "../report/log-text.ts";
-import type { WhyQuery } from "../types.ts";
 import type { LedgerCommandContext } from "./context.ts";
 import type { LedgerOptions } from "./open-ledger.ts";
 import { withLedger } from "./open-ledger.ts";
@@ -22,9 +22,14 @@ export async function logCommand(
   const groups = logs.map(({ group, groupName, entries }) => ({
     group,
     name: groupName,
-    entries: entries.map(({ parts, ...entry }) => ({
-      ...entry,
+    entries: entries.map(({ number, date, text, parts, undoes, undoneBy, stands }) => ({
+      number,
+      date,
+      text,
       parts: parts.map(({ text: _, ...part }) => part),
+      undoes,
+      undoneBy,
+      stands,
     })),
   }));
   const json = encodeLog({ schema: "evenly.log/1", groups });

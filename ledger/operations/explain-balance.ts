@@ -1,8 +1,10 @@
 import { success } from "@receipts/formats/result.ts";
+import type { WhyQuery } from "../input-types.ts";
 import { readLedgerSnapshot } from "../reads/snapshot.ts";
 import { formatMoney } from "../report/problem-messages.ts";
 import type { Database } from "../store/database.ts";
-import type { BalanceExplanation, Entry, Log, WhyQuery } from "../types.ts";
+import type { BalanceExplanation, DetailedEntry, Entry, Log } from "../types.ts";
+import { buildDetailedLog } from "./entry-values.ts";
 import { findName, type NameRule } from "./find-name.ts";
 import { findGroup, identifyGroup } from "./groups.ts";
 import { buildLogs } from "./log-entries.ts";
@@ -13,10 +15,11 @@ export async function readLog(
   database: Database,
   { group }: { readonly group?: string | undefined },
   rule?: NameRule,
-): Promise<OperationResult<readonly Log[]>> {
+): Promise<OperationResult<readonly Log<DetailedEntry>[]>> {
   const groupResult = await resolveGroupId(database, group, rule);
   if (!groupResult.ok) return groupResult;
-  const logs = buildLogs(await readLedgerSnapshot(database, { group: groupResult.value }));
+  const { groups } = await readLedgerSnapshot(database, { group: groupResult.value });
+  const logs = groups.map(buildDetailedLog);
   return success(logs.map((log) => ({ ...log, entries: log.entries.toReversed() })));
 }
 

@@ -1,5 +1,9 @@
+import { quoteInput } from "@receipts/formats/text/quote-input.ts";
+import type { WholeName } from "../input-types.ts";
+import type { NameMatching } from "./find-name.ts";
+
 /** The commas of Latin, Japanese and Chinese text, in their full-width and half-width forms. */
-export const commaPattern = /[,、，､]/;
+const commaPattern = /[,、，､]/;
 
 export type MemberMatcher = {
   /** Returns whether the text is exactly a member's name. */
@@ -7,6 +11,42 @@ export type MemberMatcher = {
   /** Returns whether the text identifies a member, for example as a prefix of their name. */
   readonly matchesMember: (text: string) => boolean;
 };
+
+/** One person or several, as the library takes them. */
+export type PersonList<Whole> = string | Whole | readonly (string | Whole)[];
+
+export type SplitContext = {
+  readonly matching?: NameMatching | undefined;
+  readonly warn?: ((warning: string) => void) | undefined;
+};
+
+/**
+ * Splits the strings of a list, and keeps its objects. With exact names, it warns if an array's item is split, because
+ * an application probably meant one person.
+ */
+export function splitPersonList<Whole extends WholeName>(
+  list: PersonList<Whole>,
+  { matching, warn }: SplitContext,
+  split: (text: string) => readonly string[] = (text) => text.split(commaPattern),
+): readonly (string | Whole)[] {
+  if (typeof list === "string") return split(list);
+  if ("name" in list) return [list];
+  return list.flatMap<string | Whole>((item) => {
+    if (typeof item !== "string") return item;
+    const pieces = split(item);
+    if (pieces.length > 1 && matching?.rule === "exact") {
+      warn?.(
+        `${quoteInput(item)} was split into ${pieces.length} people: if it is one name, pass it as { name }`,
+      );
+    }
+    return pieces;
+  });
+}
+
+/** Returns the name of one item from `splitPersonList`. */
+export function getPersonName(person: string | WholeName): string {
+  return typeof person === "string" ? person : person.name;
+}
 
 /**
  * Splits a list such as `Ann=1,000,Bea` or `A、B` into its items. A comma inside a member's name or inside an amount is

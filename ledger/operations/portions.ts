@@ -5,10 +5,11 @@ import { success } from "@receipts/formats/result.ts";
 import type { DecimalMark } from "@receipts/formats/tables/normalize-number.ts";
 import { getAmbiguousReadings } from "@receipts/formats/tables/scaled-number.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
+import type { WholeNameWithShare } from "../input-types.ts";
 import { apportion } from "../money/apportion.ts";
 import type { Money } from "../types.ts";
 import { joinWithAnd, type NamedEntity } from "./find-name.ts";
-import { splitNameList } from "./name-list.ts";
+import { type PersonList, type SplitContext, splitNameList, splitPersonList } from "./name-list.ts";
 import { parseAmountOrZero } from "./parse-amount.ts";
 import { chooseRefundSplit } from "./refund-split.ts";
 import type { OperationResult } from "./result.ts";
@@ -33,7 +34,7 @@ type PortionValue =
 /** Finds a member by the name that the user typed. */
 export type MemberFinder = (name: string) => OperationResult<NamedEntity>;
 
-type PortionContext = {
+type PortionContext = SplitContext & {
   readonly findMember: MemberFinder;
   readonly decimalMark?: DecimalMark | undefined;
 };
@@ -43,11 +44,11 @@ const rotatingRemainder = { remainder: "in_turns" } as const;
 
 /** Parses how a total is split. */
 export function parseSplit(
-  text: string | readonly string[],
+  list: PersonList<WholeNameWithShare>,
   total: Money,
   context: PortionContext,
 ): OperationResult<Split> {
-  const parsed = parsePortions(text, total.currency, context);
+  const parsed = parsePortions(list, total.currency, context);
   if (!parsed.ok) return parsed;
   const portions = parsed.value;
   const kinds = new Set(portions.map(({ part }) => part?.kind));
@@ -64,11 +65,11 @@ export function createEqualSplit(members: readonly NamedEntity[]): Split {
 
 /** Parses who paid how much. Payers without an amount share the rest equally. */
 export function parsePayers(
-  text: string | readonly string[],
+  list: PersonList<WholeNameWithShare>,
   { currency, minor }: Money,
   context: PortionContext,
 ): OperationResult<MemberAmount[]> {
-  const parsed = parsePortions(text, currency, context);
+  const parsed = parsePortions(list, currency, context);
   if (!parsed.ok) return parsed;
   const payers = parsed.value.map(({ member, part }) => ({
     payer: member,
@@ -177,13 +178,15 @@ function splitByAmount(portions: readonly Portion[]): Split {
 }
 
 function parsePortions(
-  text: string | readonly string[],
+  list: PersonList<WholeNameWithShare>,
   currency: string,
   context: PortionContext,
 ): OperationResult<readonly Portion[]> {
   const portions: Portion[] = [];
-  for (const item of splitIntoItems(typeof text === "string" ? [text] : text, context.findMember)) {
-    const parsed = parsePortion(item, currency, context);
+  const { findMember } = context;
+  for (const item of splitPersonList(list, context, (text) => splitIntoItems(text, findMember))) {
+    const person = typeof item === "string" ? separateShare(item, findMember) : item;
+    const parsed = parsePortion(person, currency, context);
     if (!parsed.ok) return parsed;
     const { member } = parsed.value;
     if (portions.some((other) => other.member.id === member.id)) {
@@ -194,7 +197,7 @@ function parsePortions(
   return portions.length === 0 ? apiFailure("nobody", "no members specified") : success(portions);
 }
 
-function splitIntoItems(texts: readonly string[], findMember: MemberFinder): readonly string[] {
+function splitIntoItems(list: string, findMember: MemberFinder): readonly string[] {
   const members = {
     isName: (text: string) => isName(text, findMember),
     matchesMember: (text: string) => {
@@ -203,7 +206,7 @@ function splitIntoItems(texts: readonly string[], findMember: MemberFinder): rea
       return match.ok && match.value.name.toLowerCase().includes(text.trim().toLowerCase());
     },
   };
-  return texts.flatMap((text) => splitNameList(text, members));
+  return splitNameList(list, members);
 }
 
 function isName(text: string, findMember: MemberFinder): boolean {
@@ -211,19 +214,23 @@ function isName(text: string, findMember: MemberFinder): boolean {
   return match.ok && match.value.name === text.trim();
 }
 
+function separateShare(item: string, findMember: MemberFinder): WholeNameWithShare {
+  const [, name = item, share] = isName(item, findMember)
+    ? []
+    : (/^(.*)[=＝]([^=＝]*)$/s.exec(item) ?? []);
+  return { name, share };
+}
+
 function parsePortion(
-  item: string,
+  { name, share }: WholeNameWithShare,
   currency: string,
   { findMember, decimalMark }: PortionContext,
 ): OperationResult<Portion> {
-  const [, name = item, value] = isName(item, findMember)
-    ? []
-    : (/^(.*)[=＝]([^=＝]*)$/s.exec(item) ?? []);
   const match = findMember(name);
   if (!match.ok) return match;
   const member = match.value;
-  if (value === undefined) return success({ member, part: undefined });
-  const part = parsePortionValue(value.trim(), currency, decimalMark);
+  if (share === undefined) return success({ member, part: undefined });
+  const part = parsePortionValue(share.trim(), currency, decimalMark);
   return part.ok ? success({ member, part: part.value }) : part;
 }
 

@@ -2,15 +2,16 @@ import type { Balances } from "@receipts/formats/ledger/balances.ts";
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { success } from "@receipts/formats/result.ts";
+import type { SettleInput, WholeName } from "../input-types.ts";
 import { readBalances } from "../reads/balances.ts";
 import { planSettlement, type PlannedPayment as Settlement } from "../reads/settle-up.ts";
 import { formatGreedyPlanWarning } from "../report/settle-text.ts";
 import type { Database } from "../store/database.ts";
 import { withinTransaction } from "../store/savepoints.ts";
-import type { SettleInput, WriteOptions, WriteResult } from "../types.ts";
-import { commaPattern } from "./name-list.ts";
+import type { WriteOptions, WriteResult } from "../types.ts";
+import { getPersonName, type PersonList, splitPersonList } from "./name-list.ts";
 import { parseDateInput } from "./parse-date.ts";
-import type { WriteContext } from "./record-entry.ts";
+import type { EntryContext, WriteContext } from "./record-entry.ts";
 import { recordEntry } from "./record-entry.ts";
 import type { OperationResult } from "./result.ts";
 import { apiFailure } from "./result.ts";
@@ -22,7 +23,7 @@ import { type ConvertedDebt, convertToSingleCurrency } from "./single-currency.t
  */
 export function settleGroup(
   database: Database,
-  { group, by, rates, date }: SettleInput,
+  { group, by, rates, date }: SettleInput<string | WholeName>,
   writeOptions: WriteOptions,
 ): Promise<OperationResult<WriteResult>> {
   return recordEntry(database, group, writeOptions, async (context) => {
@@ -80,15 +81,13 @@ function planPayments(
 
 /** Returns the ids of the selected payers, or undefined for all. */
 function resolvePayers(
-  by: SettleInput["by"],
-  { findMember }: WriteContext,
+  by: PersonList<WholeName> | undefined,
+  context: EntryContext,
 ): OperationResult<ReadonlySet<string> | undefined> {
   if (by === undefined) return success(undefined);
   const ids = new Set<string>();
-  for (const name of (typeof by === "string" ? [by] : by).flatMap((text) =>
-    text.split(commaPattern),
-  )) {
-    const match = findMember(name);
+  for (const person of splitPersonList(by, context)) {
+    const match = context.findMember(getPersonName(person));
     if (!match.ok) return match;
     ids.add(match.value.id);
   }

@@ -1,11 +1,11 @@
 import type { Balances } from "@receipts/formats/ledger/balances.ts";
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { success } from "@receipts/formats/result.ts";
+import type { Rates } from "../input-types.ts";
 import { convertAmount } from "../money/convert.ts";
 import { getCurrencyExponent } from "../money/currency.ts";
 import { planSettlement } from "../reads/settle-up.ts";
 import { formatMoneyProblem } from "../report/problem-messages.ts";
-import type { Rates } from "../types.ts";
 import type { ParsedAmount } from "./parse-amount.ts";
 import type { OperationResult } from "./result.ts";
 import { apiFailure } from "./result.ts";
