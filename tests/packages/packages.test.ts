@@ -68,7 +68,7 @@ function findNodeExecutables(): readonly string[] {
 describe.each(programs)("%s, installed from its package into an empty directory", (program) => {
   const packageDirectory = () => path.join(directory, "node_modules", program);
 
-  // The `check` workflow also follows the quick starts on other versions of Node.
+  // The `e2e` workflow also follows the quick starts on other versions of Node.
   if (includesNightly)
     test("prints the same output for its example on every installed Node", () => {
       const commands = {

@@ -9,7 +9,7 @@ import { parseCodeBlocks } from "./code-blocks.ts";
 import { followGuide } from "./follow-guide.ts";
 import { getPackage } from "./packed.ts";
 
-// The `check` workflow also follows these guides on the oldest and the newest Node.
+// The `e2e` workflow also follows these guides on the oldest and the newest Node.
 
 test.for([
   ["receipts", "receipts"],
