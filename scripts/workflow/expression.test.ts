@@ -2,37 +2,42 @@ import { expect, test } from "vitest";
 import { evaluateExpression, interpolate } from "./expression.ts";
 
 const context = {
-  lookUp: (name: string) => ({ "a.b": "x", empty: "", "vars.S-1": "[1]" })[name] ?? null,
-  call: (name: string, args: readonly unknown[]) =>
-    name === "fromJSON" ? JSON.parse(String(args[0])) : name === "always",
+  lookUp: (name: string) => ({ "env.b": "x", "env.empty": "", "vars.S-1": "[1]" })[name] ?? null,
+  call: (name: string) => name === "always",
 };
 
 test.for([
-  ["a.b", "x"],
+  ["env.b", "x"],
   ["'it''s'", "it's"],
-  ["a.b == 'x'", true],
-  ["a.b != 'x' || empty == ''", true],
+  ["env.b == 'x'", true],
+  ["env.b != 'x' || env.empty == ''", true],
   ["!always()", false],
-  ["!(a.b == 'x') && always()", false],
-  ["empty || 'other'", "other"],
-  ["a.b || 'other'", "x"],
-  ["a.b && empty", ""],
+  ["!(env.b == 'x') && always()", false],
+  ["env.empty || 'other'", "other"],
+  ["env.b || 'other'", "x"],
+  ["env.b && env.empty", ""],
   ["fromJSON(vars.S-1 || '[]')", [1]],
-  ["a.b ==\n  'x' && always()", true],
+  ["env.b ==\n  'x' && always()", true],
   ["12", 12],
 ] as const)("evaluates the expression %s", ([text, value]) => {
   expect(evaluateExpression(text, context)).toEqual(value);
 });
 
-test.for(["a.b ==", "(a.b", "a.b 'x'", "a.b + 1", "'open"])(
-  "throws on the invalid expression %s",
-  (text) => {
-    expect(() => evaluateExpression(text, context)).toThrow();
-  },
-);
+test.for([
+  "env.b ==",
+  "(env.b",
+  "env.b 'x'",
+  "env.b + 1",
+  "'open",
+  "other.b",
+  "other()",
+  "needs.*.result",
+])("throws on the invalid expression %s", (text) => {
+  expect(() => evaluateExpression(text, context)).toThrow();
+});
 
 test("each expression in a text is replaced with its value", () => {
   const wrap = (text: string) => ["$", `{{${text}}}`].join("");
-  const text = `/${wrap(" a.b ")}/${wrap("empty")}/${wrap(" fromJSON('[2]') ")}`;
+  const text = `/${wrap(" env.b ")}/${wrap("env.empty")}/${wrap(" fromJSON('[2]') ")}`;
   expect(interpolate(text, context)).toBe("/x//[2]");
 });

@@ -1,91 +1,45 @@
+import { data, Evaluator, type Expr, Lexer, Parser } from "@actions/expressions";
+import { ContextAccess, IndexAccess, Literal } from "@actions/expressions/ast";
+
 /** The value of a GitHub Actions expression. */
 export type ExpressionValue = string | number | boolean | null | readonly ExpressionValue[];
 
-/** Looks up a name such as `github.repository`, and calls a function such as `always`. */
+/** Looks up a name such as `github.repository`, and calls a status function such as `always`. */
 export type ExpressionContext = {
   readonly lookUp: (name: string) => ExpressionValue;
-  readonly call: (name: string, args: readonly ExpressionValue[]) => ExpressionValue;
+  readonly call: (name: string) => ExpressionValue;
 };
 
-const tokenPattern = /'(?:[^']|'')*'|[\w.*-]+|&&|\|\||[!=]=|[!(),]/g;
+const contextNames = "env github inputs job matrix needs runner secrets steps strategy vars";
+const statusFunctions = ["always", "cancelled", "failure", "success"];
 
-/**
- * Evaluates the subset of GitHub Actions expressions that our workflows use: names, strings, numbers,
- * calls, `!`, `==`, `!=`, `&&`, `||` and parentheses. Throws on anything else.
- */
+/** Evaluates an expression with GitHub's own parser and evaluator. */
 export function evaluateExpression(text: string, context: ExpressionContext): ExpressionValue {
-  const tokens = text.match(tokenPattern) ?? [];
-  if (text.replaceAll(tokenPattern, "").trim() !== "") {
-    throw new Error(`cannot parse the expression ${text}`);
-  }
-  const reader = { tokens, index: 0 };
-  const value = evaluateOr(reader, context);
-  if (reader.index < tokens.length)
-    throw new Error(`unexpected ${tokens[reader.index]} in ${text}`);
-  return value;
+  const functions = statusFunctions.map((name) => ({
+    name,
+    minArgs: 0,
+    maxArgs: 0,
+    call: () => toData(context.call(name)),
+  }));
+  const tree = new Parser(new Lexer(text).lex().tokens, contextNames.split(" "), functions).parse();
+  const functionsByName = new Map(functions.map((each) => [each.name, each]));
+  const evaluator = new Evaluator(tree, new data.Dictionary(), functionsByName);
+  // GitHub gives an unknown name the value null. Looking up the whole name lets the context reject it instead.
+  const lookUp = (access: Expr) => toData(context.lookUp(getName(access)));
+  evaluator.visitContextAccess = lookUp;
+  evaluator.visitIndexAccess = lookUp;
+  return JSON.parse(JSON.stringify(evaluator.evaluate(), data.replacer));
 }
 
-type TokenReader = { readonly tokens: readonly string[]; index: number };
-
-function consume(reader: TokenReader, token: string): boolean {
-  if (reader.tokens[reader.index] !== token) return false;
-  reader.index += 1;
-  return true;
+function toData(value: ExpressionValue): data.ExpressionData {
+  return JSON.parse(JSON.stringify(value), data.reviver);
 }
 
-/** Evaluates `||`. As in JavaScript, the result is one of the operands, but both operands are always evaluated. */
-function evaluateOr(reader: TokenReader, context: ExpressionContext): ExpressionValue {
-  let left = evaluateAnd(reader, context);
-  while (consume(reader, "||")) {
-    const right = evaluateAnd(reader, context);
-    left = isTruthy(left) ? left : right;
-  }
-  return left;
-}
-
-function evaluateAnd(reader: TokenReader, context: ExpressionContext): ExpressionValue {
-  let left = evaluateComparison(reader, context);
-  while (consume(reader, "&&")) {
-    const right = evaluateComparison(reader, context);
-    left = isTruthy(left) ? right : left;
-  }
-  return left;
-}
-
-function evaluateComparison(reader: TokenReader, context: ExpressionContext): ExpressionValue {
-  const left = evaluateOperand(reader, context);
-  if (consume(reader, "==")) return left === evaluateOperand(reader, context);
-  if (consume(reader, "!=")) return left !== evaluateOperand(reader, context);
-  return left;
-}
-
-function evaluateOperand(reader: TokenReader, context: ExpressionContext): ExpressionValue {
-  if (consume(reader, "!")) return !isTruthy(evaluateOperand(reader, context));
-  if (consume(reader, "(")) {
-    const inner = evaluateOr(reader, context);
-    if (!consume(reader, ")")) throw new Error("unclosed parenthesis");
-    return inner;
-  }
-  const token = reader.tokens[reader.index];
-  if (token === undefined) throw new Error("unexpected end of expression");
-  reader.index += 1;
-  if (token.startsWith("'")) return token.slice(1, -1).replaceAll("''", "'");
-  if (/^\d+$/.test(token)) return Number(token);
-  if (token === "true" || token === "false") return token === "true";
-  return consume(reader, "(") ? evaluateCall(token, reader, context) : context.lookUp(token);
-}
-
-function evaluateCall(
-  name: string,
-  reader: TokenReader,
-  context: ExpressionContext,
-): ExpressionValue {
-  const args: ExpressionValue[] = [];
-  while (!consume(reader, ")")) {
-    args.push(evaluateOr(reader, context));
-    consume(reader, ",");
-  }
-  return context.call(name, args);
+function getName(access: Expr): string {
+  if (access instanceof ContextAccess) return access.name.lexeme;
+  if (access instanceof IndexAccess && access.index instanceof Literal)
+    return `${getName(access.expr)}.${access.index.literal.coerceString()}`;
+  throw new Error("a computed name is not available outside GitHub");
 }
 
 export function isTruthy(value: ExpressionValue): boolean {
