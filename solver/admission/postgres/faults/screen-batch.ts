@@ -80,7 +80,7 @@ async function screen(
       encodeLoopOperation(target, entry, sumByKey(model.program, [entry]) ?? new Map()),
     ),
   );
-  const body = formatLoopBody({ target, ids, dependencies, legCount, tests: undefined });
+  const body = formatLoopBody({ target, ids, dependencies, legCount, checks: undefined });
   const results = await session(...bindLoopBlock(body, values, true));
   const suspects = new Map<string, "failed" | "blocked">();
   for (const [index, { failure }] of parseLoopReport(results.at(-1)).undone) {

@@ -5,21 +5,23 @@ import type { Dependencies } from "../commit/dependencies.ts";
 import { hasInputConditions, selectInputFailures } from "../commit/input-conditions.ts";
 import { quoteWithDollars } from "../commit/repeat-statements.ts";
 import type { GuardedWriter } from "../guarded/guarded-write.ts";
-import { buildRowTest } from "../guarded/row-check.ts";
+import { buildRowCheck } from "../guarded/row-check.ts";
 import { toArrayLiteral } from "../session.ts";
 import { formatUnits } from "../table/column-types.ts";
 import { quoteColumns } from "../table/statements.ts";
 import type { BalanceTable } from "../table/table.ts";
-import { createLoopSql, createsRows, getValue, type LoopTests, undoIf } from "./loop-sql.ts";
+import type { FitChecks } from "./loop-sql.ts";
+import { createLoopSql, createsRows, getValue } from "./operation-sql.ts";
+import { formatIf, type Lines, undoIf } from "./plpgsql.ts";
 
-// The tests of the operation loop. They pass only if a step of `runSerially` would admit the operation without a warning.
+// The checks of the operation loop. They pass only if a step of `runSerially` would admit the operation without a warning.
 // They may fail in any other case, because the solver judges each operation that is undone.
 
-export function buildLoopTests(
+export function buildFitChecks(
   writer: GuardedWriter,
   dependencies: Dependencies,
   legCount: number,
-): LoopTests {
+): FitChecks {
   const { target, summedKeys } = writer;
   const { table } = target;
   const { rules } = writer.tables;
@@ -31,15 +33,13 @@ export function buildLoopTests(
   const bounds = rules.bounds.filter((bound) => !later.includes(bound));
   // A new row may have been inserted with its final balance.
   const row = createsRows(target) ? { ...totals, balance: balanceBefore } : totals;
-  const fits = buildRowTest({ rules, table }, { formatKeys, bounds, row });
+  const fits = buildRowCheck({ rules, table }, { formatKeys, bounds, row });
   const mayChangeBalances = runsUserCode || writePlan.observesBalances;
-  // An update that has waited sees other rows, and the clock, as they were before the wait.
-  const needsLocks =
-    (bounds.some(isRowBound) || rules.conditions.length > 0) &&
-    (readsOtherRows || table.rowExpressions.readsClock);
-  const inputTests = listInputTests(table, legCount);
+  // An update that has waited sees other rows as they were before the wait.
+  const needsLocks = (bounds.some(isRowBound) || rules.conditions.length > 0) && readsOtherRows;
+  const inputChecks = formatInputChecks(table, legCount);
   const readsBalances =
-    inputTests.length > 0 ||
+    inputChecks.length > 0 ||
     mayChangeBalances ||
     needsLocks ||
     hasChildTables ||
@@ -47,9 +47,9 @@ export function buildLoopTests(
     createsRows(target);
   const hasMisfit = `exists (select ${fromRows("yichus_keys")} and (${fits}) is not true)`;
   const statements = [
-    ...inputTests,
-    undoIf(hasMisfit, "misfit"),
-    ...rules.bounds.map((bound) => formatSumTest(bound, table.scale)),
+    ...inputChecks,
+    ...undoIf(hasMisfit, "misfit"),
+    ...rules.bounds.flatMap((bound) => formatSumCheck(bound, table.scale)),
   ];
   const isIntended = `a.${quoteColumns(table).balance} = ${balanceBefore} + ${delta}`;
   const verifyBalances = undoIf(
@@ -59,18 +59,21 @@ export function buildLoopTests(
   return {
     readsBalances,
     hasMisfit,
-    evaluateInput: inputTests[0] ?? "",
-    before: readsBalances ? { statements: statements.join("\n") } : { condition: fits },
-    after: `${mayChangeBalances ? verifyBalances : ""}\n${formatLaterTest(writer, dependencies)}`,
+    evaluateInput: inputChecks.slice(0, 1),
+    before: readsBalances ? { statements } : { condition: fits },
+    after: [
+      ...(mayChangeBalances ? verifyBalances : []),
+      ...formatLaterCheck(writer, dependencies),
+    ],
   };
 }
 
-/** Tests the input conditions. They come first, so that the report on a misfit has their result. */
-function listInputTests(table: BalanceTable, legCount: number): readonly string[] {
+/** Checks the input conditions. They come first, so that the report on a misfit has their result. */
+function formatInputChecks(table: BalanceTable, legCount: number): Lines {
   if (!hasInputConditions(table)) return [];
   return [
     `yichus_failed := ${selectInputFailures(table, getValue("legs"), legCount)};`,
-    undoIf("json_array_length(yichus_failed) > 0", "misfit"),
+    ...undoIf("json_array_length(yichus_failed) > 0", "misfit"),
   ];
 }
 
@@ -78,9 +81,9 @@ function formatKeys(keys: readonly string[]): string {
   return quoteWithDollars(toArrayLiteral(keys));
 }
 
-/** Tests a sum that the operation touches, unless it moves away from the limit. All keys of the sum are in its scope. */
-function formatSumTest({ kind, limit, sumOf }: RuleBound, scale: number): string {
-  if (sumOf === undefined || isRowExpression(limit)) return "";
+/** Checks a sum that the operation touches, unless it moves away from the limit. All keys of the sum are in its scope. */
+function formatSumCheck({ kind, limit, sumOf }: RuleBound, scale: number): Lines {
+  if (sumOf === undefined || isRowExpression(limit)) return [];
   const members = `${formatKeys(sumOf)}::text[]`;
   const beyond = kind === "at_least" ? ">" : "<";
   const fits = `select sum(delta) ${beyond} 0 or sum((yichus_before ->> name)::numeric + delta) ${beyond}= ${formatUnits(fromBigInt(limit), scale)}
@@ -88,25 +91,28 @@ function formatSumTest({ kind, limit, sumOf }: RuleBound, scale: number): string
         from unnest(yichus_names, yichus_debits, yichus_credits) as n (name, debits, credits)) as changes
       join unnest(${members}) as name using (name)`;
   const isTouched = `yichus_names[1:cardinality(yichus_keys)] && ${members}`;
-  return `if ${isTouched} then ${undoIf(`(${fits}) is not true`, "misfit")} end if;`;
+  return formatIf(isTouched, undoIf(`(${fits}) is not true`, "misfit"));
 }
 
-/** Tests the limits on the rows as the writes have left them, if the writes can move a limit or a row is new. */
-function formatLaterTest(
+/** Checks the limits on the rows as the writes have left them, if the writes can move a limit or a row is new. */
+function formatLaterCheck(
   { target, tables: { rules } }: GuardedWriter,
   { serialCause }: Dependencies,
-): string {
+): Lines {
   const { table } = target;
   const bounds = rules.bounds.filter((bound) => isRowBound(bound) && bound.check !== "before");
-  if (bounds.length === 0) return "";
+  if (bounds.length === 0) return [];
   const { fromRows, selectRows } = createLoopSql(target);
   // With totals of zero, the balance itself must be within the limits.
   const row = { key: table.key.text, debits: "0", credits: "0" };
-  const holds = buildRowTest({ rules, table }, { formatKeys, bounds, row, testsConditions: false });
-  const test = undoIf(
+  const holds = buildRowCheck(
+    { rules, table },
+    { formatKeys, bounds, row, testsConditions: false },
+  );
+  const check = undoIf(
     `exists (select ${fromRows("yichus_keys")} and (${holds}) is not true)`,
     "misfit",
-    `yichus_after := ${selectRows("yichus_scope")};`,
+    [`yichus_after := ${selectRows("yichus_scope")};`],
   );
-  return serialCause === undefined ? `if cardinality(yichus_new) > 0 then ${test} end if;` : test;
+  return serialCause === undefined ? formatIf("cardinality(yichus_new) > 0", check) : check;
 }

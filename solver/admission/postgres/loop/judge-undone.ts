@@ -11,7 +11,7 @@ import { type DecidedStep, parseBalances } from "../commit/steps.ts";
 import type { CommitTarget } from "../commit/target.ts";
 import type { QueryRows } from "../session.ts";
 import type { UndoneOperation } from "./loop-data.ts";
-import { loopStates } from "./loop-sql.ts";
+import { loopStates } from "./plpgsql.ts";
 
 /**
  * What becomes of an operation that the loop has undone. A step has its verdict. `commitBatch` decides it `afterwards`

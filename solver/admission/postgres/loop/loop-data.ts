@@ -14,7 +14,8 @@ import type { CommitTarget } from "../commit/target.ts";
 import { QueryFailure, type QueryRows, toArrayLiteral } from "../session.ts";
 import { formatUnits } from "../table/column-types.ts";
 import { listSpellings } from "../table/padded-keys.ts";
-import { createsRows, diagnostics } from "./loop-sql.ts";
+import { diagnostics } from "./loop-sql.ts";
+import { createsRows } from "./operation-sql.ts";
 
 // The values that the operation loop receives, and the report that it returns.
 

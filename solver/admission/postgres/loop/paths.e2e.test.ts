@@ -96,3 +96,35 @@ test.for([
     expect(await db.sql("select id from history order by xact")).toEqual([["b"], ["c"], ["d"]]);
   },
 );
+
+test("an operation that the loop undoes before its writes is admitted if they move a limit out of its way", async () => {
+  const db = await createDatabase(`${schemaSql}; alter table accounts add held int default 199`);
+  const legs = [
+    { takes: ["account"], amount: "paid" },
+    { adds: ["account"], amount: "change" },
+  ];
+  // Ann is above the cap, so the loop's check fails on her credit, although her net change is a debit.
+  const { target, paths } = await openObservedTarget(db.url, {
+    rules: {
+      operations: { pay: { legs } },
+      limits: { cap: { atMost: 100 }, held: { atLeast: { sql: "held" }, check: "after" } },
+      ...perOperation,
+      writes: ["update accounts set held = 0 where account in (select account from admitted)"],
+    },
+  });
+  const input = { account: "ann", paid: 10, change: 5 };
+  const batch = ["a", "b"].map((id) => ({ id, operation: "pay", input }));
+  expect(await settle(target, batch)).toEqual(["admitted", "admitted"]);
+  expect(paths).toContain("loop");
+});
+
+test("the loop's function for a lower limit and a history insert is as in its snapshot", async () => {
+  const db = await createDatabase(schemaSql);
+  await listCommits(db.url, perOperation);
+  const source = await db.sql(
+    "select prosrc from pg_proc where proowner = user::regrole and proname like 'yichus%'",
+  );
+  await expect(`${String(source).replaceAll(db.role, "shop")}\n`).toMatchFileSnapshot(
+    "loop-sql.snapshot.sql",
+  );
+});
