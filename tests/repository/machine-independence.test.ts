@@ -53,6 +53,9 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
       "solver/admission/postgres/connection.ts",
       "solver/admission/postgres/queue/batcher.ts",
       "solver/admission/postgres/queue/lock-waits.ts",
+      // How long an operation has waited, for `stats()`.
+      "solver/admission/postgres/queue/backlog.ts",
+      "solver/admission/postgres/queue/submission.ts",
       // Whether a masked value, which no result contains, follows the clock.
       "race/drivers/future-times.ts",
       "race/drivers/serial-runs.ts",

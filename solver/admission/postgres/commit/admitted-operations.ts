@@ -9,7 +9,10 @@ import { encodeDecimalInput, type InputFormat } from "./applied-inputs.ts";
 import { type BatchEntry, getStoredInput } from "./model.ts";
 
 /** `input` is JSON, and is `null` if no write or condition can read it. */
-export type EncodedOperation = Omit<AdmittedOperation, "input"> & { readonly input: string };
+export type EncodedOperation = Omit<AdmittedOperation, "input"> & {
+  readonly input: string;
+  readonly context: BatchEntry["context"];
+};
 
 type WritingTarget = {
   readonly inputFormat: InputFormat;
@@ -26,7 +29,7 @@ export function listAdmittedOperations(
   const { model, scale } = format;
   const readsInput = userWrites?.readsInput || table.rowExpressions.inputConditions.length > 0;
   return entries.map((entry) => {
-    const { request } = entry;
+    const { request, context } = entry;
     const legs = listLegs(model.program, request).map(({ key, delta }) => {
       const before = balances.get(key) ?? 0;
       const after = add(before, delta);
@@ -39,13 +42,14 @@ export function listAdmittedOperations(
         after: formatUnits(after, scale),
       };
     });
-    if (!readsInput) return { id: request.id, operation: request.handler, input: "null", legs };
+    if (!readsInput)
+      return { id: request.id, operation: request.handler, input: "null", legs, context };
     const text = scale === 0 ? getStoredInput(model, entry) : encodeDecimalInput(format, entry);
     const fields = model.program.rules?.operations.get(request.handler)?.fields ?? [];
     const input =
       request.submitted === undefined
         ? text
         : JSON.stringify(restoreNotes(JSON.parse(text), request.submitted, fields));
-    return { id: request.id, operation: request.handler, input, legs };
+    return { id: request.id, operation: request.handler, input, legs, context };
   });
 }

@@ -1,3 +1,4 @@
+import type { AsyncResource } from "node:async_hooks";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import {
   createValueTypes,
@@ -32,6 +33,8 @@ export type BatchEntry = {
   readonly footprint: readonly string[];
   /** Caches the result of `getStoredInput`. */
   input: string | undefined;
+  /** The asynchronous context of the caller of `submit`, if there is a callback. */
+  context?: AsyncResource;
 };
 
 /** The longest id, in UTF-8 bytes. A PostgreSQL index entry must fit in a third of a page. */
