@@ -1,8 +1,10 @@
+import { symlinkSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, expect, onTestFinished, test } from "vitest";
-import { installedPackages } from "./installed-packages.ts";
+import { scratchDirectory } from "./fixture-files.ts";
+import { installedPackages, runNode } from "./installed-packages.ts";
 import { startPostgres } from "./support.ts";
 
 // Services that were correct and fast under release 0.8.0, and that the operation loop of 0.9.0 broke.
@@ -112,3 +114,22 @@ test.for([
     expect(selectNumber("select count(distinct written_at) from history")).toBeLessThanOrEqual(6);
   },
 );
+
+test("a typed mock of the Admitter of release 0.9.0 compiles", () => {
+  const program = `
+    import { type Admitter, openAdmitter } from "yichus/postgres";
+    export const mock: Admitter = {
+      submit: async ({ id }: { id: string }) => ({ id, verdict: "admitted", reasons: [] }),
+      close: async () => undefined,
+    };
+    export const open: (...args: Parameters<typeof openAdmitter>) => Promise<Admitter> = openAdmitter;`;
+  const directory = scratchDirectory();
+  symlinkSync(path.dirname(installed.directoryOf("yichus")), path.join(directory, "node_modules"));
+  writeFileSync(path.join(directory, "program.mts"), program);
+  const compiler = path.resolve("node_modules/typescript-native/bin/tsc");
+  const options = "--noEmit --strict --skipLibCheck --target es2022 --module nodenext program.mts";
+  expect(runNode([compiler, ...options.split(" ")], directory)).toMatchObject({
+    stdout: "",
+    status: 0,
+  });
+});

@@ -1,13 +1,17 @@
 import { spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import type { Server } from "node:http";
+import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 import { parseCodeBlocks } from "../../../tests/packages/code-blocks.ts";
 import { followGuide } from "../../../tests/packages/follow-guide.ts";
 import { nightly } from "../../../tests/support/nightly.ts";
 import type { Operation } from "../../index.ts";
-import { collectOutcomes, useTestServer } from "./database.testing.ts";
+import { collectOutcomes, transfer, useTestServer } from "./database.testing.ts";
 import type { Admitter } from "./index.ts";
 
 const { createDatabase } = await useTestServer();
@@ -66,6 +70,35 @@ test("the quick start commits a batch, and the service example then runs on the 
   const service = spawnSync(process.execPath, ["service.mts"], { cwd, env, encoding: "utf8" });
   expect(service).toMatchObject({ status: 0, stdout: "admitted\n", stderr: "" });
   expect(await db.readBalances()).toEqual({ ann: "100", bo: "140", cy: "60" });
+});
+
+test("the monitoring guide exports a lock wait, finds its holder, and prunes only old ids", async () => {
+  const file = join(createProject(), "metrics.mjs");
+  writeFileSync(file, readCodeBlock("monitoring", "js"));
+  const { createMetricsServer } = await import(pathToFileURL(file).href);
+  const db = await createDatabase();
+  const admitter = await db.open();
+  const server: Server = createMetricsServer(admitter).listen(0, "127.0.0.1");
+  onTestFinished(() => void server.close());
+  await once(server, "listening");
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/metrics`;
+  const scrape = async () => (await (await fetch(url)).text()).split("\n");
+  const pay = (id: string) => admitter.submit(transfer(id, "ann", "bo", 1));
+  await pay("old");
+  const holder = await db.connect();
+  await holder.query("begin; select from accounts for update");
+  const waiting = pay("new");
+  await expect.poll(scrape).toContain("yichus_set_aside 1");
+  const holders = await db.sql(readCodeBlock("monitoring", "sql", "## Find a lock"));
+  expect(holders[0]).toContain("begin; select from accounts for update");
+  await holder.query("commit");
+  await waiting;
+  expect(await scrape()).toContain('yichus_verdicts_total{verdict="admitted"} 2');
+  await db.sql(
+    "update yichus_applied_accounts_balance set applied_at = now() - interval '1 year' where id = 'old'",
+  );
+  await db.sql(readCodeBlock("monitoring", "sql", "## Prune"));
+  expect(await collectOutcomes([pay("old"), pay("new")])).toEqual(["admitted", "already applied"]);
 });
 
 test("the holds recipe prints the verdicts that the docs show, and settles each hold once", async () => {
