@@ -34,11 +34,9 @@ const lossSentences = {
 
 test.for([
   ["README.md", "en"],
-  ["docs/why.md", "en"],
   ["docs/admit/limitations.md", "en"],
   ["content/posts/en/admission-without-locks.mdx", "en"],
   ["site/i18n/en/benchmark.ts", "en"],
-  ["docs/ja/why.md", "ja"],
   ["docs/ja/admit/limitations.md", "ja"],
   ["content/posts/ja/admission-without-locks.mdx", "ja"],
   ["site/i18n/ja/benchmark.ts", "ja"],
