@@ -15,6 +15,11 @@ test("mutation testing runs only on request", () => {
   expect(triggers).toEqual(["workflow_dispatch"]);
 });
 
+test("only the nightly workflow uses macOS, so that no deploy waits for it", () => {
+  const files = listWorkflows().filter((file) => /runs-on: macos/.test(readWorkflow(file).text));
+  expect(files).toEqual(["nightly.yml"]);
+});
+
 // Vitest ignores a filter that matches nothing, as long as another one matches.
 test("each test filter in the nightly workflow selects a file", () => {
   const commands = readWorkflow("nightly.yml").text.match(/(?<=vitest\.mjs run ).*/g) ?? [];
