@@ -14,6 +14,19 @@ const byLockFile: Readonly<Record<string, PackageManager>> = {
   "yarn.lock": { name: "yarn", add: "yarn add", exec: "yarn run --silent" },
 };
 
+/** The lock files of the package managers for which there is no workflow. */
+const unsupported: Readonly<Record<string, string>> = {
+  "bun.lock": "bun",
+  "bun.lockb": "bun",
+  "deno.lock": "deno",
+};
+
+/** Returns the name of the project's package manager if the workflows cannot use it, and fall back to npm. */
+export function findUnsupportedManager({ entries }: SiteProject): string | undefined {
+  if (entries.some((name) => Object.hasOwn(byLockFile, name))) return undefined;
+  return Object.entries(unsupported).find(([file]) => entries.includes(file))?.[1];
+}
+
 /** Returns the package manager whose lock file the project has, or else npm. */
 export function findPackageManager({ entries }: SiteProject): PackageManager {
   return Object.entries(byLockFile).find(([file]) => entries.includes(file))?.[1] ?? npm;
