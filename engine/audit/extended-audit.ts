@@ -91,7 +91,8 @@ async function auditCopy(copy: PublishedCopy, options: ExtendedAuditOptions): Pr
   try {
     const findings = await auditRuns({ copy, manifest, scratch }, options);
     const isAllRecorded = manifest.runs.length > 0 && manifest.runs.every((run) => run.recorded);
-    const shortfall = rerun && !allowPartial && !isAllRecorded ? findRerunShortfall(findings) : [];
+    const shortfall =
+      rerun && !allowPartial && !isAllRecorded ? findRerunShortfall(findings, report) : [];
     const problems = [
       ...report.problems,
       ...findings.checked,
@@ -124,7 +125,9 @@ async function auditSigned(
   signatureOptions: SignatureOptions | undefined,
 ): Promise<AuditReport> {
   const report = await audit(copy, digests);
-  if (signatureOptions === undefined) return report;
+  // A host that sends a web page for the manifest does so for the signatures too.
+  const isUnreachable = report.problems.some(({ kind }) => kind === "web page");
+  if (signatureOptions === undefined || isUnreachable) return report;
   const { problems: signatureProblems, signatures } = await checkSignatures(copy, signatureOptions);
   const problems = [...report.problems, ...signatureProblems].sort(byName);
   const closedGaps: readonly Gap[] = ["signature", "origin", "pages not held"];
@@ -280,12 +283,18 @@ function formatOutcome(problems: readonly Problem[]): string {
 }
 
 /** Returns the problem that makes a rerun incomplete: this machine skipped runs, or nothing was executed. */
-function findRerunShortfall({ reran, unavailable }: RunFindings): readonly Problem[] {
+function findRerunShortfall(
+  { reran, unavailable }: RunFindings,
+  { hasPrograms }: AuditReport,
+): readonly Problem[] {
   if (unavailable === 0 && reran > 0) return [];
+  const advice = hasPrograms
+    ? `The command on the site's audit page provides the site's own programs. Install anything else that "Not checked" names.`
+    : 'Install what "Not checked" names.';
   const cause =
     unavailable === 0
       ? "No run could be repeated from this copy."
-      : `This machine lacks a program, a library or another requirement of ${formatCount(unavailable, "run")}. Install what "Not checked" names.`;
+      : `This machine lacks a program, a library or another requirement of ${formatCount(unavailable, "run")}. ${advice}`;
   return [createProblem("could not check", "--rerun", `${cause} ${partialAdvice}`)];
 }
 

@@ -4,6 +4,7 @@ import fs from "node:fs";
 import { createServer, type RequestListener, type ServerResponse } from "node:http";
 import { brotliCompressSync, gzipSync } from "node:zlib";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { sha256 } from "../bytes.ts";
 import { runReceipts } from "../command-line.testing.ts";
 import { publishInto, type Rerun, refresh } from "../index.ts";
 import { inRoot } from "../project.ts";
@@ -15,6 +16,7 @@ import {
   shareProject,
   write,
 } from "../runs/discovery/project.testing.ts";
+import { waitForExecution } from "./live.ts";
 import { addressPlace, audit, folderPlace } from "./standalone/index.ts";
 
 let rerun: Rerun;
@@ -184,3 +186,38 @@ test("after --save of a site with its copy in receipts/, SHA256SUMS works in bot
     { kind: "extra", name: "/SHA256SUMS" },
   ]);
 });
+
+test.for([
+  ["redirects to a sign-in form", "/login"],
+  ["answers every address with a page", undefined],
+] as const)("a host that %s is reported once, and no file is called changed", async ([, form]) => {
+  const url = await listen((request, response) => {
+    if (form && request.url !== form) response.writeHead(302, { location: form }).end();
+    else response.end("\ufeff\n<!doctype html><title>Sign in</title>");
+  });
+  expect(await audit(addressPlace(url))).toMatchObject({
+    status: 1,
+    problems: [{ kind: "web page", name: "deploy-manifest.json" }],
+  });
+});
+
+test.for([
+  [{}, ["/execution.json"]],
+  [{ path: "receipts" }, ["/execution.json", "/receipts-site.json", "/receipts/execution.json"]],
+] as const)(
+  "waiting for a site published with %j requests only %j, until the digest matches",
+  async ([options, paths]) => {
+    await publish({}, options);
+    const file = `site${paths.at(-1)}`;
+    const deployed = read(file);
+    write(file, `${deployed}\n`);
+    const requests: string[] = [];
+    const url = await listen((request, response) => {
+      requests.push(String(request.url).replace(/\?live=\d+$/, ""));
+      send(response, String(requests.at(-1)));
+    });
+    const log = () => write(file, deployed);
+    await waitForExecution(url, sha256(Buffer.from(deployed)), { minutes: 5, log, every: 0.01 });
+    expect(requests).toEqual([...paths, ...paths]);
+  },
+);

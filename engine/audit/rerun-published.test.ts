@@ -57,7 +57,7 @@ test.for([
   [["missing-program"], "not done  0 of 1 run", 2],
   [["missing-program", "repeatable"], "not done  1 of 2 runs", 2],
   [["missing-server", "repeatable"], "not done  1 of 2 runs", 2],
-  [["repeatable", "unpublished-libraries"], "passed    1 of 2 runs", 0],
+  [["repeatable", "unpublished-libraries"], "not done  1 of 2 runs", 0],
   [["unpublished-libraries"], "not done  0 of 1 run", 2],
   [["different", "missing-program"], "failed    0 of 2 runs", 1],
 ] as const)("audit --rerun of %j reports %j and exits with %i", async ([names, count, code]) => {
@@ -66,6 +66,8 @@ test.for([
   expect(status, stdout).toBe(code);
   expect(stdout.includes("--allow-partial")).toBe(code !== 0);
   expect(stdout.startsWith("clean")).toBe(code === 0);
+  const skipped = names.filter((name) => name !== "repeatable" && name !== "different").length;
+  expect(/^.*; (\d) of \d runs? was not repeated\n/.exec(stdout)?.[1] ?? "0").toBe(`${skipped}`);
 });
 
 test.for([

@@ -9,7 +9,6 @@ import {
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from "vitest";
 import { listViolations, runAxe } from "../../scripts/pages/axe.ts";
-import type { AuditModule } from "../../site/islands/audit/audit-module.ts";
 import { base, dist, listSiteFiles, readSiteFile } from "../support/built-site.ts";
 import { includesNightly, nightly } from "../support/nightly.ts";
 import { createReducedSite, type ReducedSite } from "./support/reduced-site.ts";
@@ -142,11 +141,6 @@ function editSiteFiles(names: readonly string[], change: (text: string) => strin
   });
   expect(changedFiles.length).toBeGreaterThan(0);
 }
-
-test("the audit module has the exports that the audit page uses", async () => {
-  const auditModule: AuditModule = await import("receipts/audit/standalone/index.ts");
-  expect(Object.keys(auditModule)).toEqual(expect.arrayContaining(["audit", "manifestRows"]));
-});
 
 test("an audit that is started by keyboard passes, and its report can be copied as JSON or text", async () => {
   const [origin, audited] = includesNightly

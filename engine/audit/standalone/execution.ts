@@ -40,6 +40,9 @@ export async function addExecutionClaims(
     where: from,
     sha256: Object(execution["manifest"]).sha256,
   });
+  const { sha, clean } = Object(execution["commit"]);
+  if (typeof sha === "string" && /^[0-9a-f]{40,64}$/.test(sha))
+    report.commit = { sha, clean: clean !== false };
   compareExitCodes(runs, execution, report);
   const files = parseFileList(execution["files"]);
   const siteFiles = listSiteFiles(copy, execution, report);

@@ -1,58 +1,57 @@
+import type { JsonObject } from "./bytes.ts";
 import type { PublishedCopy } from "./copy.ts";
 import type { ManifestRun } from "./manifest.ts";
 import { executionName, manifestName } from "./names.ts";
 import type { AuditReport, NotChecked } from "./report.ts";
 
-/** Lists what this audit did not check, and how to check it. */
+/** Lists what this audit did not check on this site, and how to check it. `execution` is undefined if it is unusable. */
 export function listGaps(
   copy: PublishedCopy,
   report: AuditReport,
-  pagesListed: boolean,
+  runs: readonly ManifestRun[],
+  execution: JsonObject | undefined,
 ): NotChecked[] {
-  const all: NotChecked[] = [
-    {
+  const { trusted, hasPrograms } = report;
+  const isFromWorkflow = typeof Object(execution?.["runner"]).log === "string";
+  const attestationAdvice = isFromWorkflow
+    ? " If the publisher signs with GitHub attestations, run gh attestation verify execution.json --repo OWNER/NAME, and pass that file's digest with --execution."
+    : "";
+  // Only a result in a program's own format can have a certificate.
+  const hasFormats = runs.some(({ products }) => products.some(({ schema }) => schema));
+  const all: (NotChecked | false)[] = [
+    trusted === "nothing" && {
       gap: "origin",
       sentence: `Whether the manifest is the project's: anyone who can change every file can also replace every digest. Compare sha256 ${report.manifest} with a digest of the published ${manifestName} that you trust, such as one from the publisher, or pass that digest with --manifest. The manifest in a checkout can differ, for example if a file is withheld.`,
     },
-    {
-      gap: "signature",
-      sentence:
-        "The publisher: no signature was verified. If the publisher signs with GitHub attestations, run gh attestation verify execution.json --repo OWNER/NAME, and pass that file's digest with --execution.",
-    },
-    {
+    { gap: "signature", sentence: `The publisher: no signature was verified.${attestationAdvice}` },
+    runs.some(({ recorded }) => !recorded) && {
       gap: "rerun",
-      sentence:
-        "Whether the commands reproduce these results. Run receipts audit DIRECTORY|URL --rerun. If the site has programs of its own, use the command on its audit page.",
+      sentence: `Whether the commands reproduce these results. ${hasPrograms ? "Use the command on the site's audit page." : "Run receipts audit DIRECTORY|URL --rerun."}`,
     },
-    {
+    hasFormats && {
       gap: "certificates",
-      sentence:
-        "Whether the certificates inside the results are valid. For each result that has one, run the checker of the program that wrote it. A site with its own programs gives the command on its audit page.",
+      sentence: `Whether the certificates inside the results are valid. ${hasPrograms ? "The command on the site's audit page verifies them." : "For each result that has one, run the checker of the program that wrote it."}`,
     },
-    {
+    execution !== undefined && {
       gap: "clocks",
       sentence: `The times, memory use, machine and tools in ${executionName}: there are no expected values to compare them with.`,
     },
-  ];
-  if (copy.list === undefined) {
-    all.push({
+    copy.list === undefined && {
       gap: "unlisted",
       sentence:
         "Whether the server has other files: at a URL, the audit requests only the files that the site's own lists name, and reads no directory listing. To find every extra file, audit a directory.",
-    });
-  }
-  if (!pagesListed) {
-    all.push({
+    },
+    execution === undefined && {
       gap: "pages",
       sentence: `Pages, scripts and styles: their digests are in ${executionName}.`,
-    });
-  } else if (report.trusted !== "every file") {
-    all.push({
-      gap: "pages not held",
-      sentence: `Whether the pages are the published ones: only ${executionName} has their digests. Only a rebuild, --execution or a signature covers all of their text. Compare the sha256 ${report.execution} with a digest that you trust, or pass that digest with --execution.`,
-    });
-  }
-  return report.trusted === "nothing" ? all : all.filter(({ gap }) => gap !== "origin");
+    },
+    execution !== undefined &&
+      trusted !== "every file" && {
+        gap: "pages not held",
+        sentence: `Whether the pages are the published ones: only ${executionName} has their digests. Only a rebuild, --execution or a signature covers all of their text. Compare the sha256 ${report.execution} with a digest that you trust, or pass that digest with --execution.`,
+      },
+  ];
+  return all.filter((each) => each !== false);
 }
 
 /** Lists the runs whose inputs or outputs the publisher withheld. */

@@ -67,7 +67,8 @@ function joinSite(top: PublishedCopy, path: string): PublishedCopy {
   };
 }
 
-async function readSiteLink(copy: PublishedCopy): Promise<string | undefined> {
+/** Returns the directory that the link file of a site names, if it has one. */
+export async function readSiteLink(copy: PublishedCopy): Promise<string | undefined> {
   return parseSiteLink(await tryRead(copy, siteLinkName));
 }
 

@@ -67,6 +67,7 @@ const messages = {
     missing: "missing",
     extra: "not listed",
     "wrong figure": "figure differs from its output",
+    "web page": "the host sent a web page",
     "could not check": "could not be read",
     "other result": "different result",
     "wrong certificate": "invalid certificate",

@@ -59,6 +59,7 @@ export const messages: AuditMessages = {
     missing: "欠落",
     extra: "一覧にない",
     "wrong figure": "数値と出力の不一致",
+    "web page": "ホストがウェブページを返しました",
     "could not check": "読み取り失敗",
     "other result": "結果の不一致",
     "wrong certificate": "証明書の誤り",

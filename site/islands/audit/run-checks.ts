@@ -1,8 +1,9 @@
 import { isFormerDownload } from "@receipts/formats/site/former-downloads.ts";
+import type { AuditReport, NotChecked, PublishedCopy } from "receipts/audit/standalone/index.ts";
 import { rerun } from "../rerun/rerun.ts";
 import { createRerunPlan } from "../rerun/rerun-plan.ts";
 import type { runInWorker } from "../rerun/run-in-worker.ts";
-import type { AuditedRun, AuditModule, AuditModuleReport, PublishedSite } from "./audit-module.ts";
+import type { AuditedRun, AuditModule } from "./audit-module.ts";
 import type { InputEdit } from "./input-editor.ts";
 import type { TamperedFile } from "./tampered-file.ts";
 import {
@@ -21,7 +22,7 @@ import {
  * in manifest order.
  */
 export type BrowserAuditResult = {
-  readonly report: AuditModuleReport;
+  readonly report: AuditReport;
   readonly manifestRuns: readonly AuditedRun[];
   readonly files: ReadonlyMap<string, ServedFilesResult>;
   readonly runs: ReadonlyMap<string, RerunVerdict>;
@@ -59,7 +60,7 @@ export type BrowserAuditContext = {
 
 const progressUpdatesMax = 50;
 
-const formerDownloadsGap = {
+const formerDownloadsGap: NotChecked = {
   gap: "former downloads",
   sentence: "Copies of the packages under old names in programs/. node audit.mjs checks them.",
 };
@@ -120,17 +121,14 @@ export async function runBrowserAudit(
 }
 
 /** Wraps a site so that it returns the reader's modified text for one file. */
-function withTamperedFile(site: PublishedSite, tampered: TamperedFile | undefined): PublishedSite {
+function withTamperedFile(site: PublishedCopy, tampered: TamperedFile | undefined): PublishedCopy {
   if (tampered === undefined) return site;
   const bytes = new TextEncoder().encode(tampered.text);
   return { ...site, read: async (name) => (name === tampered.name ? bytes : site.read(name)) };
 }
 
 /** Returns the manifest and checksum lists, which the audit reads first and does not report through `onFile`. */
-function getUnreportedFiles(
-  report: AuditModuleReport,
-  filesRead: readonly string[],
-): readonly string[] {
+function getUnreportedFiles(report: AuditReport, filesRead: readonly string[]): readonly string[] {
   if (report.manifest === null) return [];
   return ["deploy-manifest.json", "SHA256SUMS", "execution.json"].filter(
     (name) => !filesRead.includes(name),

@@ -1,6 +1,7 @@
+import type { AuditReport } from "receipts/audit/standalone/index.ts";
 import type { AuditMessages } from "../../i18n/en/audit.ts";
 import type { RerunResult } from "../rerun/rerun.ts";
-import type { AuditModule, AuditModuleReport } from "./audit-module.ts";
+import type { AuditModule } from "./audit-module.ts";
 import type { BrowserAuditResult } from "./run-checks.ts";
 import { type AuditMark, getWorstMark, isSkipped, type RerunVerdict } from "./verdicts.ts";
 
@@ -51,7 +52,7 @@ export function summarizeUnfinishedAudit(
   return { mark: hasFailed ? "bad" : "unknown", reasons };
 }
 
-function describeFiles({ problems, files }: AuditModuleReport, messages: AuditMessages): string {
+function describeFiles({ problems, files }: AuditReport, messages: AuditMessages): string {
   return problems.length === 0
     ? messages.allFilesMatch(files)
     : messages.fileProblems(problems.length);

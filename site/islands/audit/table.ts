@@ -1,3 +1,4 @@
+import type { Problem } from "receipts/audit/standalone/index.ts";
 import { auditMessages } from "../../i18n/en/audit.ts";
 import { runLink } from "../../i18n/links.ts";
 import { createVerdictBadge } from "../../markup/markup.ts";
@@ -6,7 +7,7 @@ import { createRerunPlan } from "../rerun/rerun-plan.ts";
 import { describeRerunResult } from "../rerun/result-lines.ts";
 import { pageLanguage, queryRequired } from "../widget/define.ts";
 import { type Content, element, line, setContent } from "../widget/elements.ts";
-import type { AuditedRun, AuditProblem } from "./audit-module.ts";
+import type { AuditedRun } from "./audit-module.ts";
 import {
   type FileGroup,
   getRunKey,
@@ -93,7 +94,7 @@ function createRunLabel(id: string, title = id): HTMLElement {
   return element("div", "", link, element("br", ""), element("code", "", id));
 }
 
-function createProblemLine({ kind, name, sentence: englishMessage }: AuditProblem): HTMLElement {
+function createProblemLine({ kind, name, sentence: englishMessage }: Problem): HTMLElement {
   const kinds: Readonly<Record<string, string>> = messages.problemLabels;
   const heading = element("b", "", `${kinds[kind] ?? kind}: ${name}`);
   return line([heading, " ", element("span", { lang: "en" }, englishMessage)]);

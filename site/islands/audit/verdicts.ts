@@ -1,6 +1,7 @@
+import type { AuditReport, Problem } from "receipts/audit/standalone/index.ts";
 import type { RerunResult } from "../rerun/rerun.ts";
 import type { RerunPlan } from "../rerun/rerun-plan.ts";
-import type { AuditedRun, AuditModuleReport, AuditProblem } from "./audit-module.ts";
+import type { AuditedRun } from "./audit-module.ts";
 
 /**
  * The verdict on the files or the rerun in one row of the audit table: "good" if they match the manifest, "bad" if
@@ -21,7 +22,7 @@ export type FileGroup = (typeof fileGroups)[number];
 export type ServedFilesResult = {
   readonly mark: AuditMark;
   readonly readCount: number;
-  readonly problems: readonly AuditProblem[];
+  readonly problems: readonly Problem[];
 };
 
 /** Whether a rerun in the browser produced the outputs that the manifest records. */
@@ -45,7 +46,7 @@ export type RerunVerdict =
 
 /** Returns the verdict on the files of each file group and each run. `filesRead` names the files that the audit read. */
 export function checkServedFiles(
-  report: AuditModuleReport,
+  report: AuditReport,
   filesRead: readonly string[],
   runIds: readonly string[],
 ): ReadonlyMap<string, ServedFilesResult> {
@@ -88,9 +89,9 @@ export function isPageFile(name: string): boolean {
 }
 
 /** The kinds of problem that leave it unknown whether a file was changed. */
-const inconclusiveKinds: ReadonlySet<string> = new Set(["missing", "could not check"]);
+const inconclusiveKinds: ReadonlySet<string> = new Set(["missing", "web page", "could not check"]);
 
-function getFilesMark(problems: readonly AuditProblem[], readCount: number): AuditMark {
+function getFilesMark(problems: readonly Problem[], readCount: number): AuditMark {
   if (problems.some(({ kind }) => !inconclusiveKinds.has(kind))) return "bad";
   return problems.length > 0 || readCount === 0 ? "unknown" : "good";
 }
