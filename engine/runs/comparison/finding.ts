@@ -23,6 +23,7 @@ export type FindingCode =
   | "denied-access"
   | "differs-in-isolation"
   | "execution-error"
+  | "hidden-repository"
   | "unrepeatable"
   | "wrong-exit-code"
   // The machine

@@ -3,6 +3,7 @@ import type { Sandbox, Software } from "@receipts/formats/engine/sandboxes.ts";
 import { z } from "zod";
 import { sha256 } from "../../bytes.ts";
 import { getContentDigest, type InputContent } from "../inputs/content.ts";
+import type { HiddenRepositories } from "./hidden-repositories.ts";
 import type { ProcessResult } from "./process.ts";
 import type { Footprint, TracedAccesses } from "./tracing/footprint.ts";
 
@@ -29,6 +30,8 @@ export type Execution = RunOutputs &
     readonly traced?: TracedAccesses;
     /** Whether the command failed under the tracer, and this execution is the one without it. */
     readonly failsWhenTraced?: boolean;
+    /** The repositories inside the project that the command could not see, if that matters or may matter. */
+    readonly hiddenRepositories?: HiddenRepositories;
     /** What a cached copy of a traced run's execution depends on, besides its inputs; undefined if unknown. */
     readonly footprint?: Footprint | undefined;
   };

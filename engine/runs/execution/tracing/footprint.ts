@@ -3,7 +3,7 @@ import { inRoot } from "../../../project.ts";
 import { isNeverInput } from "../../inputs/project-view.ts";
 import { findGitDirectory } from "../git-directory.ts";
 import { hasBubblewrap } from "../sandbox/bubblewrap.ts";
-import { type Accesses, looksForGit } from "./accesses.ts";
+import { type Accesses, listNoticedRepositories, looksForGit } from "./accesses.ts";
 import type { Access } from "./parse-trace.ts";
 
 // The files that an execution depended on besides its inputs. They are local to one machine, and decide only whether
@@ -52,6 +52,8 @@ function getTracedFootprint(accesses: Accesses, readOnly: readonly string[]): Fo
   const prefix = ({ uses }: Access) => (uses.has("read") || uses.has("list") ? "c" : "e");
   const machine = [...accesses.machine].map(([file, access]) => prefix(access) + file);
   if (looksForGit(accesses)) machine.push(...listGitPaths());
+  for (const { state } of listNoticedRepositories(accesses))
+    machine.push(...[...state.values()].map((file) => `t${file}`));
   const project: string[] = [];
   for (const [name, access] of accesses.project) {
     if (isNeverInput(name)) continue;
