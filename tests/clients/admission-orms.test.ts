@@ -1,5 +1,6 @@
 import { execFileSync } from "node:child_process";
 import {
+  appendFileSync,
   copyFileSync,
   mkdtempSync,
   readFileSync,
@@ -35,7 +36,9 @@ type Orm = {
 
 const names = ["Prisma", "Drizzle", "Knex", "Kysely"];
 const application = "tests/clients/applications/admission-orms";
-const [tables, ...examples] = parseCodeBlocks(readFileSync("docs/admit/orms.md", "utf8"));
+const [drizzleIds, prismaIds, tables, ...examples] = parseCodeBlocks(
+  readFileSync("docs/admit/orms.md", "utf8"),
+);
 const project = mkdtempSync(path.join(tmpdir(), "yichus-orms-"));
 const load = createRequire(path.join(project, "package.json"));
 
@@ -45,11 +48,13 @@ const database = server.url("postgres", "orms");
 const owner = new pg.Client(database);
 
 beforeAll(async () => {
-  const packages = installOnDemand(application, "Prisma, Drizzle, Knex and Kysely");
+  const packages = installOnDemand(application, "the ORMs and drizzle-kit");
   symlinkSync(packages, path.join(project, "node_modules"));
   for (const name of ["package.json", "schema.prisma", "orms.mjs"])
     copyFileSync(path.join(application, name), path.join(project, name));
-  copyFileSync(path.join(application, "schema.mjs"), path.join(project, "schema.ts"));
+  for (const name of ["schema", "entities"])
+    copyFileSync(path.join(application, `${name}.mjs`), path.join(project, `${name}.ts`));
+  appendFileSync(path.join(project, "schema.prisma"), prismaIds?.text ?? "");
   for (const { section, text } of examples)
     writeFileSync(path.join(project, `${section}.ts`), text);
   const prisma = path.join(packages, "prisma/build/index.js");
@@ -75,10 +80,10 @@ afterAll(async () => {
   rmSync(project, { recursive: true, force: true });
 });
 
-async function open(write: WriteCallback) {
+async function open(write?: WriteCallback, onNotice = (_message: string): void => undefined) {
   const table = { database, table: "accounts", keyColumn: "account", balanceColumn: "balance" };
   const sources = [createRulesFile()];
-  const admitter = await openAdmitter({ ...table, sources, write, onNotice: () => undefined });
+  const admitter = await openAdmitter({ ...table, sources, write, onNotice });
   onTestFinished(admitter.close);
   return admitter;
 }
@@ -91,7 +96,7 @@ async function select(text: string): Promise<readonly string[]> {
 const readOrders = () => select("select id, '' from orders");
 const readBalances = () => select("select account, balance from accounts");
 
-describe.for(names)("the manual's callback for %s", (name) => {
+describe.for([...names, "TypeORM"])("the manual's callback for %s", (name) => {
   test("commits its rows with the balances, and none of an operation that fails", async () => {
     await owner.query("alter table lines add check (amount < 50)");
     const { submit } = await open(load(`./${name}.ts`).write);
@@ -181,11 +186,12 @@ const cases: readonly [string, (db: Orm) => Promise<unknown>, readonly string[] 
 describe.for([
   ...names,
   "Drizzle without a pool",
-  ...nightly("Knex without a pool", "Kysely without a pool"),
+  ...nightly("TypeORM", "Knex without a pool", "Kysely without a pool"),
 ])("a callback with %s", (name) => {
   test.for(cases)("that %s commits all or nothing", async ([, work, expected]) => {
-    const connect: (client: TransactionClient) => Orm = load("./orms.mjs").orms[name];
-    const { submit } = await open((_, client) => work(connect(client)));
+    const connect: (client: TransactionClient) => Orm | Promise<Orm> =
+      load("./orms.mjs").orms[name];
+    const { submit } = await open(async (_, client) => work(await connect(client)));
     const outcome = await submit(transfer("t", "ann", "bo", 1)).then(
       ({ verdict }) => verdict,
       String,
@@ -199,10 +205,74 @@ describe.for([
 });
 
 test("Prisma recognizes a constraint's error, which becomes the cause of the operation's error", async () => {
-  await owner.query("insert into orders values ('t')");
-  const { submit } = await open(load("./Prisma.ts").write);
+  const connect: (client: TransactionClient) => Orm = load("./orms.mjs").orms.Prisma;
+  const { submit } = await open((_, client) =>
+    connect(client).transaction((tx) => insertTwice(tx, "a")),
+  );
   await expect(submit(transfer("t", "ann", "bo", 1))).rejects.toMatchObject({
     code: "operation",
     cause: { code: "P2002" },
+  });
+});
+
+test("the manual's callback for Prisma writes a large batch without a subtransaction for each operation", async () => {
+  const { submit } = await open(load("./Prisma.ts").write);
+  const ids = Array.from({ length: 70 }, (_, index) => `t${index}`);
+  await Promise.all(ids.map((id) => submit(transfer(id, "ann", "bo", 1))));
+  expect(await readOrders()).toHaveLength(ids.length);
+  expect((await select("select distinct xmin::text, '' from orders")).length).toBeLessThan(5);
+});
+
+describe("the manual's declaration of the ids table", () => {
+  const payment = transfer("rent", "ann", "bo", 10);
+
+  async function deliver(onNotice?: (message: string) => void) {
+    const { submit, close } = await open(undefined, onNotice);
+    return (await submit(payment).finally(close)).verdict;
+  }
+
+  /** Makes the database match a schema with the accounts and the ids table. */
+  function pushWithDrizzleKit(): void {
+    const accounts = `import { bigint } from "drizzle-orm/pg-core";
+      export const accounts = pgTable("accounts", {
+        account: text().primaryKey(), balance: bigint({ mode: "bigint" }).notNull(), note: text().default("kept"),
+      });`;
+    writeFileSync(path.join(project, "pushed.ts"), `${drizzleIds?.text}\n${accounts}`);
+    const kit = path.join(project, "node_modules/drizzle-kit/bin.cjs");
+    const options = ["--dialect=postgresql", "--schema=pushed.ts", `--url=${database}`];
+    execFileSync(process.execPath, [kit, "push", "--force", ...options], {
+      cwd: project,
+      stdio: "pipe",
+    });
+  }
+
+  test.for(["drizzle-kit", "yichus"])(
+    "for Drizzle keeps the ids through push --force, in a table that %s created",
+    async (creator) => {
+      // Otherwise drizzle-kit asks whether the new table is one of these, renamed.
+      await owner.query("drop table lines, orders");
+      if (creator === "drizzle-kit") pushWithDrizzleKit();
+      const notices: string[] = [];
+      expect(await deliver((each) => notices.push(each))).toBe("admitted");
+      expect(notices).toEqual(creator === "yichus" ? [expect.stringContaining("declare")] : []);
+      await owner.query("create table undeclared as select 1 as n");
+      pushWithDrizzleKit();
+      expect(
+        await select("select tablename, '' from pg_tables where schemaname = 'public'"),
+      ).toEqual(["accounts", "yichus_applied_accounts_balance"]);
+      expect(await deliver(expect.fail)).toBe("already applied");
+    },
+  );
+
+  test("for Prisma maps every column of the table that yichus creates", async () => {
+    await deliver();
+    const { PrismaPg } = load("@prisma/adapter-pg");
+    const { PrismaClient } = load("./generated/client.ts");
+    const prisma = new PrismaClient({ adapter: new PrismaPg({ connectionString: database }) });
+    onTestFinished(() => prisma.$disconnect());
+    const { rows } = await owner.query("table yichus_applied_accounts_balance");
+    expect(await prisma.appliedId.findMany()).toEqual(
+      rows.map(({ applied_at: _, ...row }) => ({ ...row, appliedAt: expect.any(Date) })),
+    );
   });
 });

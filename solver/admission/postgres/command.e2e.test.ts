@@ -31,7 +31,7 @@ describe("yichus admit --database", () => {
     const run = await db.admit(batch, { result: "result.json", explain: true });
     expect(run).toMatchObject({
       exitCode: 0,
-      stderr: `Created the table "${db.role}"."yichus_applied_accounts_balance" to record applied ids. If an earlier one was dropped, restore it, or retries are applied twice.\n`,
+      stderr: `Created the table "${db.role}"."yichus_applied_accounts_balance" to record applied ids. If an ORM manages your schema, declare the table there (see docs/admit/orms.md). If an earlier one was dropped, restore it, or retries are applied twice.\n`,
     });
     expect(run.stdout).toContain("gift is deferred by no overdraft");
     expect(run.stdout).toContain(`Committed 1 operation to "${db.role}"."accounts".`);

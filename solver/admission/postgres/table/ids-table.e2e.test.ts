@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { parseCodeBlocks } from "../../../../tests/packages/code-blocks.ts";
 import { collectOutcomes, createRulesFile, transfer, useTestServer } from "../database.testing.ts";
 
@@ -108,4 +108,31 @@ test.for([
   await db.sql(statements);
   for (const batch of [files, later])
     expect((await db.admit(batch, { "ids-table": name })).stdout).toContain("Already applied");
+});
+
+describe("an ids table that the application's migration has created", () => {
+  const declare = `create table ${idsTable} (id text primary key, operation text not null, input text not null)`;
+
+  test.for([
+    ["the earlier table has ids", "", true],
+    ["the earlier table cannot be read", "revoke select on EARLIER from current_user", true],
+    ["the earlier table is empty", "delete from EARLIER", false],
+    [
+      "the ids were copied",
+      `insert into ${idsTable} select id, operation, input from EARLIER`,
+      false,
+    ],
+  ] as const)(
+    "is adopted with a warning only if it lacks ids: %s",
+    async ([, change, isWarned]) => {
+      const { db, schema } = await createWithSchema();
+      await db.admit(files, { "ids-table": `${schema}.ids` });
+      await db.sql(`${declare}; ${change.replace("EARLIER", `${schema}.ids`)}`);
+      const warning = expect.stringContaining(`Pass --ids-table ${schema}.ids`);
+      expect((await db.admit(files, { "dry-run": true })).stderr).toEqual(isWarned ? warning : "");
+      const notices: string[] = [];
+      await db.open({ onNotice: (each) => notices.push(each) });
+      expect(notices).toEqual(isWarned ? [warning] : []);
+    },
+  );
 });

@@ -3,6 +3,8 @@ import { drizzle } from "drizzle-orm/node-postgres";
 import knex from "knex";
 import { Kysely, PostgresDialect } from "kysely";
 import pg from "pg";
+import { DataSource } from "typeorm";
+import { Order } from "./entities.ts";
 import { PrismaClient } from "./generated/client.ts";
 import { orders } from "./schema.ts";
 
@@ -55,6 +57,12 @@ const wrapKysely = (db) => ({
   },
 });
 
+const wrapTypeorm = (manager) => ({
+  insert: (id) => manager.insert(Order, { id }),
+  transaction: (work, level) =>
+    manager.transaction(...(level ? [level.toUpperCase()] : []), (tx) => work(wrapTypeorm(tx))),
+});
+
 const sharedKnex = knex({ client: "pg" });
 
 const openKysely = (pool) => wrapKysely(new Kysely({ dialect: new PostgresDialect({ pool }) }));
@@ -64,6 +72,10 @@ export const orms = {
   Drizzle: (client) => wrapDrizzle(drizzle({ client: new pg.Pool(client) })),
   Knex: (client) => wrapKnex(knex({ client: "pg", connectionPool: new pg.Pool(client) })),
   Kysely: (client) => openKysely(new pg.Pool(client)),
+  TypeORM: async (client) => {
+    const db = new DataSource({ type: "postgres", entities: [Order], extra: client });
+    return wrapTypeorm((await db.initialize()).manager);
+  },
   "Drizzle without a pool": (client) => wrapDrizzle(drizzle({ client })),
   "Knex without a pool": (client) => wrapKnex(sharedKnex, client),
   "Kysely without a pool": (client) =>
