@@ -6,7 +6,7 @@ import { hasInputConditions, indexInputFailures } from "../commit/input-conditio
 import type { BatchEntry } from "../commit/model.ts";
 import { isLockTimeout, isRaised, isRejection } from "../commit/retry.ts";
 import { computeScope } from "../commit/scope.ts";
-import { isAdmitted, toStep } from "../commit/serial-steps.ts";
+import { isAdmitted, omitLaterLimits, toStep } from "../commit/serial-steps.ts";
 import { type DecidedStep, parseBalances } from "../commit/steps.ts";
 import type { CommitTarget } from "../commit/target.ts";
 import type { QueryRows } from "../session.ts";
@@ -67,7 +67,9 @@ function judgeOnRows(
   if (isMisfit && rowsAfter === null && isAdmitted(hope())) return "doubt";
   // Unless operations are decided one at a time, later ones may make room.
   if (!isSerial && decided.decision.reasons[0] === undefined) return "afterwards";
-  return toStep(entry, decided, judgment?.warnings);
+  return judgment
+    ? toStep(entry, decided, judgment.warnings)
+    : toStep(entry, omitLaterLimits(decided, hope()));
 }
 
 function toSnapshot(
