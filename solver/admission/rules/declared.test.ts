@@ -67,6 +67,10 @@ test.each([
     '{"operations": {"a": {"amount": "x"}}}',
     " at /operations/a: expected at least one field in takes or adds",
   ],
+  [
+    '{"operations": {"a": {"adds": ["k"], "allowZero": "yes"}}}',
+    " at /operations/a/allowZero: expected true or false",
+  ],
   ['{"operations": {}}', " at /operations: expected at least one operation"],
   [
     '{"operations": {"a": {"adds": ["k"]}}, "limits": {"a": {}}}',
@@ -239,6 +243,41 @@ test.each([
     ]);
   },
 );
+
+test("allowZero admits zero amounts without a database, but no negative amount and no empty list", async () => {
+  const operations = {
+    pay: { takes: ["k"], amount: "n", allowZero: true },
+    cart: { takes: ["items.k"], amount: "items.n", allowZero: true },
+  };
+  const text = JSON.stringify({ operations, limits: { floor: { atLeast: 0 } } });
+  const converted = await convertRules({ path: "r.json", text });
+  if (!converted.ok) throw new Error(converted.error);
+  const batch = [
+    ...[0, -1, 2, 9].map((n) => ({ operation: "pay", input: { k: "a", n } })),
+    { operation: "cart", input: { items: [{ k: "a", n: 0 }] } },
+    { operation: "cart", input: { items: [] } },
+  ].map((each, index) => ({ id: `o${index}`, ...each }));
+  const outcome = await admitWithText({
+    sources: [converted.value],
+    isDeclared: true,
+    batch: { path: "batch.json", text: JSON.stringify(batch) },
+    state: { path: "s.csv", text: "key,balance\na,3\n" },
+    nextState: "next.csv",
+    tables: () => import("../tables.ts"),
+    options: { lints: "error", searchBound: 8 },
+  });
+  expect(outcome).toMatchObject({ nextState: "key,balance\na,1\n" });
+  const { result = "" } = outcome;
+  expect(verifyCertificate(result)).toMatchObject({ ok: true });
+  expect(JSON.parse(result).operations).toMatchObject([
+    { verdict: "admitted" },
+    { rule: "n at least 0" },
+    { verdict: "admitted" },
+    { verdict: "deferred" },
+    { verdict: "admitted" },
+    { rule: "at least one item" },
+  ]);
+});
 
 test.for([
   [{ atLeast: 50, check: "after" }, false],

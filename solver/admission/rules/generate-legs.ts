@@ -1,7 +1,7 @@
 import type { FieldReference, InputField, KeyPart, Movement, RuleOperation } from "./rules.ts";
 
-// Generates the types and the handler of an operation with several amounts, a list, or a composite or constant key. A
-// `Spec` cannot express all of these, so their effects are read from the rules instead (see `legs.ts`).
+// Generates the types and the handler of an operation with several amounts, `allowZero`, a list, or a composite or constant
+// key. A `Spec` cannot express all of these, so their effects are read from the rules instead (see `legs.ts`).
 
 /** Returns the struct of the input, after the struct of each list's items. */
 export function generateStructs(

@@ -49,9 +49,11 @@ export function generateRulesProgram(declaration: RulesDeclaration, rules: Rules
   );
 }
 
-/** Returns whether an operation has one amount, and all its keys, amounts and notes are fields of the input. */
-export function isSimple({ legs, takes, adds, amount, notes }: Operation): boolean {
-  return legs === undefined && !/[./']/.test([...takes, ...adds, amount, ...notes].join());
+/** Returns whether an operation has one positive amount, and all its keys, amounts and notes are fields of the input. */
+export function isSimple({ legs, allowZero, takes, adds, amount, notes }: Operation): boolean {
+  return (
+    legs === undefined && !allowZero && !/[./']/.test([...takes, ...adds, amount, ...notes].join())
+  );
 }
 
 type Additions = { readonly exports: readonly string[]; readonly definitions: readonly string[] };

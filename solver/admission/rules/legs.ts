@@ -2,43 +2,61 @@ import { fromBigInt, type Int, subtract } from "../../bosatsu/evaluate/int.ts";
 import type { Value } from "../../bosatsu/tree/value.ts";
 import { expectData, expectInt, getDataField, listToArray, toList } from "../../program/values.ts";
 import { joinKeyParts } from "./composite-key.ts";
-import type { FieldReference, KeyPart, Movement, RuleOperation } from "./rules.ts";
+import type { FieldReference, KeyPart, LegSide, Movement, RuleOperation } from "./rules.ts";
 
 // These functions read an input as data, and evaluate no Bosatsu.
 
 /** One change to one key. An operation's legs may name a key several times. */
-export type Leg = { readonly key: string; readonly delta: Int };
+export type Leg = {
+  readonly key: string;
+  readonly delta: Int;
+  /** The declared side of a zero leg, if its operation has `allowZero`. Any other zero leg has no side. */
+  readonly zeroSide?: LegSide;
+};
 
 /** Returns an operation's legs in the order of the rules: for each movement and item, debits before credits. */
-export function listRuleLegs({ movements }: RuleOperation, input: Value): readonly Leg[] {
+export function listRuleLegs(
+  { movements, zeroAmounts }: RuleOperation,
+  input: Value,
+): readonly Leg[] {
   const legs: Leg[] = [];
+  const addLeg = (key: string, delta: Int, zeroSide: LegSide) =>
+    legs.push(delta === 0 && zeroAmounts === "all" ? { key, delta, zeroSide } : { key, delta });
   for (const movement of movements) {
     for (const item of listItems(movement, input)) {
-      const delta = readAmount(movement, input, item);
+      const amount = readAmount(movement, input, item);
       for (const parts of movement.takes)
-        legs.push({ key: readKey(parts, input, item), delta: subtract(0, delta) });
-      for (const parts of movement.adds) legs.push({ key: readKey(parts, input, item), delta });
+        addLeg(readKey(parts, input, item), subtract(0, amount), "takes");
+      for (const parts of movement.adds) addLeg(readKey(parts, input, item), amount, "adds");
     }
   }
   return legs;
 }
 
+/** Returns the side whose conditions apply to a leg. */
+export function getLegSide({ delta, zeroSide }: Leg): LegSide | undefined {
+  if (delta === 0) return zeroSide;
+  return delta < 0 ? "takes" : "adds";
+}
+
 /** Returns the name of the requirement that the input's amounts fail, if any. Such an operation is refused. */
 export function findFailedRequirement(
-  { movements, allowsZero }: RuleOperation,
+  { movements, zeroAmounts }: RuleOperation,
   input: Value,
 ): string | undefined {
-  const [minimum, wording] = allowsZero ? [0, "at least 0"] : [1, "above 0"];
-  let movesSomething = false;
+  const [minimum, wording] = zeroAmounts === "none" ? [1, "above 0"] : [0, "at least 0"];
+  let hasEnough = false;
   for (const movement of movements) {
     for (const item of listItems(movement, input)) {
       const amount = readAmount(movement, input, item);
       if (amount < minimum && typeof movement.amount !== "bigint")
         return `${movement.amount.path} ${wording}`;
-      movesSomething ||= amount > 0;
+      hasEnough ||= amount > 0 || zeroAmounts === "all";
     }
   }
-  return movesSomething ? undefined : "an amount above 0";
+  if (hasEnough) return undefined;
+  // Without a leg, no condition would be tested and no write would have a row.
+  return zeroAmounts === "all" ? "at least one item" : "an amount above 0";
 }
 
 /** Returns the input with each field that is a part of a key changed. `position` is the part's index in its key. */

@@ -2,15 +2,18 @@ import { add, type Int } from "../../../bosatsu/evaluate/int.ts";
 import { listLegs } from "../../program/legs.ts";
 import { restoreNotes } from "../../program/rule-values.ts";
 import { splitKeyParts } from "../../rules/composite-key.ts";
+import type { Leg } from "../../rules/legs.ts";
 import { formatUnits } from "../table/column-types.ts";
 import type { BalanceTable } from "../table/table.ts";
 import type { AdmittedOperation } from "../types.ts";
 import { encodeDecimalInput, type InputFormat } from "./applied-inputs.ts";
 import { type BatchEntry, getStoredInput } from "./model.ts";
 
-/** `input` is JSON, and is `null` if no write or condition can read it. */
 export type EncodedOperation = Omit<AdmittedOperation, "input"> & {
+  /** JSON, which is `null` if no write or condition can read it. */
   readonly input: string;
+  /** The same legs as the rules give them, which a callback does not see. */
+  readonly ruleLegs: readonly Leg[];
   readonly context: BatchEntry["context"];
 };
 
@@ -30,7 +33,8 @@ export function listAdmittedOperations(
   const readsInput = userWrites?.readsInput || table.rowExpressions.inputConditions.length > 0;
   return entries.map((entry) => {
     const { request, context } = entry;
-    const legs = listLegs(model.program, request).map(({ key, delta }) => {
+    const ruleLegs = listLegs(model.program, request);
+    const legs = ruleLegs.map(({ key, delta }) => {
       const before = balances.get(key) ?? 0;
       const after = add(before, delta);
       balances.set(key, after);
@@ -42,14 +46,14 @@ export function listAdmittedOperations(
         after: formatUnits(after, scale),
       };
     });
-    if (!readsInput)
-      return { id: request.id, operation: request.handler, input: "null", legs, context };
+    const encoded = { id: request.id, operation: request.handler, legs, ruleLegs, context };
+    if (!readsInput) return { ...encoded, input: "null" };
     const text = scale === 0 ? getStoredInput(model, entry) : encodeDecimalInput(format, entry);
     const fields = model.program.rules?.operations.get(request.handler)?.fields ?? [];
     const input =
       request.submitted === undefined
         ? text
         : JSON.stringify(restoreNotes(JSON.parse(text), request.submitted, fields));
-    return { id: request.id, operation: request.handler, input, legs, context };
+    return { ...encoded, input };
   });
 }

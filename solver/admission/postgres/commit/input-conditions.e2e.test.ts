@@ -213,6 +213,74 @@ describe("the name input", () => {
   });
 });
 
+describe("the name of the operation", () => {
+  const cap = "admitted.operation <> 'pay' or (input ->> 'amount')::int <= 10";
+  const topUp = ["top_up", { target: "ann", amount: 50 }] as const;
+  const toSources = (sql: string) => [
+    createRulesFile({ operations, conditions: { cap: { sql } } }),
+  ];
+
+  test.for([
+    ["a guarded write", 0, ["statement"]],
+    ["a transaction", undefined, ["transaction"]],
+    ["the loop", 1, ["transaction", "loop"]],
+  ] as const)("restricts a condition to one kind in %s", async ([, loopedBatches, expected]) => {
+    const db = await createDatabase(schemaSql);
+    const rules = { operations, conditions: { cap: { sql: cap } } };
+    const { target, paths } = await openObservedTarget(db.url, { rules });
+    const batch = toBatch([topUp, pay("ann", "bo", 10), pay("ann", "bo", 11), topUp]);
+    const settleOnPath = (part: readonly Operation[]) => {
+      const writer = target.guardedWriter;
+      const guardedWriter =
+        loopedBatches === undefined ? undefined : writer && { ...writer, loopedBatches };
+      return settle({ ...target, guardedWriter }, part);
+    };
+    expect(await settleOnPath(batch.slice(0, 2))).toEqual(["admitted", "admitted"]);
+    expect(paths).toEqual(expected);
+    expect(await settleOnPath(batch.slice(2))).toEqual([
+      expect.stringContaining("cap on ann"),
+      "admitted",
+    ]);
+  });
+
+  const ownColumn = "alter table accounts add operation text default 'row'";
+  const otherColumn =
+    "alter table orders add operation text; insert into orders (operation) values ('top_up')";
+
+  // biome-ignore format: one case per line.
+  test.for([
+    ["", "admitted.operation = 'top_up'"],
+    [ownColumn, "operation = 'row' and input ->> 'amount' = '50'"],
+    [ownColumn, "operation = 'row' and accounts.operation = 'row' and admitted.operation = 'top_up'"],
+    [otherColumn, "(select operation from orders) <> 'pay' and exists (select from orders where operation = admitted.operation)"],
+  ] as const)("after %j, is read only as admitted.operation in %s", async ([change, sql]) => {
+    const db = await createDatabase(`${schemaSql}; ${change}`);
+    const { submit } = await db.open({ sources: toSources(sql) });
+    expect(await collectOutcomes(toBatch([topUp, pay("ann", "bo", 1)]).map(submit))).toEqual(["admitted", "refused"]);
+  });
+
+  test.for([
+    "operation = 'pay'",
+    "exists (select from orders where operation = admitted.operation)",
+  ])("does not stand in for a missing column in %s", async (sql) => {
+    const db = await createDatabase(schemaSql);
+    await expect(db.open({ sources: toSources(sql) })).rejects.toThrow("is admitted.operation");
+  });
+
+  test.for([
+    [cap, []],
+    ["admitted.operation <> 'pya' and 'other' <> ''", ["pya"]],
+    ["admitted.operation NOT IN ('pay', 'topup')", ["topup"]],
+  ] as const)("has a warning for each unknown name in %s", async ([sql, names]) => {
+    const notices: string[] = [];
+    const db = await createDatabase(schemaSql);
+    await db.open({ sources: toSources(sql), onNotice: (each) => notices.push(each) });
+    expect(notices.filter((each) => each.startsWith("Warning"))).toEqual(
+      names.map((name) => expect.stringContaining(`with "${name}"`)),
+    );
+  });
+});
+
 test.for([
   ["int", "7", "account"],
   ["char(3)", "abc", "account"],

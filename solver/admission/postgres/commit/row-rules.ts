@@ -1,4 +1,3 @@
-import type { Int } from "../../../bosatsu/evaluate/int.ts";
 import type {
   AdmissionProblem,
   BlockingReason,
@@ -9,6 +8,7 @@ import type {
 import type { OperationRequest } from "../../program/build-problem.ts";
 import { listLegs } from "../../program/legs.ts";
 import type { AdmissionProgram } from "../../program/program.ts";
+import { getLegSide, type Leg } from "../../rules/legs.ts";
 import { isRowBound, type RowCondition, type RuleBound } from "../../rules/rules.ts";
 import type { QueryRows } from "../session.ts";
 import { parseUnits } from "../table/column-types.ts";
@@ -61,11 +61,12 @@ export function applyRowRules(
       operation.footprint.some((key) => outcomes.get(key)?.failures.length);
     if (request === undefined || operation.blockedBy !== undefined || !hasFailures)
       return operation;
-    for (const [leg, { key, delta }] of listLegs(program, request).entries()) {
-      const failure = findFailure(outcomes.get(key), delta);
+    for (const [position, leg] of listLegs(program, request).entries()) {
+      const { key } = leg;
+      const failure = findFailure(outcomes.get(key), leg);
       const first = Math.min(
         failure?.index ?? conditions.length,
-        failedLegs?.get(leg) ?? conditions.length,
+        failedLegs?.get(position) ?? conditions.length,
       );
       const name = (conditions[first] ?? failure)?.name;
       if (name === undefined) continue;
@@ -83,10 +84,11 @@ export function refuseOnRow(row: RowRefusal): BlockingReason {
   return { reason: "refused", rule, row };
 }
 
-/** Returns the first requirement that refuses a leg with this change. */
-function findFailure(outcome: RowOutcome | undefined, delta: Int): RowFailure | undefined {
+/** Returns the first requirement that refuses a leg. No limit refuses one that leaves the balance as it is. */
+function findFailure(outcome: RowOutcome | undefined, leg: Leg): RowFailure | undefined {
   return outcome?.failures.find(
-    ({ on }) => on === undefined || (on === "takes" ? delta < 0 : delta > 0),
+    ({ on, index }) =>
+      on === undefined || (on === getLegSide(leg) && (index !== undefined || leg.delta !== 0)),
   );
 }
 

@@ -3,11 +3,14 @@ import { isRowExpression, type Rules } from "../../rules/rules.ts";
 import { AdmissionError } from "../error.ts";
 import { QueryFailure, type QuerySession } from "../session.ts";
 import { quoteIdentifier } from "./catalog.ts";
-import { type CheckedTable, enclose, hasInputColumn } from "./expression-scope.ts";
+import {
+  admittedNames,
+  type CheckedTable,
+  enclose,
+  hasColumn,
+  type ScopedExpression,
+} from "./expression-scope.ts";
 import { mentions } from "./user-code.ts";
-
-/** Stands for an input in SQL that is only planned. The planner would drop the code that depends on a constant. */
-const unknownInput = "(select null::jsonb)";
 
 /**
  * Has the server parse an expression of the rules, and throws an `AdmissionError` if it is invalid or reads the
@@ -17,9 +20,9 @@ export async function checkExpression(
   session: QuerySession,
   table: CheckedTable,
   check: Check,
-): Promise<CheckedExpression> {
-  const { subject, sql, test } = check;
-  const input = await parseExpression(session, table, check);
+): Promise<ScopedExpression> {
+  const { subject, test } = check;
+  const expression = await parseExpression(session, table, check);
   const [derived = []] = await session({
     text: derivedColumnsSql,
     values: [table.sql, table.balance.name],
@@ -28,10 +31,10 @@ export async function checkExpression(
   const columns = table.columns.filter(({ name, may }) => may.select && !changing.includes(name));
   const columnList = columns.map(({ name }) => quoteIdentifier(name)).join(", ");
   // Without its column `input`, the name would refer to the operation's.
-  const hidesInput = input !== undefined && changing.includes("input");
-  const condition = `${enclose(sql, hidesInput ? table : { ...table, columns }, input)}${test}`;
+  const hidesInput = expression.reads?.includes("input") && changing.includes("input");
+  const condition = `${enclose(expression, hidesInput ? table : { ...table, columns })}${test}`;
   const stableQuery = `select from (select ${columnList} from ${table.sql}) as a where (${condition})`;
-  if ((await findProblem(session, stableQuery)) === undefined) return { sql, input };
+  if ((await findProblem(session, stableQuery)) === undefined) return expression;
   const names = changing.map((name) => quoteIdentifier(name)).join(" or ");
   throw new AdmissionError(
     "setup",
@@ -39,19 +42,20 @@ export async function checkExpression(
   );
 }
 
-/** Returns the `input` of a `CheckedExpression`. Only a condition that is invalid without the operation's input reads it. */
+/** Finds what an expression reads. A condition gets a column of `admitted` only if it is invalid without that column. */
 async function parseExpression(
   session: QuerySession,
   table: CheckedTable,
   check: Check,
-): Promise<string | undefined> {
+): Promise<ScopedExpression> {
   const { subject, sql, test, isCondition } = check;
   let problem: string | undefined;
-  const mayReadInput = isCondition && mentions(sql, "input");
-  for (const input of mayReadInput ? [undefined, unknownInput] : [undefined]) {
-    const query = `select from ${table.sql} as a where (${enclose(sql, table, input)}${test})`;
+  const mentioned = admittedNames.filter((name) => isCondition && mentions(sql, name));
+  for (let count = 0; count <= mentioned.length; count += 1) {
+    const expression = { sql, reads: mentioned.slice(0, count) };
+    const query = `select from ${table.sql} as a where (${enclose(expression, table)}${test})`;
     problem = await findProblem(session, query);
-    if (problem === undefined) return input;
+    if (problem === undefined) return expression;
   }
   const message = `${subject} cannot be evaluated on ${table.sql}: ${problem}.`;
   throw new AdmissionError("setup", [message, ...listHints(table, check)].join(" "));
@@ -59,11 +63,15 @@ async function parseExpression(
 
 function listHints(table: CheckedTable, { sql, isCondition }: Check): readonly string[] {
   const hints: string[] = [];
-  if (mentions(sql, "input") && !isCondition)
-    hints.push("Only a condition can read the operation's input.");
-  else if (mentions(sql, "input") && hasInputColumn(table))
+  if (admittedNames.some((name) => mentions(sql, name)) && !isCondition)
+    hints.push("Only a condition can read the operation's input or name.");
+  else if (mentions(sql, "input") && hasColumn(table, "input"))
     hints.push(
       'The table has a column "input"; write admitted.input for the input of the operation.',
+    );
+  if (mentions(sql, "operation") && isCondition)
+    hints.push(
+      "The name of the operation is admitted.operation; `operation` alone must be a column.",
     );
   if (sql.toLowerCase().includes(table.name.toLowerCase()))
     hints.push(
@@ -79,9 +87,6 @@ type Check = {
   readonly test: string;
   readonly isCondition?: boolean;
 };
-
-/** `input` is `unknownInput` if the expression reads the operation's input. */
-export type CheckedExpression = { readonly sql: string; readonly input?: string | undefined };
 
 export function listChecks(rules: Rules | undefined): readonly Check[] {
   const checks = [];

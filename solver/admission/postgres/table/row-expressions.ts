@@ -1,7 +1,12 @@
 import { isRowBound, isRowExpression, type RowCondition, type Rules } from "../../rules/rules.ts";
 import type { QuerySession, SqlStatement } from "../session.ts";
-import { type CheckedExpression, checkExpression, listChecks } from "./check-expressions.ts";
-import { type CheckedTable, enclose } from "./expression-scope.ts";
+import { checkExpression, listChecks } from "./check-expressions.ts";
+import {
+  type AdmittedValues,
+  type CheckedTable,
+  enclose,
+  type ScopedExpression,
+} from "./expression-scope.ts";
 import { findReads, inspectInTransaction } from "./reach.ts";
 import { expandCode, hasRelativeTime } from "./user-code.ts";
 
@@ -19,7 +24,7 @@ export type RowExpressions = {
   }[];
   /** One `boolean` per condition, in the order of the rules. It is never NULL, and is `true` for the `inputConditions`. */
   readonly conditions: readonly string[];
-  /** The conditions that read the operation's input, and so have a value for each leg instead of each row. */
+  /** The conditions that read the operation's input or name, and so have a value for each leg instead of each row. */
   readonly inputConditions: readonly InputCondition[];
   /** All expressions as the user wrote them. It is empty if there are none. */
   readonly source: string;
@@ -34,8 +39,8 @@ export type RowExpressions = {
 type InputCondition = RowCondition & {
   /** Its position among all conditions. */
   readonly index: number;
-  /** Returns a `boolean` that is never NULL. `input` is SQL for the input, as `jsonb`. */
-  readonly format: (input: string) => string;
+  /** Returns a `boolean` that is never NULL. */
+  readonly format: (values: AdmittedValues) => string;
 };
 
 /** Returns the expressions as further items of a select list: each bound's limit and exemption, then the conditions. */
@@ -51,11 +56,12 @@ export async function prepareRowExpressions(
   table: CheckedTable,
   rules: Rules | undefined,
 ): Promise<RowExpressions> {
-  const checks: CheckedExpression[] = [];
+  const checks: ScopedExpression[] = [];
   for (const check of listChecks(rules)) checks.push(await checkExpression(session, table, check));
-  const toBoolean = (sql: string, input?: string) => `(${enclose(sql, table, input)} is true)`;
-  const createProbe = (expressions: readonly CheckedExpression[]) => {
-    const items = expressions.map(({ sql, input }) => enclose(sql, table, input));
+  const toBoolean = (expression: ScopedExpression, values?: AdmittedValues) =>
+    `(${enclose(expression, table, values)} is true)`;
+  const createProbe = (expressions: readonly ScopedExpression[]) => {
+    const items = expressions.map((each) => enclose(each, table));
     return { text: `select ${items} from (select (null::${table.sql}).* offset 0) as a` };
   };
   const bounds = [];
@@ -65,25 +71,23 @@ export async function prepareRowExpressions(
       limit: isRowExpression(limit)
         ? `${round}(${await toNumeric(session, table, limit.sql)} * ${10n ** BigInt(table.scale)})`
         : `(${limit})::numeric`,
-      isExempt: isRowExpression(except) ? toBoolean(except.sql) : "false",
+      isExempt: isRowExpression(except) ? toBoolean(except) : "false",
       isShared: isRowExpression(limit) && (await mayReadOtherRows(session, createProbe([limit]))),
     });
   }
   const source = checks.map(({ sql }) => sql).join("\n");
   const code = source === "" ? "" : await expandCode(session, source);
-  const conditions = rules?.conditions ?? [];
-  const readsInput = (sql: string) => checks.some((each) => each.sql === sql && each.input);
+  const conditions = (rules?.conditions ?? []).map((condition, index) => {
+    const reads = checks.find(({ sql }) => sql === condition.sql)?.reads ?? [];
+    return { ...condition, index, reads };
+  });
   return {
     probe: createProbe(checks),
     bounds,
-    conditions: conditions.map(({ sql }) => (readsInput(sql) ? "true" : toBoolean(sql))),
+    conditions: conditions.map((each) => (each.reads.length > 0 ? "true" : toBoolean(each))),
     inputConditions: conditions
-      .map((each, index) => ({
-        ...each,
-        index,
-        format: (input: string) => toBoolean(each.sql, input),
-      }))
-      .filter(({ sql }) => readsInput(sql)),
+      .filter(({ reads }) => reads.length > 0)
+      .map((each) => ({ ...each, format: (values) => toBoolean(each, values) })),
     source,
     isPreparable: !hasRelativeTime(code),
     readsClock: /clock_timestamp|statement_timestamp|timeofday/i.test(code),
@@ -92,7 +96,7 @@ export async function prepareRowExpressions(
 
 /** Casts an expression to `numeric`. A direct cast would round a `real` to six digits, in either direction. */
 async function toNumeric(session: QuerySession, table: CheckedTable, sql: string): Promise<string> {
-  const value = enclose(sql, table);
+  const value = enclose({ sql }, table);
   const [rows] = await session({
     text: `select pg_typeof((select ${value} from ${table.sql} as a limit $1))::text`,
     values: ["0"],
