@@ -1,4 +1,4 @@
-import type { ParsedRow } from "./formats/splitwise-entry.ts";
+import type { ParsedRow } from "./parsed-row.ts";
 
 /**
  * The amounts of an imported file in one currency. Each list has one amount per person, in the order of the file's

@@ -1,10 +1,11 @@
-import { failure, type Result } from "@receipts/formats/result.ts";
-import { findTable } from "@receipts/formats/tables/find-table.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
+import { findTable, type ParsedTable } from "@receipts/formats/tables/find-table.ts";
 import { isCospendHeader, readCospend } from "./formats/read-cospend.ts";
 import { isSettleUpHeader, readSettleUp } from "./formats/read-settle-up.ts";
 import { readSplitwise } from "./formats/read-splitwise.ts";
 import { isTricountHeader, readTricount } from "./formats/read-tricount.ts";
 import type { ImportProblem } from "./import-problem.ts";
+import { hasAmbiguousDate } from "./named-columns.ts";
 import type { ImportHints, ParsedExport } from "./parsed-export.ts";
 import { readSheet } from "./sheets/read-sheet.ts";
 import {
@@ -12,6 +13,7 @@ import {
   hasDeclaredHeader,
   hasSheetColumns,
   isSheetHeader,
+  lacksOneSheetColumn,
 } from "./sheets/sheet-columns.ts";
 
 /** The formats that have headers of their own. Any other file is read in Splitwise's layout. */
@@ -55,16 +57,31 @@ function readAnyFormat(text: string, hints: ImportHints): Result<ParsedExport, I
   const findReader = (cells: readonly string[]) => readers.find(({ isHeader }) => isHeader(cells));
   const table = findTable(text, (cells) => findReader(cells) !== undefined);
   const reader = table.ok ? findReader(table.value.heading) : undefined;
-  if (table.ok && reader !== undefined) return reader.read(table.value, hints);
+  if (table.ok && reader !== undefined)
+    return markAmbiguousDates(reader.read(table.value, hints), table.value);
   const file = readSplitwise(text, hints);
   if (file.ok || table.ok) return file;
   // A sheet with other columns is tried last, because they may be the people of Splitwise's layout.
-  const sheet =
-    file.error.code === "heading" ? findTable(text, (cells) => hasSheetColumns(cells)) : undefined;
-  if (sheet?.ok) return readSheet(sheet.value, hints);
+  if (file.error.code === "heading") {
+    const complete = findTable(text, (cells) => hasSheetColumns(cells));
+    const isAbsent = [table, complete].every((each) => !each.ok && each.error.code === "heading");
+    // Reading an incomplete sheet gives an error that names the missing column.
+    const sheet = isAbsent ? findTable(text, lacksOneSheetColumn) : complete;
+    if (sheet.ok) return readSheet(sheet.value, hints);
+  }
   // Several of the apps also export JSON, which is an unknown format and not a CSV file with a misplaced quote.
   if (file.error.code === "quote" && /^\s*[[{]/.test(text))
     return failure({ code: "heading", row: 1, found: [text.trim().slice(0, 20)] });
   // If one of the other headers was found, `table` has the reason that its rows cannot be read.
   return file.error.code === "heading" && table.error.code !== "heading" ? table : file;
+}
+
+/** Sets `hasAmbiguousDates` for an app's export, whose header for the date has that word in it. */
+function markAmbiguousDates(
+  file: Result<ParsedExport, ImportProblem>,
+  table: ParsedTable,
+): Result<ParsedExport, ImportProblem> {
+  if (!file.ok || file.value.sheet !== undefined) return file;
+  const index = table.heading.findIndex((header) => /date/i.test(header));
+  return success({ ...file.value, hasAmbiguousDates: hasAmbiguousDate(table, index) });
 }

@@ -1,8 +1,8 @@
 import type { CurrencySums } from "./column-sums.ts";
 import { absAmount, type EntryContent } from "./entry-content.ts";
-import { sumAmounts } from "./formats/splitwise-entry.ts";
 import type { ImportEntry } from "./import-entry.ts";
 import type { ParsedExport } from "./parsed-export.ts";
+import { sumAmounts } from "./parsed-row.ts";
 
 // Splitwise splits yen amounts to two decimal places. The ledger rounds each row to whole yen, and the rounding errors
 // add up, so a group that is settled in the file could be left with debts. One extra entry per currency cancels out

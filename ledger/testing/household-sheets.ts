@@ -44,6 +44,25 @@ export function formatLabel({ day, title, cents }: Expense): string {
   return `${day} ${title}, ${(cents / 100).toFixed(2)} EUR`;
 }
 
+export function formatSheet(rows: readonly Expense[]): string {
+  const lines = rows.map(({ day, title, cents, payer }) =>
+    [day, title, (cents / 100).toFixed(2), payer].join(),
+  );
+  return ["Date,Description,Amount,Payer", ...lines].join("\n");
+}
+
+/** Returns whether the output of `balances --format json` is the sum of these expenses. */
+export function hasBalances(json: string, expenses: readonly Expense[]): boolean {
+  const balances: readonly { name: string; minor: string }[] = JSON.parse(json).groups[0].balances;
+  return householdMembers.every((member) => {
+    const expected = expenses.reduce(
+      (sum, { cents, payer }) => sum + (payer === member ? cents : 0) - cents / 3,
+      0,
+    );
+    return Number(balances.find(({ name }) => name === member)?.minor ?? 0) === expected;
+  });
+}
+
 function createHousehold(seed: string, style: SheetStyle) {
   const bits = seededBits(`${style} ${seed}`);
   const draw = (count: number) => Number(bits(32) % BigInt(count));

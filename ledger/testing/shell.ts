@@ -6,11 +6,15 @@ import { type CommandResult, runEvenlyWith } from "./evenly.ts";
 import { testIdsAndClock } from "./event-fixtures.ts";
 
 /** The inputs of a command besides its arguments. Without `answers`, the command runs as if there were no terminal. */
-type RunOptions = { readonly csv?: string; readonly answers?: readonly string[] };
+type RunOptions = {
+  readonly csv?: string;
+  readonly file?: string;
+  readonly answers?: readonly string[];
+};
 
 /** Simulates a user's shell, in which every command runs on the same open ledger. */
 export type TestShell = {
-  /** Runs a command line, which may contain quoted arguments. `csv` is the content of the file `a.csv`. */
+  /** Runs a command line, which may contain quoted arguments. `csv` is the content of `file`, by default `a.csv`. */
   readonly run: (
     line: string,
     options?: RunOptions,
@@ -24,10 +28,10 @@ export type TestShell = {
   readonly balances: (group?: string) => Promise<readonly string[]>;
 };
 
-export function createTestShell(ledger: Database): TestShell {
+export function createTestShell(ledger: Database, seed = "shell"): TestShell {
   // Ids decide which members get the leftover cents of a split, so seeded ids make the results repeatable.
-  const idsAndClock = testIdsAndClock("shell");
-  const run: TestShell["run"] = async (line, { csv = "", answers = [] } = {}) => {
+  const idsAndClock = testIdsAndClock(seed);
+  const run: TestShell["run"] = async (line, { csv = "", file = "a.csv", answers = [] } = {}) => {
     const prompts: string[] = [];
     const user = {
       getDefaultDirectory: () => ({ path: "own", hasLedger: true }),
@@ -36,7 +40,7 @@ export function createTestShell(ledger: Database): TestShell {
     };
     const args = [...line.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word);
     const open = async () => ({ ...ledger, close: async () => undefined });
-    const files = [{ name: "a.csv", text: csv }];
+    const files = [{ name: file, text: csv }];
     return { ...(await runEvenlyWith({ open, files, user, idsAndClock }, args)), prompts };
   };
   return {

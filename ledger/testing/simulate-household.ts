@@ -1,6 +1,13 @@
 import type { Database } from "../store/database.ts";
 import type { runEvenlyWith } from "./evenly.ts";
-import { type Expense, formatLabel, householdMembers, type Round } from "./household-sheets.ts";
+import {
+  type Expense,
+  formatLabel,
+  formatSheet,
+  hasBalances,
+  householdMembers,
+  type Round,
+} from "./household-sheets.ts";
 
 // Imports a household's sheets as a careful user would: every question gets the true answer, and advice is followed
 // only if it is right. The oracle is the sum of the rows that the sheets have.
@@ -21,6 +28,8 @@ type Household = {
   readonly group: string;
   /** Whether every import has `--drop-missing`. Otherwise it is passed only when evenly suggests it. */
   readonly alwaysDrops: boolean;
+  /** Whether each sheet has its own file name. Otherwise all are saved under one name. */
+  readonly namesFiles: boolean;
 };
 
 const labelPattern = /\d{4}-\d\d-\d\d [^,]+, [\d.]+ EUR/;
@@ -60,7 +69,7 @@ function createUser(rounds: readonly Round[], household: Household) {
       ask: async (question: string) => answer(question),
     };
     const open = async () => ({ ...ledger, close: async () => undefined });
-    const result = await runEvenly({ open, user, files: [{ name: "a.csv", text }] }, args);
+    const result = await runEvenly({ open, user, files: [{ name: args[1] ?? "", text }] }, args);
     if (result.status !== 0) throw new Error(`evenly ${args.join(" ")}: ${result.err}`);
     if (args[0] !== "balances") transcript.push(args.join(" "), text, result.out + result.err);
     return result;
@@ -88,7 +97,8 @@ function createUser(rounds: readonly Round[], household: Household) {
       else report.falseLines.push(question);
       return "add";
     };
-    const command = ["import", "a.csv", "--own", "--group", group, "--currency", "EUR"];
+    const file = household.namesFiles ? `${sheet}.csv` : "a.csv";
+    const command = ["import", file, "--own", "--group", group, "--currency", "EUR"];
     const importRows = async (drops: boolean) => {
       const args = drops ? [...command, "--drop-missing"] : command;
       const { out, err } = await run(args, formatSheet(rows), answer);
@@ -108,22 +118,4 @@ function createUser(rounds: readonly Round[], household: Household) {
     return report;
   };
   return { run, importSheet, transcript };
-}
-
-function formatSheet(rows: readonly Expense[]): string {
-  const lines = rows.map(({ day, title, cents, payer }) =>
-    [day, title, (cents / 100).toFixed(2), payer].join(),
-  );
-  return ["Date,Description,Amount,Payer", ...lines].join("\n");
-}
-
-function hasBalances(json: string, expenses: readonly Expense[]): boolean {
-  const balances: readonly { name: string; minor: string }[] = JSON.parse(json).groups[0].balances;
-  return householdMembers.every((member) => {
-    const expected = expenses.reduce(
-      (sum, { cents, payer }) => sum + (payer === member ? cents : 0) - cents / 3,
-      0,
-    );
-    return Number(balances.find(({ name }) => name === member)?.minor ?? 0) === expected;
-  });
 }

@@ -1,7 +1,9 @@
-import { writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { brotliDecompressSync } from "node:zlib";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { scratchDirectory } from "./fixture-files.ts";
+import { copyOfFixture, fixtureDump, scratchDirectory } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
 import { startPostgres } from "./support.ts";
 
@@ -15,8 +17,8 @@ beforeAll(async () => {
 afterAll(() => server.stop());
 
 /** Runs a command, and expects exit code 0. */
-function evenly(args: readonly string[], cwd?: string) {
-  const ended = run("evenly", [...args, "--database", server.url], cwd);
+function evenly(args: readonly string[], cwd?: string, location = ["--database", server.url]) {
+  const ended = run("evenly", [...args, ...location], cwd);
   expect(ended.status, `evenly ${args.join(" ")}: ${ended.stdout}${ended.stderr}`).toBe(0);
   return ended;
 }
@@ -71,3 +73,85 @@ test.each([
   expect(stderr.includes("warning")).toBe(sheet.warns);
   expect(readAnnBalance()).toBe(sheet.balance);
 });
+
+const trip = [
+  "05-01,Train,100",
+  "05-02,Lunch,20",
+  "05-03,Hotel,300",
+  "05-04,Boat,60",
+  "05-05,Zoo,30",
+];
+const inYear = (year: number, rows: readonly string[]) => rows.map((row) => `${year}-${row},Ann`);
+
+test.each([
+  { kind: "lost most rows", rows: inYear(2025, trip.slice(0, 2)), kept: "25500", right: "6000" },
+  { kind: "has a corrected year", rows: inYear(2026, trip), kept: "51000", right: "25500" },
+])(
+  "a sheet that $kind gives the balances of release 0.9.0 with a warning, and the right ones with --sheet",
+  ({ kind, rows, kept, right }) => {
+    const { importSheet, readAnnBalance } = createGroup(kind);
+    importSheet("trip.csv", inYear(2025, trip));
+    const { stderr } = importSheet("trip.csv", rows, ["--drop-missing"]);
+    expect(stderr).toMatch(/Hotel.*--sheet trip/s);
+    expect(readAnnBalance()).toBe(kept);
+    if (stderr.includes("evenly undo")) evenly(["undo", "--group", kind, "--yes"]);
+    importSheet("trip.csv", rows, ["--drop-missing", "--sheet", "trip"]);
+    expect(readAnnBalance()).toBe(right);
+  },
+);
+
+test("a file with only corrected rows updates the sheet that --sheet names", () => {
+  const { importSheet, readAnnBalance } = createGroup("Corrections");
+  importSheet("trip.csv", inYear(2026, trip));
+  const rows = inYear(2026, ["05-02,Lunch,30", "05-06,Boat,60"]);
+  importSheet("corrections.csv", rows, ["--sheet", "trip", "--changed", "update"]);
+  expect(readAnnBalance()).toBe("26000");
+});
+
+/** Creates an empty database on the server, and returns the flags that name it. */
+function createDatabase(name: string) {
+  server.psql(`create database ${name}`);
+  return ["--database", server.url.replace(/\/postgres(?=$|\?)/, `/${name}`)];
+}
+
+function openStoredLedger(release: string, directory: string) {
+  if (release < "0.8.0") {
+    const name = `stored_${release.replaceAll(".", "_")}`;
+    const location = createDatabase(name);
+    server.psql(`\\connect ${name}\n${fixtureDump(`${release}/ledger/ledger.sql`)}`);
+    evenly(["relay", "rebase"], directory, location);
+    return location;
+  }
+  const input = brotliDecompressSync(readFileSync(path.join(directory, "folder.tar.br")));
+  execFileSync("tar", ["-xf", "-", "-C", directory], { input });
+  return ["--data", "folder"];
+}
+
+// Earlier releases could not import plain sheets.
+test.each([
+  { release: "0.6.0", file: "sheet-1.csv", flags: [] },
+  { release: "0.7.0", file: "sheet-2.csv", flags: [] },
+  { release: "0.8.0", file: "november-2.csv", flags: ["--column", "Who ate=sharers"] },
+  { release: "0.9.0", file: "february-1.csv", flags: [] },
+])(
+  "a sheet of release $release gets a name without a journal, and keeps it in a backup",
+  ({ release, file, flags }) => {
+    const directory = copyOfFixture(`${release}/ledger`);
+    const stored = openStoredLedger(release, directory);
+    const countJournals = (location: string[]) =>
+      JSON.parse(evenly(["verify-ledger", "--format", "json"], directory, location).stdout).scanned
+        .journals;
+    const importAsBills = (name: string, location: string[], ...more: readonly string[]) =>
+      evenly(["import", name, "--group", "Flat", "--sheet", "bills", ...more], directory, location);
+    const before = countJournals(stored);
+    importAsBills(file, stored, ...flags);
+    evenly(["backup", "named.backup"], directory, stored);
+    const restored = createDatabase(`restored_${release.replaceAll(".", "_")}`);
+    evenly(["restore", "named.backup"], directory, restored);
+    expect(countJournals(restored)).toBe(before);
+    // Only the name connects an empty file with the sheet's entries.
+    writeFileSync(path.join(directory, "empty.csv"), "Date,Description,Amount,Payer\n");
+    importAsBills("empty.csv", restored, "--drop-missing");
+    expect(countJournals(restored)).toBeGreaterThan(before);
+  },
+);

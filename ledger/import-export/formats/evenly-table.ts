@@ -4,8 +4,8 @@ import { getCurrencyExponent } from "../../money/currency.ts";
 import type { ImportEntry, ImportTransfer, PersonAmount } from "../import-entry.ts";
 import type { RowProblem } from "../import-problem.ts";
 import { normalizeLabel } from "../normalize-label.ts";
-import type { ParsedRow } from "./splitwise-entry.ts";
-import { deriveTransfers, parseScaledAmount, sumAmounts } from "./splitwise-entry.ts";
+import { deriveTransfers, type ParsedRow, sumAmounts } from "../parsed-row.ts";
+import { parseScaledAmount } from "./splitwise-entry.ts";
 
 // The columns that evenly's exported tables add to Splitwise's layout.
 

@@ -5,7 +5,7 @@ import { absAmount } from "../entry-content.ts";
 import type { PersonAmount } from "../import-entry.ts";
 import type { RowProblem } from "../import-problem.ts";
 import { normalizeLabel } from "../normalize-label.ts";
-import { type ParsedRow, sumAmounts } from "./splitwise-entry.ts";
+import { type ParsedRow, sumAmounts } from "../parsed-row.ts";
 
 // Spliit (github.com/spliit-app/spliit) exports each participant's share, not their net amount, and marks the one
 // payer by the sign: the payer's share is positive and all others are negative.

@@ -1,5 +1,5 @@
 import { normalizeLabel } from "../normalize-label.ts";
-import type { ParsedRow } from "./splitwise-entry.ts";
+import type { ParsedRow } from "../parsed-row.ts";
 import { looksLikePayment } from "./splitwise-entry.ts";
 import { paymentLabels } from "./splitwise-labels.ts";
 import type { ColumnLayout } from "./splitwise-layout.ts";

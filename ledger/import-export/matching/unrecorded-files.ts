@@ -1,5 +1,4 @@
-import { getFileDay } from "./older-entries.ts";
-import type { StoredEntry } from "./stored-entries.ts";
+import { getFileDay, type StoredEntry } from "./stored-entries.ts";
 
 // Up to release 0.8.0, an import recorded only the dates of the rows that it repeated. Suppose that these ran from
 // 20 January to 3 February. If only one earlier file has rows on both days, the import repeated that file's rows between

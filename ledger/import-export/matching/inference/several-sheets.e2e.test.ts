@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { useSharedLedgers } from "../../testing/shared-ledgers.testing.ts";
-import { createTestShell } from "../../testing/shell.ts";
+import { useSharedLedgers } from "../../../testing/shared-ledgers.testing.ts";
+import { createTestShell } from "../../../testing/shell.ts";
 
 const ledgers = useSharedLedgers();
 const [drop, update] = ["--drop-missing", "--changed update"];

@@ -1,6 +1,6 @@
-import type { CurrencySums } from "../column-sums.ts";
-import { absAmount, type EntryContent, type NetAmount } from "../entry-content.ts";
-import type { StoredEntry } from "./stored-entries.ts";
+import type { CurrencySums } from "../../column-sums.ts";
+import { absAmount, type NetAmount } from "../../entry-content.ts";
+import { getFileDay, getNets, type StoredEntry } from "../stored-entries.ts";
 
 // An imported entry that is older than a file's first row either belongs to an earlier period, or its row was deleted
 // or redated. Only the file's totals can tell which.
@@ -42,16 +42,6 @@ export function classifyOlderEntries(
     if (difference.isZero()) return { stale: oldestFirst.slice(index), unexplained: [] };
   }
   return { stale: [], unexplained: oldestFirst };
-}
-
-/** Returns the date that an entry had in the file that it was imported from. */
-export function getFileDay({ current, versions }: StoredEntry): string {
-  return (versions[0] ?? current)?.day ?? "";
-}
-
-/** Returns an entry's current amounts. A deleted entry has none. */
-export function getNets({ current }: StoredEntry): EntryContent["nets"] {
-  return current?.nets ?? [];
 }
 
 /**

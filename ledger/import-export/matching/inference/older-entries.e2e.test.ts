@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { nightly } from "../../../tests/support/nightly.ts";
-import { useSharedLedgers } from "../../testing/shared-ledgers.testing.ts";
-import { createTestShell } from "../../testing/shell.ts";
+import { nightly } from "../../../../tests/support/nightly.ts";
+import { useSharedLedgers } from "../../../testing/shared-ledgers.testing.ts";
+import { createTestShell } from "../../../testing/shell.ts";
 
 const ledgers = useSharedLedgers();
 

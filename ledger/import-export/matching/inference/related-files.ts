@@ -1,6 +1,5 @@
-import { type ImportedFile, needsRow } from "./imported-files.ts";
-import { getFileDay } from "./older-entries.ts";
-import type { StoredEntry } from "./stored-entries.ts";
+import { type ImportedFile, needsRow } from "../imported-files.ts";
+import { getFileDay, type StoredEntry } from "../stored-entries.ts";
 
 // A file changes another file's entries only where it repeats most of them. February's sheet with one late receipt
 // that January's has too is therefore not a version of January's sheet, and says nothing about its other rows.

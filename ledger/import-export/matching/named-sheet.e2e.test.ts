@@ -1,0 +1,147 @@
+import { describe, expect, test } from "vitest";
+import { useSharedLedgers } from "../../testing/shared-ledgers.testing.ts";
+import { createTestShell } from "../../testing/shell.ts";
+
+const ledgers = useSharedLedgers();
+const drop = "--drop-missing";
+
+/** A file name with the flags of its import, and the file's rows. Their dates are in 2026 unless they have a year. */
+type Step = readonly [command: string, rows: readonly string[]];
+
+/** Creates a group of Ann and Bea, and runs the imports. `last` is the result of the last one. */
+async function createFlat(...steps: readonly Step[]) {
+  const ledger = await ledgers.fresh();
+  const shell = createTestShell(ledger);
+  await shell.write("group add Flat Ann Bea");
+  const toFile = ([command, rows]: Step) => ({
+    file: command.split(" ")[0] ?? "",
+    csv: ["Date,Description,Amount,Payer", ...rows].join("\n").replaceAll(/^\d\d-/gm, "2026-$&"),
+  });
+  const importRows = (step: Step) =>
+    shell.run(`import ${step[0]} --own --group Flat --currency EUR`, toFile(step));
+  let last = { status: 0, out: "", err: "" };
+  for (const step of steps) {
+    last = await importRows(step);
+    expect(last.status, last.err).toBe(0);
+  }
+  const countEvents = async () =>
+    (await ledger.transaction("owner", (session) => session.query("select 1 from outbox", [])))
+      .length;
+  return { ...shell, last, importRows, toFile, countEvents };
+}
+
+const [rent, phone] = ["01-01,Rent,900,Ann", "01-05,Phone,36,Bea"];
+const [food, water] = ["01-12,Food,30,Bea", "01-27,Water,40,Bea"];
+const [lamp, soap] = ["01-22,Lamp,20,Ann", "02-09,Soap,4,Bea"];
+const january = [rent, phone, food, water];
+const named: Step = ["a.csv --sheet january", january];
+const unnamed: Step = ["january.csv", january];
+const lastYear = january.map((row) => `2025-${row}`);
+
+describe("an import with --sheet", () => {
+  // biome-ignore format: one case per line
+  test.each<[string, Step[], Step, number, string]>([
+    ["keeps deleted rows without --drop-missing", [named], ["b.csv --sheet January", [rent]], 397, "pass --drop-missing"],
+    ["reverses a first row although the sheet ends later", [named], [`a.csv --sheet january ${drop}`, [phone, food, water, soap]], -55, "Rent, 900.00 EUR (reversed)"],
+    ["leaves the sheet that it was copied from", [named], [`a.csv --sheet february ${drop}`, [rent, phone, soap]], 395, 'also in the sheet "january", and counted once: 2 rows'],
+    ["adds a row that resembles another sheet's", [named], ["a.csv --sheet february --changed update", ["01-12,Food,18,Bea"]], 388, '"february" is new'],
+    ["keeps a deleted row that another sheet lists", [named, ["a.csv --sheet bills", [rent, soap]]], [`a.csv --sheet bills ${drop}`, [soap]], 395, 'the sheet "january" lists entry 1'],
+    ["retires a sheet that has only its header", [named, ["a.csv --sheet bills", [lamp]]], [`a.csv --sheet january ${drop}`, []], 10, "(reversed)"],
+    ["tells apart names that differ before a slash", [["a.csv --sheet 2025/01", lastYear]], [`a.csv --sheet 2026/01 ${drop}`, january], 794, "is new"],
+    ["takes over an unchanged file", [unnamed], ["b.csv --sheet bills", january], 397, 'takes over the imported file "january", with 4 entries from 2026-01-01 to 2026-01-27'],
+    ["takes over the file of its name, whatever its rows", [unnamed], [`b.csv --sheet january ${drop}`, [lamp]], 10, "takes over"],
+    ["takes over half of a file with the same file name", [unnamed], [`january.csv --sheet bills ${drop}`, [rent, phone]], 432, "takes over"],
+    ["does not take over half of a file with another name", [unnamed], [`b.csv --sheet bills ${drop}`, [rent, phone]], 397, "is new"],
+    ["takes over the namesake that has its rows", [["ann/a.csv", january], ["bea/a.csv", [lamp, soap]]], [`ann/a.csv --sheet a ${drop}`, january], 405, "with 4 entries"],
+    ["corrects a row that an older version still lists", [unnamed, ["january.csv", [phone, food, water, soap]], ["january.csv --sheet bills", [phone, food, water, soap]]], [`a.csv --sheet bills ${drop}`, [phone, "01-12,Food,50,Bea", water, soap]], 385, "1 corrected"],
+    ["continues an import that forgot the name", [named, ["b.csv", [...january, lamp]]], [`a.csv --sheet january ${drop}`, january], 397, "Lamp, 20.00 EUR (reversed)"],
+    ["keeps its name after a file that joins two sheets", [named, ["a.csv --sheet bills", [lamp]], ["all.csv", [...january, lamp]]], [`a.csv --sheet january ${drop}`, january], 407, 'the sheet "bills" lists'],
+  ])("%s, and writes nothing again", async (...[, earlier, step, annBalance, message]) => {
+    const { last, balances, importRows, countEvents } = await createFlat(...earlier, step);
+    expect(last).toMatchObject({ out: expect.stringContaining(message), err: "" });
+    expect(await balances()).toContain(`Ann ${annBalance}.00 EUR`);
+    const count = await countEvents();
+    await importRows(step);
+    expect(await countEvents()).toBe(count);
+  });
+
+  test("asks about a changed row, and about one that resembles an entry added by hand", async () => {
+    const { importRows, write } = await createFlat(named);
+    const changed = await importRows([named[0], [rent, phone, "01-12,Food,35,Bea", water]]);
+    expect(changed).toMatchObject({ status: 2, err: expect.stringContaining("of entry 3") });
+    await write("add Lamp 22 EUR --paid Ann --date 2026-01-22");
+    const typed = await importRows([`${named[0]} ${drop}`, [...january, lamp]]);
+    expect(typed).toMatchObject({ status: 2, err: expect.stringContaining("of entry 5") });
+  });
+
+  test("keeps its entry after another sheet's was edited to equal it", async () => {
+    const step: Step = [`a.csv --sheet bills ${drop}`, ["01-12,Food,18,Bea"]];
+    const { importRows, write, balances } = await createFlat(named, step);
+    await write("edit 3 --amount 18 --for Ann,Bea");
+    await importRows(step);
+    expect(await balances()).toContain("Ann 394.00 EUR");
+  });
+});
+
+describe("an import without --sheet", () => {
+  // biome-ignore format: one case per line
+  test.each<[string, Step, Step, { before: number; after: number; undoes: boolean }]>([
+    ["a copy that reverses a month", unnamed, [`february.csv ${drop}`, [rent, phone, soap]], { before: 430, after: 395, undoes: true }],
+    ["a copy that only loses rows", unnamed, ["february.csv", [rent, phone]], { before: 397, after: 397, undoes: false }],
+    ["a copy of a named sheet", named, [`february.csv ${drop}`, [rent, phone, soap]], { before: 430, after: 395, undoes: true }],
+    ["a receipt that overwrites another file's", unnamed, ["february.csv --changed update", ["01-12,Food,18,Bea", soap]], { before: 401, after: 386, undoes: true }],
+    ["a shortened sheet", unnamed, ["january.csv", [rent]], { before: 397, after: 450, undoes: false }],
+    ["a shortened sheet that has a name", named, ["january.csv", [rent]], { before: 397, after: 450, undoes: false }],
+    ["a corrected year", ["january.csv", lastYear], [`january(1).csv ${drop}`, january], { before: 794, after: 397, undoes: true }],
+  ])("warns once of %s, with the commands for the other result", async (...[, first, step, expected]) => {
+    const { last, balances, run, write, toFile } = await createFlat(first, step);
+    expect(last.err.match(/^warning/gm)).toHaveLength(1);
+    expect(await balances()).toContain(`Ann ${expected.before}.00 EUR`);
+    const commands = last.err.replaceAll("'", '"').match(/(?<=^ {2}evenly ).*/gm) ?? [];
+    expect(commands).toHaveLength(expected.undoes ? 2 : 1);
+    await write(...commands.slice(0, -1));
+    const again = await run(`${commands.at(-1)} ${drop}`.replace(`${drop} --sheet`, "--sheet"), toFile(step));
+    expect(again).toMatchObject({ status: 0, err: "" });
+    expect(await balances()).toContain(`Ann ${expected.after}.00 EUR`);
+  });
+
+  // biome-ignore format: one case per line
+  test.each<[string, Step]>([
+    ["a renamed file with a corrected row", [`b.csv ${drop}`, [rent, phone, food, "01-27,Water,44,Bea"]]],
+    ["the next period under the same name", [`january.csv ${drop}`, [water, lamp, soap]]],
+    ["a rolling export with a corrected row", [`b.csv ${drop}`, [phone, food, "01-27,Water,44,Bea", soap]]],
+    ["a rolling export with a deleted row", [`january.csv ${drop}`, [phone, soap]]],
+    ["the next year with the same rent", [`january.csv ${drop}`, [`2027-${rent}`, `2027-${soap}`]]],
+    ["ISO dates whose days and months are swapped", ["may.csv", ["05-01,Phone,36,Bea"]]],
+  ])("does not warn of %s", async (_, step) => {
+    expect((await createFlat(unnamed, step)).last.err).toBe("");
+  });
+});
+
+test("--dry-run writes no event and no file, and its warning does not advise undo", async () => {
+  const { importRows, countEvents } = await createFlat(unnamed);
+  const count = await countEvents();
+  const preview = await importRows([`b.csv ${drop} --dry-run --result r`, [rent, phone, soap]]);
+  expect(preview.out).toMatch(/Food.*reversed.*nothing was written/s);
+  expect(preview.err).toContain("--sheet b");
+  expect(preview.err).not.toContain("undo");
+  expect([preview.written.size, await countEvents()]).toEqual([0, count]);
+});
+
+test.each([
+  ['--own --sheet " "', "Date,Item,Cost,Payer", "not a valid name"],
+  ["--sheet a", "Date,Item,Cost,Payer", "need an existing ledger"],
+  ["--dry-run", "Date,Item,Cost,Payer", "need an existing ledger"],
+  ["--own", "Date,Item,Cost,Payer", "no rows below its header"],
+  ["--own --sheet a", "Date,Description,Category,Cost,Currency,Ann,Bea", "remove --sheet"],
+  ["--own", "Date,Item,Category,Cost\n2026-01-01,Tea,Food,4", "no column for the payer"],
+  ["--own", "Item;Cost;Payer\nTea;4;Ann", "no column for the date"],
+  ["--own", "PK\u0003\u0004", "save the sheet as CSV"],
+])("an import with %s of %j fails with: %s", async (flags, csv, message) => {
+  const { run } = createTestShell(await ledgers.fresh());
+  const { status, err } = await run(`import a.csv --group Flat ${flags}`, { csv });
+  expect({ status, line: err.split("\n")[0] }).toEqual({
+    status: 2,
+    line: expect.stringContaining(message),
+  });
+});
