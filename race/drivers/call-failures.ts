@@ -7,7 +7,14 @@ import { getSqlState } from "../database/sql-state.ts";
 import type { CallOutcome } from "../scheduler/participant.ts";
 import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
 import type { SerialOptions } from "./serial-options.ts";
-import type { SerialRun } from "./serial-runs.ts";
+import type { SerialRun, SerialRunner } from "./serial-runs.ts";
+import { hasThrown, isSameError, replacesClientError } from "./thrown-errors.ts";
+
+export type FailureComparison = SerialOptions &
+  Pick<SerialRunner, "maskedReturns"> & {
+    /** Whether the numbers and codes of exceptions are compared, as they always are if conflicts are declared. */
+    readonly comparesErrorsExactly?: boolean;
+  };
 
 const errorCharactersMax = 80;
 
@@ -23,11 +30,25 @@ export function listIncludedCalls({ ended }: ExecutedInterleaving): readonly num
   return [...ended.keys()].filter((index) => toFailureKey(ended[index]) !== "40001");
 }
 
-/** Returns whether both calls failed, and in the same way. */
-export function isSameFailure(
-  one: CallOutcome | undefined,
-  other: CallOutcome | undefined,
+/** Returns whether a call has failed in an interleaving in the same way as in a serial order. */
+export function failsAsInOrder(
+  executed: ExecutedInterleaving,
+  serial: ExecutedInterleaving,
+  call: number,
+  { areFunctions, conflicts, comparesErrorsExactly, maskedReturns }: FailureComparison,
 ): boolean {
+  const isSimilar = isSimilarFailure(executed.ended[call], serial.ended[call]);
+  if (!areFunctions || !hasThrown(serial.ended[call])) return isSimilar;
+  const pair = { executed, serial, call, varying: maskedReturns };
+  if (hasThrown(executed.ended[call])) {
+    if (isSameError(pair)) return true;
+    if (conflicts !== undefined || comparesErrorsExactly) return false;
+  }
+  return isSimilar && !replacesClientError(pair);
+}
+
+/** Returns whether both calls failed with the same SQLSTATE, or with messages that differ at most in words with digits. */
+function isSimilarFailure(one: CallOutcome | undefined, other: CallOutcome | undefined): boolean {
   if (one?.ok !== false || other?.ok !== false) return false;
   // A function may answer a constraint violation with its usual exception, and attach the violation as the cause.
   const isTranslated =

@@ -5,10 +5,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { createNondeterminismReason } from "../common/undecided.ts";
 import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
 import type { RuleCheck } from "./backend.ts";
+import type { SerialFinding } from "./compare-calls.ts";
 import { listDoubtfulTables } from "./hidden-differences.ts";
 import { roundingMs } from "./masked-times.ts";
 import type { KeyPatterns } from "./random-keys.ts";
-import { judgeRun, type SerialFinding } from "./serial.ts";
+import { judgeRun, mayPass } from "./serial.ts";
 import type { Comparison } from "./serial-comparison.ts";
 import type { SerialOptions } from "./serial-options.ts";
 import {
@@ -58,10 +59,6 @@ export function createSerialCheck(
     }
     return finding === undefined ? [] : [finding];
   };
-}
-
-function mayPass(finding: SerialFinding | undefined): boolean {
-  return finding === undefined || ["reads", "tolerated"].includes(finding.violation.harm);
 }
 
 function judge(check: SerialCheck, run: FinishedRun, baseline: Baseline) {

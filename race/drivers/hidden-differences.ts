@@ -4,6 +4,8 @@ import type { TableSnapshot } from "../scheduler/database-state.ts";
 import { changesTable } from "../scheduler/executed-step.ts";
 import { isEqualUpToRenaming } from "../search/renaming.ts";
 import { listIncludedCalls } from "./call-failures.ts";
+import { getRowCount, readCallWrites } from "./call-writes.ts";
+import { listReporters } from "./declared-conflicts.ts";
 import { type Comparison, getReads } from "./serial-comparison.ts";
 import type { FinishedRun, SerialRun } from "./serial-runs.ts";
 
@@ -18,10 +20,29 @@ export async function listDoubtfulTables(
   comparison: Comparison,
 ): Promise<readonly number[]> {
   if (comparison.masked.columns.size === 0) return [];
+  const { executed } = finished;
+  const included = listIncludedCalls(executed);
+  const tables = await listTablesOfStaleCalls(finished, included, comparison);
+  if (tables.length === 0) return tables;
+  // The stale read of a declared loser is harmless if it has kept no row.
+  const losers = (await listReporters(executed, included, comparison)).filter((call) =>
+    readCallWrites(executed.steps, call, comparison.dbState)?.kept.every(
+      ({ response }) => !getRowCount(response),
+    ),
+  );
+  const others = included.filter((call) => !losers.includes(call));
+  if (losers.length === 0 || others.length === 0) return tables;
+  return listTablesOfStaleCalls(finished, others, comparison);
+}
+
+async function listTablesOfStaleCalls(
+  finished: FinishedRun,
+  included: readonly number[],
+  comparison: Comparison,
+): Promise<readonly number[]> {
   const { initial, schema } = comparison.dbState;
   const initialValues = valuesByState.get(initial) ?? new Set(initial.flat(2));
   valuesByState.set(initial, initialValues);
-  const included = listIncludedCalls(finished.executed);
   const withReads = { ...comparison, readingCalls: included };
   // Masking makes the initial value of a column equal to the one that another call has stored.
   const listInitialReads = ({ executed }: FinishedRun, call: number) => {

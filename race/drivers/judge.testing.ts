@@ -22,3 +22,8 @@ export async function createJudge() {
     return `${isPassingRace(race, options.strict) ? "passes" : "fails"}: ${renderRaceText(race, 100)}`;
   };
 }
+
+/** Evaluates the line that a report offers to paste. */
+export function readPastedOption(report: string): Partial<RaceOptions> {
+  return new Function(`return { ${/^ {2}conflicts: .*/m.exec(report)?.[0]} }`)();
+}

@@ -165,11 +165,9 @@ test.for<[string, Answer]>([
   "a loser that %s is shown in a warning, and fails once conflicts are declared",
   async ([result, answer]) => {
     const report = await judge(pages, tag(answer));
-    expect(report).toMatch(/^passes.*WARNING.*expectedErrors, with strict: true/s);
+    expect(report).toMatch(/^passes.*WARNING.*\n {2}conflicts: \[.+\]\n/s);
     expect(report).toContain(`not saved: ana ${result}; ben ${result}. `);
-    expect(await judge(pages, tag(answer), { expectedErrors: ["stale"], strict: true })).toMatch(
-      fails,
-    );
+    expect(await judge(pages, tag(answer), { conflicts: ["stale"] })).toMatch(fails);
   },
 );
 

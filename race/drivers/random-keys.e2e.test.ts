@@ -29,15 +29,26 @@ test.for(["cuid", "Nano ID"] as const)(
   },
 );
 
-test("a random key is not named after a harmless stale read, but a random value beside it is", async () => {
+test("a random key is named after a stale read, like a random value beside it", async () => {
   const signUp: Call = async (pool) => {
     if ((await pool.query("table users")).rowCount) return "taken";
     const insert = "insert into users values ($1, 'kim', $2) on conflict do nothing";
     return (await pool.query(insert, [cuid(), cuid()])).rowCount ? "created" : "taken";
   };
   expect(await judge(users, signUp)).toMatch(
-    /^passes.*; not comparing users.secret\n.*serial orders: users.secret\./s,
+    /^passes.*; not comparing users.id, users.secret\n.*serial orders: users.id, users.secret\./s,
   );
+});
+
+test("a hash chain that is taken for a random key is named if it can fork", async () => {
+  const append: Call = async (pool, name) => {
+    const [last] = (await pool.query("select hash from audit order by position desc")).rows;
+    await pool.query("insert into audit values (md5($1 || clock_timestamp()))", [last.hash + name]);
+    return "logged";
+  };
+  const audit = `create table audit (hash text primary key, position serial);
+    insert into audit values ('start')`;
+  expect(await judge(audit, append)).toMatch(/^passes.*; not comparing audit.hash\n/s);
 });
 
 test("a random key of a row that the call deletes again has no note", async () => {
@@ -50,7 +61,7 @@ test("a random key of a row that the call deletes again has no note", async () =
 });
 
 test.for([
-  ["the stored key", (stored: string) => stored, /^passes(?!.*users.id)/s],
+  ["the stored key", (stored: string) => stored, /^passes/],
   ["the key of its skipped insert", (_: string, own: string) => own, /^fails.*BROKEN/s],
 ] as const)(
   "a call that finds or creates a row is judged by %s",
@@ -110,7 +121,11 @@ test.for<[string, (count: number) => string, RegExp]>([
 });
 
 test.for<[string, (count: number) => string, RegExp]>([
-  ["a random key passes", cuid, /^passes(?!.*invoices.id).*its query results match none/s],
+  [
+    "a random key passes",
+    cuid,
+    /^passes.*not comparing invoices.id.*its query results match none/s,
+  ],
   [
     "a key with that count fails",
     (count) => `INV-${count}-${random(16)}`,

@@ -5,10 +5,10 @@ import { newIdMarker } from "../result/embedded-ids.ts";
 import { type FactContext, type RowFact, toResponseFact } from "../result/facts.ts";
 import { readReturnedLeaves } from "../result/returned-leaves.ts";
 import type { RaceDatabaseState } from "../scheduler/database-state.ts";
-import { changesTable, type SentStatement } from "../scheduler/executed-step.ts";
+import type { SentStatement } from "../scheduler/executed-step.ts";
 import { toPositionKey, type VaryingValues } from "../scheduler/varying.ts";
 import { replaceLiterals } from "../sql/literals.ts";
-import { getRowCount, readCallWrites } from "./call-writes.ts";
+import { getRowCount, hasChangedData, readCallWrites } from "./call-writes.ts";
 import type { RandomKeyTest } from "./random-keys.ts";
 import type { FinishedRun } from "./serial-runs.ts";
 
@@ -36,12 +36,9 @@ export function isShownByWrites(
   );
   const kept = readCallWrites(steps, call, dbState)?.kept;
   if (!isSilent || kept === undefined) return false;
-  const hasChanged = steps.some(
-    (step) =>
-      step.participantIndex === call &&
-      dbState.schema.tables.some((_, table) => changesTable(step, table)),
+  return (
+    hasChangedData(steps, call, dbState) || !kept.some(({ response }) => getRowCount(response))
   );
-  return hasChanged || !kept.some(({ response }) => getRowCount(response));
 }
 
 /**

@@ -155,7 +155,7 @@ test("expectNoRace judges a small race by tables, so that it finds a failure in 
   };
   await expect(
     expectNoRace({ ...options, before, rule: () => order !== "221112" }),
-  ).rejects.toThrow(/^1 of 20 /);
+  ).rejects.toThrow(/^1 of 20 /m);
 });
 
 test("expectNoRace judges a race by rows once its runs are used up, with parameters and the default rule", async () => {

@@ -40,7 +40,7 @@ test.skipIf(!psql.isInstalled())(
 );
 
 test.for([
-  ["expect-no-race", ["Example", "Return values"]],
+  ["expect-no-race", ["Example", "Conflicts"]],
   ["sql-files", ["Example"]],
   ["results", ["Diagnosis", "Verified fixes", "Apply the fix"]],
   ["search", ["Bounded checks"]],

@@ -106,7 +106,7 @@ describe("expectNoRace with state outside the database", () => {
 
   test("a fake cache that awaits step() exposes a stale cache entry", async () => {
     await expect(raceWithCache(() => step("cache.set"))).rejects.toThrow(
-      /^1 of 3 interleavings[\s\S]*\$1 = \(varies\)[\s\S]*3 {2}step: cache.set/,
+      /\n1 of 3 interleavings[\s\S]*\$1 = \(varies\)[\s\S]*3 {2}step: cache.set/,
     );
     await expect(step("outside a race")).resolves.toBeUndefined();
   });

@@ -45,10 +45,11 @@ async function getReport(options: Partial<RaceOptions>): Promise<string> {
 }
 
 const rule = countsEverySave;
-const suggestion = /^4 of 6.*pass expectedErrors: \["stale document"\]\.\n\nTo run only/s;
+const suggestion =
+  /^\w+ threw: stale.*\n4 of 6.*To run only.*\n {2}conflicts: \["stale document"\]\n$/s;
 
 test.for<readonly [string, Partial<RaceOptions>, RegExp]>([
-  ["fails without expectedErrors, which the message suggests", { rule }, suggestion],
+  ["fails if it is not declared, and the message ends with the option", { rule }, suggestion],
   [
     "fails if another exception is expected",
     { expectedErrors: [TypeError, "x", /^d/] },
@@ -69,7 +70,7 @@ test.for<readonly [string, Partial<RaceOptions>, RegExp]>([
   [
     "fails if it is expected but the rule is broken",
     { rule: async (db) => (await readVersion(db)) === 2, expectedErrors: ["stale"] },
-    /^4 of 6.*rule failed: the rule/s,
+    /\n4 of 6.*rule failed: the rule/s,
   ],
   [
     "fails without a rule if it is expected but leaves a write behind",
@@ -91,7 +92,8 @@ test.for<readonly [string, Partial<RaceOptions>, RegExp]>([
   expect(await getReport(options)).toMatch(expected);
 });
 
-const loserWarning = /^passed .*WARNING.*throws Error: stale document/s;
+const loserWarning =
+  /^passed .*WARNING.*throws Error: stale document.*conflicts: \["stale document"\]$/s;
 
 test("the replay of an interleaving in which a call backs out has the warning", async () => {
   const replay = /replay: "(.+)"/.exec(await getReport({ strict: true }))?.[1] ?? "";

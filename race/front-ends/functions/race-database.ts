@@ -1,8 +1,11 @@
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { watchMs as defaultWatchMs } from "../../common/limits.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import { firstUserOid } from "../../database/object-ids.ts";
+import type { DatabaseAddress } from "../../database/session.ts";
 import {
   createPersistentDatabase,
+  dropSchemas,
   withPersistentDatabase,
 } from "../../database/temporary-database.ts";
 import { endInterleaving, pauseLinks, resumeLinks } from "../proxy/between-interleavings.ts";
@@ -38,22 +41,38 @@ export async function openRaceDatabase(
   return database;
 }
 
-/** Runs `work`, and empties the database before and after it. The application's connections stay open. */
+/**
+ * Loads a schema and runs `work`. The database is emptied before and after that, apart from the extensions that a client
+ * has created outside a race. The application's connections stay open.
+ */
 export function withRaceDatabase<Result>(
   database: RaceDatabase,
+  load: (address: DatabaseAddress) => Promise<void>,
   work: (databaseProxy: DatabaseProxy) => Promise<Result>,
 ): Promise<Result> {
   const databaseProxy = proxies.get(database);
   if (databaseProxy === undefined)
     throw new RaceProblem("The option database must be a value that raceDatabase() returned.");
   const { proxy } = databaseProxy;
-  return withPersistentDatabase(proxy.address, async () => {
+  const { address } = proxy;
+  const releaseLinks = async () => {
+    await endInterleaving(proxy, 0);
+    await pauseLinks(proxy);
+    await Promise.all([...proxy.links].filter(mustDisconnect).map((link) => link.drop()));
+  };
+  return withPersistentDatabase(address, async (hasExtensions) => {
     try {
+      await load(address).catch(async (error: unknown) => {
+        // The schema may create a kept extension itself. Many clients and our own loader drop the error's code.
+        if (!hasExtensions || !getErrorMessage(error).includes("already exists")) throw error;
+        await releaseLinks();
+        await dropSchemas(address);
+        await resumeLinks(proxy);
+        await load(address);
+      });
       return await work(databaseProxy);
     } finally {
-      await endInterleaving(proxy, 0);
-      await pauseLinks(proxy);
-      await Promise.all([...proxy.links].filter(mustDisconnect).map((link) => link.drop()));
+      await releaseLinks();
     }
   }).finally(() => resumeLinks(proxy));
 }

@@ -6,7 +6,7 @@ import type { CoverageOptions } from "../../drivers/coverage.ts";
 import { runRace } from "../../drivers/run-race.ts";
 import { withChangedTables } from "../../result/changed-tables.ts";
 import type { RaceMode } from "../../scheduler/race-mode.ts";
-import { createExpectedErrorMatcher } from "./expected-errors.ts";
+import { readConflictOptions } from "./conflict-options.ts";
 import type { PgDriver } from "./pool.ts";
 import { createRuleCheck } from "./rule.ts";
 import type { RaceOptions } from "./types.ts";
@@ -56,9 +56,10 @@ export async function runRacePass(
   const backend: RaceBackend = {
     ...transport,
     title: labels?.title ?? "",
+    areFunctions: true,
     comparesReturns: rule === undefined,
     isStrict: request.strict,
-    isExpectedError: createExpectedErrorMatcher(request.expectedErrors),
+    ...readConflictOptions(request),
     rules: rule && {
       listed: [],
       createCheck: () => createRuleCheck(transport.dbState, rule, request, labels?.rule),

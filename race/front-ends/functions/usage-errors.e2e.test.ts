@@ -60,6 +60,16 @@ test.each<readonly [string, Partial<RaceOptions>, string]>([
     { expectedErrors: [""] },
     "The option expectedErrors must be an array of error classes, regular expressions and non-empty strings, but has ''.",
   ],
+  [
+    "a conflict that would match every object",
+    { conflicts: [{}] },
+    'The option conflicts must be a list of specific results, but {} would match a success too. Name a part of the result, such as "stale" or { status: 409 }.',
+  ],
+  [
+    "a predicate as a conflict",
+    { conflicts: [() => true] },
+    "The option conflicts must be a list of results, but [Function (anonymous)] is no class. Use a class, an object, a string or a pattern.",
+  ],
   ...nightly<readonly [string, Partial<RaceOptions>, string]>([
     "a migration that never releases its client",
     { schema: async (pool: pg.Pool) => (await pool.connect()).query(schema) },

@@ -127,8 +127,8 @@ async function raceRecording(
     options.onCommandFailure(createOutputHider(requests)(recording.failure));
   const getSettings = (state: SavedState) => omitAbsentTables(settings, state, requests);
   const racer: Racer = { copies, recorded: requests, getSettings, options, watched: new Set() };
-  const toResult = ({ races, leftOut, counts, notes }: RaceSummary): ScanResult => ({
-    races,
+  const toResult = ({ leftOut, counts, notes, ...summary }: RaceSummary): ScanResult => ({
+    ...summary,
     leftOut: [...recording.leftOut, ...leftOut].sort((one, other) => one.number - other.number),
     counts: { recorded: requests.length + recording.leftOut.length, ...counts },
     commandFailure: recording.failure,

@@ -18,7 +18,7 @@ import {
 } from "./scan-result.ts";
 import { groupNotes, renderCounts, verdictLabels } from "./scan-text.ts";
 
-/** Renders a scan as one self-contained HTML page: a list of the races, and a player for each finding. */
+/** Renders a scan as one self-contained HTML page: a list of the races, a player for each finding, and the notes. */
 export function renderScanPage(
   scan: ScanResult,
   document: Scan,
@@ -52,9 +52,15 @@ ${renderRaceSections(race, isStrict, options, `${id}-`)}`;
     title: `${document.interrupted ? "an interrupted" : "a"} scan of ${formatCount(document.counts.recorded, "request")}`,
     source: "--scan",
     body: `<dl class="summary">
-${lines.join("")}${renderEntry("Left out", leftOut.map(escapeHtmlContent))}${renderEntry("Counts", renderCounts(scan).trim().split("\n").map(escapeHtmlContent))}${renderEntry("Notes", notes.map(escapeHtmlContent))}</dl>
-${sections.join("")}`,
+${lines.join("")}${renderEntry("Left out", leftOut.map(escapeHtmlContent))}${renderEntry("Counts", renderCounts(scan).trim().split("\n").map(escapeHtmlContent))}</dl>
+${sections.join("")}${renderNotesSection(notes)}`,
   });
+}
+
+function renderNotesSection(notes: readonly string[]): string {
+  if (notes.length === 0) return "";
+  const items = notes.map((note) => `<li>${escapeHtmlContent(note)}</li>\n`);
+  return `<h1 id="notes">Notes</h1>\n<ul>\n${items.join("")}</ul>\n`;
 }
 
 function getHeadline({ races }: ScanResult, document: Scan, isStrict: boolean) {

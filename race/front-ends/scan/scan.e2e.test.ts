@@ -85,7 +85,7 @@ test("a scan races each distinct request that wrote from the state before it, al
   expect(out).toContain("not raced    GET /note: it changes the schema (#9)");
   expect(out).not.toMatch(/not raced.*\/borrow/);
   expect(out).toContain(
-    "9 requests recorded: 5 raced, 2 left out, 1 repeated an earlier one, 1 wrote nothing.",
+    "9 requests recorded: 5 raced, 2 left out, 1 repeated an earlier one, 1 wrote nothing.\nRequests that wrote nothing: 1 with HTTP 200.\n",
   );
   expect(error).toContain("the scan command failed with exit code 3");
   expect(status).toBe(1);

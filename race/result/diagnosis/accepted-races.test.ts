@@ -81,14 +81,16 @@ test("the diagnosis of a lost update has the stale read of each call, and the va
     { call: "ana", step: 1, text },
     { call: "ben", step: 2, text },
   ]);
-  expect(diagnosis && renderDiagnosis(diagnosis, 100)).toBe(`Lost update on accounts (id = 1)
+  expect(
+    diagnosis && renderDiagnosis(diagnosis, 100),
+  ).toBe(`Result: accounts.balance = 110. Every serial order gives 130.
+Lost update on accounts (id = 1)
   ana, step 1  select balance from accounts where id = 1
                → balance 100; run after ben, it gives balance 120
   ben, step 3  update accounts set balance = 100 + 20 where id = 1
                commits in step 4
   ana, step 5  update accounts set balance = 100 + 10 where id = 1
                overwrites ben's write
-Result: accounts.balance = 110. Every serial order gives 130.
 The race fails when ben runs between ana's steps 1 and 6.
 `);
 });

@@ -1,5 +1,7 @@
 // A check before a guarded write stops the later call of a serial order, so serial orders show both a success and a
 // refusal. A call that passes the check and then loses must answer like the refusal, although in other words.
+//
+// FROZEN, as a part of `undeclared-losers.ts`.
 
 import { getReturnFact } from "../result/returned-values.ts";
 import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";

@@ -1,0 +1,65 @@
+// The items of the option `conflicts`, which describe the results with which a function reports that it has lost.
+
+import { inspect, isDeepStrictEqual, types } from "node:util";
+import type { CallOutcome } from "../scheduler/participant.ts";
+
+export type DeclaredConflicts = {
+  readonly items: readonly unknown[];
+  /** Returns whether a call has returned or thrown one of the items, or has thrown one of `expectedErrors`. */
+  readonly isConflict: (outcome: CallOutcome | undefined) => boolean;
+};
+
+/** Returns whether an item describes what a call has returned or thrown. */
+export function matchesOutcome(item: unknown, outcome: CallOutcome): boolean {
+  const result = getResult(outcome);
+  if (typeof item !== "string" && !types.isRegExp(item)) return matchesValue(item, result);
+  const hasMessage = !outcome.ok || isError(result);
+  const text: unknown = hasMessage ? (Object(result).message ?? result) : result;
+  if (typeof text !== "string") return false;
+  return typeof item === "string" ? text.includes(item) : matchesValue(item, text);
+}
+
+export function getResult(outcome: CallOutcome): unknown {
+  return outcome.ok ? outcome.value : outcome.error;
+}
+
+/** Formats an item as JavaScript, on one line. */
+export function formatItem(item: unknown): string {
+  if (typeof item === "string") return JSON.stringify(item);
+  if (typeof item === "function") return item.name;
+  if (Array.isArray(item)) return `[${item.map(formatItem).join(", ")}]`;
+  if (!isPlainObject(item)) return inspect(item, { breakLength: Number.POSITIVE_INFINITY });
+  const members = Object.entries(item).map(
+    ([key, member]) =>
+      `${/^[a-z_$][\w$]*$/i.test(key) ? key : JSON.stringify(key)}: ${formatItem(member)}`,
+  );
+  return members.length === 0 ? "{}" : `{ ${members.join(", ")} }`;
+}
+
+/** Recognizes errors from Jest's realm, and those that only inherit from `Error`, as axios makes them. */
+export function isError(value: unknown): value is Error {
+  return value instanceof Error || types.isNativeError(value);
+}
+
+export function isPlainObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  if (typeof value !== "object" || value === null) return false;
+  // Jest runs a test with an `Object` of its own.
+  return Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) === null;
+}
+
+/** Matches as `toMatchObject` does. A class, a pattern or a matcher such as `expect.any` can stand for any part. */
+function matchesValue(item: unknown, value: unknown): boolean {
+  if (typeof item === "function") return item.prototype !== undefined && value instanceof item;
+  if (typeof item !== "object" || item === null) return Object.is(item, value);
+  // Unlike `test`, `search` ignores the position of an earlier match.
+  if (types.isRegExp(item)) return typeof value === "string" && value.search(item) >= 0;
+  if ("asymmetricMatch" in item && typeof item.asymmetricMatch === "function")
+    return item.asymmetricMatch(value) === true;
+  if (typeof value !== "object" || value === null) return false;
+  if (Array.isArray(item)) {
+    if (!Array.isArray(value) || value.length !== item.length) return false;
+  } else if (!isPlainObject(item)) return isDeepStrictEqual(item, value);
+  return Object.entries(item).every(
+    ([key, member]) => key in value && matchesValue(member, Reflect.get(value, key)),
+  );
+}
