@@ -1,0 +1,77 @@
+import fs from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import semver from "semver";
+import { expect, onTestFinished, test } from "vitest";
+import { inRoot } from "../../scripts/common/paths.ts";
+import { nightly } from "../support/nightly.ts";
+import { getPackage } from "./packed.ts";
+import { runScript } from "./pages-runner.ts";
+
+// Astro comes from the registry. The other tests use the repository's version.
+
+/** The first is the oldest version that the package allows. */
+const versions = [
+  { astro: "5.0.0", mdx: "4.0.0" },
+  ...nightly({ astro: "5", mdx: "4" }, { astro: "6", mdx: "5" }),
+];
+
+const componentIndex = fs.readFileSync(inRoot("integrations/astro/components/index.ts"), "utf8");
+const components = [...componentIndex.matchAll(/^import (\w+)/gm)].map(([, name]) => name);
+
+const files = {
+  ".gitignore": "dist/\nnode_modules\n.astro/\n*.tgz\n",
+  "package.json": '{ "type": "module" }\n',
+  "astro.config.mjs": `import mdx from "@astrojs/mdx";
+import receipts from "@receipts/astro";
+export default { integrations: [mdx(), receipts()] };
+`,
+  "trees.sh": `echo '{"elm": 31, "oak": 94}' >trees.json
+echo '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"/>' >trees.svg
+echo Counted
+`,
+  "src/pages/index.mdx": `import { ${components.join(", ")} } from "@receipts/astro/components";
+
+There are <Figure run="trees" row="oak" column="value" /> oaks.
+
+<Table run="trees" />
+<Chart run="trees" x="name" y="value" alt="Oaks lead." />
+<Picture run="trees" alt="A tree" />
+<Source run="trees" file="trees.sh" />
+<Transcript run="trees" />
+<Receipt run="trees" />
+<RunIndex />
+<RunPage run="trees" />
+<BuildRecord />
+`,
+};
+
+test.for(versions)("a page with every component builds on Astro $astro", async ({ astro, mdx }) => {
+  const project = fs.mkdtempSync(path.join(tmpdir(), "astro-versions-"));
+  onTestFinished(() => fs.rmSync(project, { recursive: true, force: true }));
+  const read = (name: string) => fs.readFileSync(path.join(project, name), "utf8");
+  fs.mkdirSync(path.join(project, "src/pages"), { recursive: true });
+  for (const [name, text] of Object.entries(files))
+    fs.writeFileSync(path.join(project, name), text);
+  fs.writeFileSync(path.join(project, "a.tgz"), (await getPackage("receipts")).bytes);
+  fs.writeFileSync(path.join(project, "b.tgz"), (await getPackage("@receipts/astro")).bytes);
+  const log = await runScript(
+    project,
+    `exec 2>&1 </dev/null; PATH=$PWD/node_modules/.bin:$PATH
+    npm install astro@${astro} @astrojs/mdx@${mdx} ./a.tgz ./b.tgz
+    git init --quiet; receipts init; receipts add trees -- sh trees.sh; receipts accept
+    astro build; receipts audit dist`,
+  );
+  expect(log).toMatch(/^clean/m);
+  const page = read("dist/index.html");
+  expect(page).toMatch(/>94<\/a> oaks\./);
+  expect(page).toMatch(/>sh trees\.sh<\/kbd>\n<samp[^>]*>Counted<\/samp>/);
+  expect(page).toContain('<span class="receipts-token-');
+
+  const { peerDependencies } = JSON.parse(read("node_modules/@receipts/astro/package.json"));
+  expect(semver.minVersion(peerDependencies.astro)?.version).toBe(versions[0]?.astro);
+  expect(components).not.toEqual([]);
+  expect(components.filter((name) => !files["src/pages/index.mdx"].includes(`<${name} `))).toEqual(
+    [],
+  );
+});
