@@ -1,0 +1,140 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import fs from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { openBrowser } from "../site/support/browser.ts";
+import { createAstroProject } from "./astro-project.ts";
+import { runScript, userEnvironment } from "./pages-runner.ts";
+
+// Edits a project while `astro dev` runs. Each test continues from the one before.
+
+const createPage = (markup: string) => `---
+import { Figure, Source, Transcript } from "@receipts/astro/components";
+---
+${markup}
+`;
+
+const files = {
+  "astro.config.mjs": `import receipts from "@receipts/astro";
+export default { integrations: [receipts()], devToolbar: { enabled: false } };
+`,
+  "total.sh": "echo 41 >total.txt\n",
+  "time.sh": "echo 7\n",
+  "days/1.txt": "rain\n",
+  "src/pages/total.astro": createPage('<p><Figure run="total" at="/0" /> trees</p>'),
+  "src/pages/copy.astro": createPage('<p><Figure run="copy" at="/0" /> trees</p>'),
+  "src/pages/time.astro": createPage('<p><Figure run="time" at="/0" /> ms</p>'),
+  "src/pages/days.astro": createPage('<p><Figure run="days" at="/0" /> days</p>'),
+  // The rule of Tailwind's typography plugin.
+  "src/pages/prose.astro": createPage(`<style is:global>
+@layer utilities { .prose :where(pre) { color: #e5e7eb; background: #1f2937; } }
+</style>
+<article class="prose" style="color: #111"><Transcript run="days" /><Source run="time" /></article>`),
+};
+
+const project = fs.mkdtempSync(path.join(tmpdir(), "astro-development-"));
+const write = (name: string, text: string) => fs.writeFileSync(path.join(project, name), text);
+let [server, browser]: [ChildProcess?, Browser?] = [];
+let tab: Page;
+let url = "";
+
+/** Returns the text of a page's paragraph. A failure ends the page early, after its status has been sent. */
+async function read(name: string): Promise<string> {
+  const html = await (await fetch(url + name)).text();
+  return (
+    /<p\b.*/s
+      .exec(html)?.[0]
+      .replaceAll(/<(?:"[^"]*"|[^>])*>/g, "")
+      .trim() ?? ""
+  );
+}
+
+const expectPage = (name: string, expected: string) => expect.poll(() => read(name)).toBe(expected);
+
+beforeAll(async () => {
+  await createAstroProject(project, files);
+  await runScript(
+    project,
+    `exec 2>&1 </dev/null; PATH=$PWD/node_modules/.bin:$PATH; git init --quiet; receipts init
+    receipts add total -- sh -e total.sh; receipts accept
+    receipts add copy -- cat total.txt
+    receipts add time --recorded -- sh time.sh
+    receipts add days --reads 'days/*.txt' -- sh -c 'cat days/*.txt | wc -l'
+    receipts accept`,
+  );
+  const args = ["node_modules/astro/bin/astro.mjs", "dev", "--port", "0"];
+  const started = spawn(process.execPath, args, { cwd: project, env: userEnvironment });
+  server = started;
+  let output = "";
+  url = await new Promise((resolve, reject) => {
+    for (const stream of [started.stdout, started.stderr]) {
+      stream.on("data", (chunk) => {
+        output += chunk;
+        const [address] = /http:\/\/localhost:\d+\//.exec(output) ?? [];
+        if (address !== undefined) resolve(address);
+      });
+    }
+    started.on("close", () => reject(new Error(output)));
+  });
+  browser = await openBrowser();
+  tab = await browser.newPage();
+});
+
+afterAll(async () => {
+  server?.kill();
+  await browser?.close();
+  fs.rmSync(project, { recursive: true, force: true, maxRetries: 5 });
+});
+
+test("listings have the article's text colour in a theme that gives every pre light text", async () => {
+  await tab.goto(`${url}prose`);
+  const colors = await tab
+    .locator("pre > :is(kbd, samp, code)")
+    .evaluateAll((elements) => elements.map((element) => getComputedStyle(element).color));
+  expect(colors).toEqual(Array(3).fill("rgb(17, 17, 17)"));
+});
+
+test("an open page shows the script's error when its run fails, and other pages still render", async () => {
+  await tab.goto(`${url}total`);
+  expect(await tab.textContent("p")).toBe("41 trees");
+  write("total.sh", "ehco 42\necho 42 >total.txt\n");
+  await tab
+    .getByText(/ehco: .*not found/)
+    .first()
+    .waitFor();
+  expect([await read("total"), await read("copy"), await read("time")]).toEqual(["", "", "7 ms"]);
+});
+
+test("a page follows a new helper file, although the first version of that file failed", async () => {
+  write("settings.sh", "n=42; mistake\n");
+  write("total.sh", ". ./settings.sh\necho $n >total.txt\n");
+  await tab
+    .getByText(/mistake: .*not found/)
+    .first()
+    .waitFor();
+  write("settings.sh", "n=42\n");
+  await tab.getByText("42 trees").waitFor();
+  write("settings.sh", "n=43\n");
+  await expectPage("total", "43 trees");
+  expect(await read("copy")).toBe("43 trees");
+});
+
+test("a page follows a new file that matches a run's glob", async () => {
+  write("days/2.txt", "snow\n");
+  await expectPage("days", "2 days");
+});
+
+test.for([
+  ["its script no longer writes the output", "total", "total.sh", "echo 44 >other.txt\n"],
+  ["the input of its recorded run has changed", "time", "time.sh", "echo 8\n"],
+  ["the manifest is malformed", "days", "deploy-manifest.json", "{"],
+] as const)("a page shows no number while %s", async ([, name, file, text]) => {
+  const [shown, original] = [await read(name), fs.readFileSync(path.join(project, file))];
+  expect(shown).toMatch(/^\d+ /);
+  write(file, text);
+  await expectPage(name, "");
+  write(file, original.toString());
+  await expectPage(name, shown);
+});
