@@ -16,16 +16,3 @@ export function isImage(mediaType: string): boolean {
 export function isText(mediaType: string): boolean {
   return mediaType.startsWith("text/") || isJson(mediaType) || mediaType === "application/xml";
 }
-
-/**
- * Returns the media type filter that chooses the output file for a `<Figure>` that does not name one. The filter
- * accepts tables if the component selects a row. Otherwise it accepts JSON if any output is JSON, and any text if none
- * is.
- */
-export function getFigureMediaFilter(
-  outputs: readonly { readonly mediaType: string }[],
-  selectsRow: boolean,
-): (mediaType: string) => boolean {
-  if (selectsRow) return isTable;
-  return outputs.some(({ mediaType }) => isJson(mediaType)) ? isJson : isText;
-}

@@ -1,7 +1,7 @@
 import { discardsStderr, type Run } from "@receipts/formats/engine/manifest.ts";
 import { findNamedInputs, findNamedOutputs, findNamedStream } from "../results/file-names.ts";
 import { failBuild } from "./fail-build.ts";
-import { getFigureMediaFilter, isJson, isTable, isText } from "./media.ts";
+import { isJson, isTable, isText } from "./media.ts";
 import type { ProjectReader } from "./project-reader.ts";
 import {
   type LoadedFile,
@@ -88,8 +88,8 @@ function loadNamedFile(lookup: Lookup, name: string, purpose: Purpose): RunFile 
 /** Returns the filter that finds the default output, or undefined if the default is standard output. */
 function getDefaultFilter({ products }: Run, purpose: Purpose, { at, row }: FileRequest) {
   const has = (accepts: typeof isJson) => products.some(({ mediaType }) => accepts(mediaType));
-  if (purpose === "figure")
-    return has(isText) ? getFigureMediaFilter(products, row !== undefined) : undefined;
+  if (purpose === "figure" && !has(isText)) return undefined;
+  if (purpose === "figure" && row === undefined) return has(isJson) ? isJson : isText;
   if (has(isJson) && (at !== undefined || !has(isTable))) return isJson;
   return has(isTable) || (at === undefined && products.length > 0) ? isTable : undefined;
 }

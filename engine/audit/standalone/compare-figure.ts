@@ -5,7 +5,12 @@ import { expandMarkerFile, type NamedFiles } from "../../results/file-names.ts";
 import { readListing } from "../../results/listing.ts";
 import type { ListingMark, MarkFormat } from "../../results/marks.ts";
 import { fillLayout } from "../../results/number-layout.ts";
-import { getTableDialect, hasRecordsAt, readResultTable } from "../../results/result-table.ts";
+import {
+  getTableDialect,
+  hasRecordsAt,
+  readComponentTable,
+  readResultTable,
+} from "../../results/result-table.ts";
 import { decodeTerminalText, UnreadableResultError } from "../../results/result-text.ts";
 import { countEntries, getResultValue } from "../../results/result-value.ts";
 import { type Comparison, compareCode } from "./compare-code.ts";
@@ -89,7 +94,7 @@ function compareMark(
     return compareLines(source, all.slice(first - 1, last), exactText, first);
   }
   if (mark.kind === "table") {
-    const [heading = [], ...rows] = readResultTable(mark.output, bytes, mark);
+    const [heading = [], ...rows] = readComponentTable(mark.output, bytes, mark);
     if (rows.length !== mark.rowCount) {
       return {
         difference: `${source} has ${rows.length} rows; the page was built from ${mark.rowCount}`,
