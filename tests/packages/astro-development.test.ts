@@ -39,19 +39,24 @@ const write = (name: string, text: string) => fs.writeFileSync(path.join(project
 let [server, browser]: [ChildProcess?, Browser?] = [];
 let tab: Page;
 let url = "";
+let isConnected = false;
 
-/** Returns the text of a page's paragraph. A failure ends the page early, after its status has been sent. */
+/** Returns the text of a page's paragraph, or of the failure in its place. */
 async function read(name: string): Promise<string> {
   const html = await (await fetch(url + name)).text();
-  return (
-    /<p\b.*/s
-      .exec(html)?.[0]
-      .replaceAll(/<(?:"[^"]*"|[^>])*>/g, "")
-      .trim() ?? ""
-  );
+  return /<(p|pre)\b.*<\/\1>/s.exec(html)?.[0].replaceAll(/<(?:"[^"]*"|[^>])*>/g, "") ?? html;
 }
 
-const expectPage = (name: string, expected: string) => expect.poll(() => read(name)).toBe(expected);
+const expectPage = (name: string, expected: RegExp) =>
+  expect.poll(() => read(name)).toMatch(expected);
+
+/** Runs an action that loads a page in the tab, and waits until that page listens for the next reload. */
+async function load(action: () => unknown): Promise<void> {
+  const loaded = tab.waitForEvent("framenavigated");
+  await action();
+  await loaded;
+  await expect.poll(() => isConnected).toBe(true);
+}
 
 beforeAll(async () => {
   await createAstroProject(project, files);
@@ -80,6 +85,12 @@ beforeAll(async () => {
   });
   browser = await openBrowser();
   tab = await browser.newPage();
+  tab.on("framenavigated", () => {
+    isConnected = false;
+  });
+  tab.on("console", (message) => {
+    isConnected ||= message.text() === "[vite] connected.";
+  });
 });
 
 afterAll(async () => {
@@ -89,52 +100,50 @@ afterAll(async () => {
 });
 
 test("listings have the article's text colour in a theme that gives every pre light text", async () => {
-  await tab.goto(`${url}prose`);
+  await load(() => tab.goto(`${url}prose`));
   const colors = await tab
     .locator("pre > :is(kbd, samp, code)")
     .evaluateAll((elements) => elements.map((element) => getComputedStyle(element).color));
   expect(colors).toEqual(Array(3).fill("rgb(17, 17, 17)"));
 });
 
-test("an open page shows the script's error when its run fails, and other pages still render", async () => {
-  await tab.goto(`${url}total`);
+test("an open page shows the script's error while its run fails, and other pages still render", async () => {
+  await load(() => tab.goto(`${url}total`));
   expect(await tab.textContent("p")).toBe("41 trees");
-  write("total.sh", "ehco 42\necho 42 >total.txt\n");
-  await tab
-    .getByText(/ehco: .*not found/)
-    .first()
-    .waitFor();
-  expect([await read("total"), await read("copy"), await read("time")]).toEqual(["", "", "7 ms"]);
+  await load(() => write("total.sh", "ehco 42\necho 42 >total.txt\n"));
+  expect(await tab.textContent("pre")).toMatch(/"total" has no current result.*ehco: .*not found/s);
+  expect(await read("copy")).toMatch(/ehco: .*not found/);
+  expect(await read("time")).toBe("7 ms");
+  await load(() => write("total.sh", "echo 40 >total.txt\n"));
+  expect(await tab.textContent("p")).toBe("40 trees");
+  await tab.close();
 });
 
 test("a page follows a new helper file, although the first version of that file failed", async () => {
   write("settings.sh", "n=42; mistake\n");
   write("total.sh", ". ./settings.sh\necho $n >total.txt\n");
-  await tab
-    .getByText(/mistake: .*not found/)
-    .first()
-    .waitFor();
+  await expectPage("total", /mistake: .*not found/);
   write("settings.sh", "n=42\n");
-  await tab.getByText("42 trees").waitFor();
+  await expectPage("total", /^42 trees$/);
   write("settings.sh", "n=43\n");
-  await expectPage("total", "43 trees");
+  await expectPage("total", /^43 trees$/);
   expect(await read("copy")).toBe("43 trees");
 });
 
 test("a page follows a new file that matches a run's glob", async () => {
   write("days/2.txt", "snow\n");
-  await expectPage("days", "2 days");
+  await expectPage("days", /^2 days$/);
 });
 
 test.for([
-  ["its script no longer writes the output", "total", "total.sh", "echo 44 >other.txt\n"],
-  ["the input of its recorded run has changed", "time", "time.sh", "echo 8\n"],
-  ["the manifest is malformed", "days", "deploy-manifest.json", "{"],
-] as const)("a page shows no number while %s", async ([, name, file, text]) => {
-  const [shown, original] = [await read(name), fs.readFileSync(path.join(project, file))];
-  expect(shown).toMatch(/^\d+ /);
+  ["an output is not written", "total", "total.sh", "echo 44 >other.txt\n", /no longer written/],
+  ["a recording is outdated", "time", "time.sh", "echo 8\n", /accept time --record/],
+  ["the manifest is malformed", "days", "deploy-manifest.json", "{", /deploy-manifest\.json/],
+] as const)("a page shows no number while %s", async ([, name, file, text, reason]) => {
+  const [shown, original] = [await read(name), fs.readFileSync(path.join(project, file), "utf8")];
   write(file, text);
-  await expectPage(name, "");
-  write(file, original.toString());
-  await expectPage(name, shown);
+  await expectPage(name, reason);
+  expect(await read(name)).not.toContain(shown);
+  write(file, original);
+  await expectPage(name, new RegExp(`^${shown}$`));
 });
