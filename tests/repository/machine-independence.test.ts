@@ -24,13 +24,14 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
     /\bMath\.random\b|\brandom(?:Bytes|Int|UUID)\(|\bgetRandomValues\(/,
     "crypto.getRandomValues(bytes)",
     // Used for the names of temporary cache files and directories, the ids of entries that a user appends (which no
-    // run in the manifest does), the tag by which an admitter finds its statements on the server, and the ports and
-    // secrets of an application race.
+    // run in the manifest does), the tag by which an admitter finds its statements on the server, its savepoints, and
+    // the ports and secrets of an application race.
     [
       "ledger/journal/random-bits.ts",
       "lib/disk/cache.ts",
       "lib/disk/cleanup-on-exit.ts",
       "solver/admission/postgres/backends.ts",
+      "solver/admission/postgres/commit/savepoint-name.ts",
       "race/front-ends/applications/ports.ts",
       "race/front-ends/proxy/listen.ts",
       "race/front-ends/scan/adapters/forced-login.ts",
