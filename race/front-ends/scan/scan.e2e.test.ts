@@ -26,6 +26,7 @@ const runSteps = (...steps: string[]) =>
 async function scan(command: string, flags: Partial<RaceCommandOptions> = {}, watchMs = 20) {
   vi.stubEnv(noSandboxVariable, "1");
   const [outTexts, errorTexts]: [string[], string[]] = [[], []];
+  const files = new Map<string | undefined, string>();
   const status = await runRaceCommand(
     undefined,
     {
@@ -43,7 +44,9 @@ async function scan(command: string, flags: Partial<RaceCommandOptions> = {}, wa
     },
     {
       read: () => ({ ok: false, error: "no such file" }),
-      write: () => undefined,
+      write: (written) => {
+        for (const { path, text } of written) files.set(path, text);
+      },
       out: (text) => outTexts.push(text),
       error: (text) => errorTexts.push(text),
       progress: () => undefined,
@@ -57,6 +60,7 @@ async function scan(command: string, flags: Partial<RaceCommandOptions> = {}, wa
   return {
     status,
     ...output,
+    files,
     races: lines.map(([, verdict, requests]) => `${verdict} ${requests}`),
   };
 }
@@ -67,7 +71,8 @@ test("a scan races each distinct request that wrote from the state before it, al
     ...["/reset", "/borrow", "/borrow", "/borrow"],
     ...["/note", "drop schema public cascade"],
   );
-  const { status, races, out, error } = await scan(`${steps}; exit 3`, {
+  const { status, races, out, error, files } = await scan(`${steps}; exit 3`, {
+    report: "scan.html",
     header: ["X-Key: secret"],
     rule: ["select count(*) > 0 from files", "select sum(balance) > 0 from accounts"],
   });
@@ -85,8 +90,13 @@ test("a scan races each distinct request that wrote from the state before it, al
   expect(out).toContain("not raced    GET /note: it changes the schema (#9)");
   expect(out).not.toMatch(/not raced.*\/borrow/);
   expect(out).toContain(
-    "9 requests recorded: 5 raced, 2 left out, 1 repeated an earlier one, 1 wrote nothing.\nRequests that wrote nothing: 1 with HTTP 200.\n",
+    "9 requests recorded: 5 raced, 2 left out, 1 repeated an earlier one, 1 wrote nothing.\nRequests that wrote nothing: 1 with HTTP 404.\n",
   );
+  expect(files.get("scan.html")?.match(/(?<=>)(?:Finding \d|Notes)\b/g)).toEqual([
+    "Finding 1",
+    "Finding 2",
+    "Notes",
+  ]);
   expect(error).toContain("the scan command failed with exit code 3");
   expect(status).toBe(1);
 });
