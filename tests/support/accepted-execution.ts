@@ -8,7 +8,8 @@ export async function loadAcceptedExecution(run: Run): Promise<Execution> {
   if (outputs === undefined) throw new Error(`${run.id} lacks some accepted outputs`);
   return {
     ...outputs,
-    materials: readInputs(run, root),
+    // The inputs of a recorded run may have changed or moved since.
+    materials: run.recorded ? new Map() : readInputs(run, root),
     usage: { startedOn: "2026-01-01T00:00:00.000Z", durationMs: 1, peakMemoryBytes: 2 },
     exitCode: run.exitCode,
     undeclared: [],
