@@ -107,6 +107,8 @@ describe("EVENLY_DATABASE", () => {
       "group add Club Ann Bea --yes",
       "add Soap 8 EUR --paid Ann --yes",
       "import a.csv --group Club --own",
+      "import a.csv --group Club --dry-run",
+      "import a.csv --group Club --drop-missing",
       "apply events.json",
       "relay",
       `backup ${path.join(createDirectory(), "a.backup")}`,
@@ -134,6 +136,10 @@ describe("EVENLY_DATABASE", () => {
       vi.stubEnv("EVENLY_DATABASE", server.url("postgres", "missing"));
       expect(await run(line), line).toEqual(expected);
     }
+    expect(await run("import a.csv --group Club --result a.json")).toMatchObject({
+      status: 0,
+      err: expect.stringContaining("nothing was stored in a ledger: pass --own"),
+    });
     expect(await run("balances")).toMatchObject({
       status: 2,
       err: expect.stringContaining("EVENLY_DATABASE: cannot reach"),

@@ -116,7 +116,7 @@ describe("importing a row that changed since the last import", () => {
     await importCsv(octoberCsv);
     await write("edit Rent --title Flat");
     expect((await importCsv(octoberCsv)).out).toContain(
-      "skipped row 2: it was edited in evenly (entry 3)",
+      "row 2 is already imported: entry 3 keeps the changes made in evenly",
     );
     await write("delete Flat");
     const { status, out } = await importCsv(octoberCsv);

@@ -83,6 +83,43 @@ describe("an import with --sheet", () => {
   });
 });
 
+describe("an entry that was added by hand, and has a row in a named sheet", () => {
+  const add = "add Plumber 120 EUR --paid Ann --date 2026-01-14";
+  const plumber = "01-14,Plumber,120,Ann";
+  const toStep = (...rows: string[]): Step => [
+    `a.csv --sheet bills ${drop} --changed update`,
+    rows,
+  ];
+
+  // biome-ignore format: one case per line
+  test.each<[string, { before: string[]; after?: string[]; row?: string; ann: number }]>([
+    ["it equals the row", { before: [add], ann: 60 }],
+    ["the row corrected it", { before: [add.replace("120", "100")], ann: 60 }],
+    ["it was edited to equal the row", { before: [`${add.replace("Plumber", "Tap")} --for Bea`, "edit 1 --title Plumber --for Ann,Bea"], ann: 60 }],
+    ["it was edited later", { before: [add], after: ["edit 1 --title Tap --amount 100"], ann: 50 }],
+    ["the row's amount changes", { before: [add], row: "01-14,Plumber,180,Ann", ann: 90 }],
+    ["the row's date changes", { before: [add], row: "01-15,Plumber,120,Ann", ann: 60 }],
+  ])("is not shared by a later member if %s", async (_, { before, after = [], row = plumber, ann }) => {
+    const { importRows, write, balances, countEvents } = await createFlat();
+    await write(...before);
+    await importRows(toStep(plumber));
+    await write(...after, "group add Flat Cy");
+    if (row !== plumber) await importRows(toStep(row));
+    const count = await countEvents();
+    expect(await importRows(toStep(row))).toMatchObject({ status: 0, err: "" });
+    expect(await balances()).toEqual([`Ann ${ann}.00 EUR`, `Bea -${ann}.00 EUR`]);
+    expect(await countEvents()).toBe(count);
+  });
+
+  test("is kept and named when its row is deleted", async () => {
+    const { importRows, write, balances } = await createFlat();
+    await write(add);
+    await importRows(toStep(plumber));
+    expect((await importRows(toStep())).out).toMatch(/Plumber.*still counted; `evenly delete 1`/);
+    expect(await balances()).toContain("Ann 60.00 EUR");
+  });
+});
+
 describe("an import without --sheet", () => {
   // biome-ignore format: one case per line
   test.each<[string, Step, Step, { before: number; after: number; undoes: boolean }]>([

@@ -35,8 +35,9 @@ export function resolveNamedSheet(
   const own = new Set(versions.flatMap(getFileEntries));
   const foreign = new Set(others.flatMap(({ listed }) => [...listed]));
   const getOutcome = (entry: StoredEntry): EntryOutcome => {
-    if (!entry.isImported || !own.has(entry)) return "kept";
-    return foreign.has(entry) ? "shared" : "missing";
+    if (!own.has(entry)) return "kept";
+    if (foreign.has(entry)) return "shared";
+    return entry.isImported ? "missing" : "unlisted";
   };
   const isMissing = (entry: StoredEntry) => getOutcome(entry) === "missing";
 
