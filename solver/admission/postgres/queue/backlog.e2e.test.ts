@@ -57,6 +57,40 @@ test("an operation that waits for one that is set aside counts as set aside", as
   expect(await collectOutcomes([funding, funded])).toEqual(["admitted", "admitted"]);
 });
 
+test("a waiting operation counts as set aside once the one that it waits for meets a lock", async () => {
+  const db = await createDatabase(`${accountsTableSql}; insert into accounts values ('dee', 0)`);
+  const { submit, stats } = await db.open();
+  const holder = await db.connect();
+  await holder.query("begin; select from accounts where account = 'ann' for update");
+  // The repeated id keeps the funding in the queue while the last two operations are first decided.
+  const submitted = collectOutcomes([
+    submit(transfer("funding", "cy", "bo", 999)),
+    submit(transfer("funding", "ann", "bo", 200)),
+    submit(transfer("funded", "bo", "cy", 100)),
+    submit(transfer("funded in turn", "cy", "dee", 140)),
+  ]);
+  await expect.poll(stats).toMatchObject({ queued: 0, setAside: 3 });
+  await holder.query("commit");
+  expect(await submitted).toEqual(["deferred", "admitted", "admitted", "admitted"]);
+});
+
+test("without a lock, repeated ids and short funds set nothing aside, and every operation gets a verdict", async () => {
+  const db = await createDatabase();
+  const { submit, stats } = await db.open();
+  const keys = ["ann", "bo", "cy"];
+  const operations = Array.from({ length: 24 }, (_, index) => {
+    const [source = "", target = ""] = [keys[index % 3], keys[(index + 1) % 3]];
+    const operation = transfer(`t${index}`, source, target, 1 + ((index * 67) % 250));
+    return index % 4 === 0 ? [operation, operation] : [operation];
+  }).flat();
+  const setAsideCounts = new Set<number>();
+  const outcomes = await collectOutcomes(
+    operations.map((each) => submit(each).finally(() => setAsideCounts.add(stats().setAside))),
+  );
+  expect(new Set(outcomes)).toEqual(new Set(["admitted", "already applied", "deferred"]));
+  expect(setAsideCounts).toEqual(new Set([0]));
+});
+
 test("stats counts each outcome once, and the commits of each path", async () => {
   const db = await createDatabase(
     `${accountsTableSql}; create table history (id text check (id <> 'bad'))`,
