@@ -1,6 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import type { AstroIntegration } from "astro";
 import type { Plugin } from "vite";
+import { bundleRerun } from "../../integrations/astro/rerun/bundle.ts";
 import { inRoot } from "../common/paths.ts";
 import { siteFonts } from "../generate/fonts.ts";
 import { renderThirdPartyNotice } from "../pack/third-party.ts";
@@ -47,11 +48,13 @@ export function thirdPartyNotices(): AstroIntegration {
       },
       "astro:build:done": async ({ dir }) => {
         const fonts = siteFonts.map(({ sourceFile }) => `node_modules/${sourceFile}`);
+        // The runtime of `Rerun` does not pass through Vite.
+        const rerun = await bundleRerun();
         // The PGlite package contains PostgreSQL, but no copy of its licence.
         const postgres = await readFile(inRoot("scripts/pages/postgresql.LICENSE.txt"), "utf8");
         const parts = [
           introduction,
-          renderThirdPartyNotice([...bundledModules, ...fonts]),
+          renderThirdPartyNotice([...bundledModules, ...rerun.inputs, ...fonts]),
           `PostgreSQL, as part of @electric-sql/pglite\n\n${postgres}`,
         ];
         await writeFile(new URL("THIRD-PARTY.txt", dir), parts.join("\n"));

@@ -36,6 +36,11 @@ test("contains no unsafe keyword, scheme source or wildcard", () => {
   }
 });
 
+test("allows frames only on a page with a Rerun", () => {
+  expect(insertPolicy(`${head}<code>&lt;Rerun run="a" /></code>`)).not.toContain("frame-src");
+  expect(insertPolicy(`${head}<receipts-rerun class="a">`)).toContain("frame-src 'self';");
+});
+
 test("throws for a page without a charset meta tag", () => {
   expect(() => insertPolicy("<html><head></head></html>")).toThrow("charset");
 });

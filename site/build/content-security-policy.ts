@@ -16,13 +16,18 @@ export function contentSecurityPolicy(): AstroIntegration {
       "astro:build:done": async ({ dir }) => {
         const directory = fileURLToPath(dir);
         const names = await readdir(directory, { recursive: true });
-        for (const name of names.filter((it) => it.endsWith(".html"))) {
+        for (const name of names.filter(isPage)) {
           const file = path.join(directory, name);
           await writeFile(file, insertPolicy(await readFile(file, "utf8")));
         }
       },
     },
   };
+}
+
+/** The frame of `Rerun` is no page. It has a policy of its own, which allows `eval` and no network. */
+function isPage(name: string): boolean {
+  return name.endsWith(".html") && !/^_astro[\\/]rerun-frame-/.test(name);
 }
 
 /** Inserts the content security policy into a page, right after its `<meta charset>` tag. */
@@ -43,6 +48,7 @@ function buildPolicy(html: string): string {
     "font-src 'self'",
     "connect-src 'self'",
     "worker-src 'self'",
+    ...(html.includes("<receipts-rerun ") ? ["frame-src 'self'"] : []),
     "base-uri 'none'",
     "form-action 'none'",
   ].join("; ");

@@ -11,7 +11,7 @@ import { runScript, userEnvironment } from "./pages-runner.ts";
 // Edits a project while `astro dev` runs. Each test continues from the one before.
 
 const createPage = (markup: string) => `---
-import { Figure, Source, Transcript } from "@receipts/astro/components";
+import { Figure, Rerun, Source, Transcript } from "@receipts/astro/components";
 ---
 ${markup}
 `;
@@ -22,11 +22,13 @@ export default { integrations: [receipts()], devToolbar: { enabled: false } };
 `,
   "total.sh": "echo 41 >total.txt\n",
   "time.sh": "echo 7\n",
+  "sum.mjs": "console.log(1 + 2);\n",
   "days/1.txt": "rain\n",
   "src/pages/total.astro": createPage('<p><Figure run="total" at="/0" /> trees</p>'),
   "src/pages/copy.astro": createPage('<p><Figure run="copy" at="/0" /> trees</p>'),
   "src/pages/time.astro": createPage('<p><Figure run="time" at="/0" /> ms</p>'),
   "src/pages/days.astro": createPage('<p><Figure run="days" at="/0" /> days</p>'),
+  "src/pages/sum.astro": createPage('<Rerun run="sum" />'),
   // The rule of Tailwind's typography plugin.
   "src/pages/prose.astro": createPage(`<style is:global>
 @layer utilities { .prose :where(pre) { color: #e5e7eb; background: #1f2937; } }
@@ -64,6 +66,7 @@ beforeAll(async () => {
     project,
     `exec 2>&1 </dev/null; PATH=$PWD/node_modules/.bin:$PATH; git init --quiet; receipts init
     receipts add total -- sh -e total.sh; receipts accept
+    receipts add sum -- node sum.mjs
     receipts add copy -- cat total.txt
     receipts add time --recorded -- sh time.sh
     receipts add days --reads 'days/*.txt' -- sh -c 'cat days/*.txt | wc -l'
@@ -105,6 +108,13 @@ test("listings have the article's text colour in a theme that gives every pre li
     .locator("pre > :is(kbd, samp, code)")
     .evaluateAll((elements) => elements.map((element) => getComputedStyle(element).color));
   expect(colors).toEqual(Array(3).fill("rgb(17, 17, 17)"));
+});
+
+test("a reader can rerun a script", async () => {
+  await load(() => tab.goto(`${url}sum`));
+  await tab.getByRole("button", { name: "Run in your browser" }).click();
+  await tab.waitForSelector(".receipts-verdict");
+  expect(await tab.textContent(".receipts-outputs")).toBe("stdout.txt · as published3\n");
 });
 
 test("an open page shows the script's error while its run fails, and other pages still render", async () => {

@@ -30,6 +30,7 @@ export default { integrations: [mdx(), receipts()] };
 echo '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"/>' >trees.svg
 echo Counted
 `,
+  "sum.mjs": "console.log(31 + 94);\n",
   "src/pages/index.mdx": `import { ${components.join(", ")} } from "@receipts/astro/components";
 
 There are <Figure run="trees" row="oak" column="value" /> oaks.
@@ -40,6 +41,7 @@ There are <Figure run="trees" row="oak" column="value" /> oaks.
 <Source run="trees" file="trees.sh" />
 <Transcript run="trees" />
 <Receipt run="trees" />
+<Rerun run="sum" edit="sum.mjs" />
 <RunIndex />
 <RunPage run="trees" />
 <BuildRecord />
@@ -59,7 +61,8 @@ test.for(versions)("a page with every component builds on Astro $astro", async (
     project,
     `exec 2>&1 </dev/null; PATH=$PWD/node_modules/.bin:$PATH
     npm install astro@${astro} @astrojs/mdx@${mdx} ./a.tgz ./b.tgz
-    git init --quiet; receipts init; receipts add trees -- sh trees.sh; receipts accept
+    git init --quiet; receipts init; receipts add trees -- sh trees.sh
+    receipts add sum -- node sum.mjs; receipts accept
     astro build; receipts audit dist`,
   );
   expect(log).toMatch(/^clean/m);
@@ -67,6 +70,9 @@ test.for(versions)("a page with every component builds on Astro $astro", async (
   expect(page).toMatch(/>94<\/a> oaks\./);
   expect(page).toMatch(/>sh trees\.sh<\/kbd>\n<samp[^>]*>Counted<\/samp>/);
   expect(page).toContain('<span class="receipts-token-');
+  expect(page).toMatch(/<textarea[^>]*>\nconsole\.log\(31 \+ 94\);\n<\/textarea>/);
+  const [script = ""] = /_astro\/rerun-script-\w+\.js/.exec(page) ?? [];
+  expect(read(`dist/${script}`)).toContain("receipts-rerun");
 
   const { peerDependencies } = JSON.parse(read("node_modules/@receipts/astro/package.json"));
   expect(semver.minVersion(peerDependencies.astro)?.version).toBe(versions[0]?.astro);

@@ -11,6 +11,7 @@ test.each([
   ["@fontsource/jetbrains-mono", "SIL Open Font License"],
   ["minisearch", "Luca Ongaro"],
   ["style-mod", "Marijn Haverbeke"],
+  ["sucrase", "Permission is hereby granted"],
   ["zod", "Colin McDonnell"],
   ["PostgreSQL,", "PostgreSQL Global Development Group"],
 ])("THIRD-PARTY.txt has the notice of %s", (name, text) => {

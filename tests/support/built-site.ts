@@ -15,9 +15,11 @@ function listSitePages(): readonly BuiltPage[] {
   return pages;
 }
 
-/** Returns every page except redirects. */
+/** Returns every page except redirects and the frame of `Rerun`. */
 export function listContentPages(): readonly BuiltPage[] {
-  return listSitePages().filter(({ html }) => !html.includes('http-equiv="refresh"'));
+  return listSitePages().filter(
+    ({ url, html }) => !url.includes("/_astro/") && !html.includes('http-equiv="refresh"'),
+  );
 }
 
 /** Lists every file of the built site, sorted. */

@@ -7,6 +7,7 @@ export type HostHeaders = (pathname: string) => Readonly<Record<string, string>>
 /**
  * Reads the `_headers` file of a built site. Each rule is a path, in which `*` matches anything, followed by indented
  * headers. All matching rules apply, and a repeated header gets both values, as when one policy is layered on another.
+ * `! Name` removes the values of earlier rules.
  */
 export function readHostHeaders(directory: string): HostHeaders {
   const file = path.join(directory, "_headers");
@@ -16,13 +17,17 @@ export function readHostHeaders(directory: string): HostHeaders {
     for (const [name, value] of rules
       .filter(({ pattern }) => pattern.test(pathname))
       .flatMap(getHeaders)) {
-      headers[name] = headers[name] === undefined ? value : `${headers[name]}, ${value}`;
+      if (value === undefined) delete headers[name];
+      else headers[name] = headers[name] === undefined ? value : `${headers[name]}, ${value}`;
     }
     return headers;
   };
 }
 
-type HeaderRule = { readonly pattern: RegExp; readonly headers: (readonly [string, string])[] };
+type HeaderRule = {
+  readonly pattern: RegExp;
+  readonly headers: (readonly [string, string | undefined])[];
+};
 
 const getHeaders = ({ headers }: HeaderRule) => headers;
 
@@ -30,9 +35,8 @@ function parseRules(text: string): readonly HeaderRule[] {
   const rules: HeaderRule[] = [];
   for (const line of text.split("\n")) {
     if (line.trim() === "" || line.startsWith("#")) continue;
-    const [, name, value] = /^\s+([\w-]+): (.+)$/.exec(line) ?? [];
-    if (name === undefined || value === undefined)
-      rules.push({ pattern: toPathPattern(line), headers: [] });
+    const [, name, value] = /^\s+([\w-]+): (.+)$/.exec(line) ?? /^\s+! ([\w-]+)$/.exec(line) ?? [];
+    if (name === undefined) rules.push({ pattern: toPathPattern(line), headers: [] });
     else rules.at(-1)?.headers.push([name.toLowerCase(), value]);
   }
   return rules;
