@@ -138,7 +138,7 @@ test("an input that the host has changed or lost is not executed", async () => {
 
 test("without JavaScript, the component has no controls, and links to the run's page", async () => {
   const { page } = await open("", { javaScriptEnabled: false });
-  expect(await page.getByRole("button").count()).toBe(0);
+  expect(await page.locator(":is(button, textarea):visible").count()).toBe(0);
   expect(await page.getAttribute("figcaption a", "href")).toBe("/notes/receipts/runs/total/");
 });
 
