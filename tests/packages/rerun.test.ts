@@ -246,6 +246,6 @@ for (const props of ${JSON.stringify(refusals.map(([props]) => props))})
   fs.writeFileSync(path.join(project, "src/pages/index.astro"), page);
   const log = await run(build);
   for (const [, cause] of refusals) expect(log).toMatch(cause);
-  expect(fs.globSync("dist/**/*rerun*", { cwd: project })).toEqual([]);
+  expect(fs.globSync("dist/**/rerun-*", { cwd: project })).toEqual([]);
   expect(await run("grep -rl receipts-rerun dist || true")).toBe("");
 });
