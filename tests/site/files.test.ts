@@ -107,7 +107,7 @@ describe("the built pages", () => {
     const japaneseCharacter = "[\\p{Script=Hiragana}\\p{Script=Katakana}\\p{Script=Han}。、]";
     const lineBreakPattern = new RegExp(`${japaneseCharacter}\\n\\s*${japaneseCharacter}`, "u");
     for (const { url, html } of pages.filter((page) => getLanguage(page) === "ja")) {
-      const prose = html.replaceAll(/<(pre|code)\b[\s\S]*?<\/\1>/g, "");
+      const prose = html.replaceAll(/<(pre|code|textarea)\b[\s\S]*?<\/\1>/g, "");
       expect(prose.match(lineBreakPattern)?.[0], url).toBeUndefined();
       expect(prose.match(/\*\*/)?.[0], `${url} shows its Markdown`).toBeUndefined();
     }
