@@ -15,7 +15,7 @@ export function findDirectoriesToPin(entry: Run, { graph, cache }: Pipeline, man
   if (!entry.observed) return { directories: [], isVerified: true };
   const resolved = resolveRun(entry, graph);
   const cached = cache.get(resolved);
-  const listed = cache.getListed(entry);
+  const listed = cache.getListed(entry) ?? [];
   const isVerified =
     cached !== undefined &&
     compareRun(resolved, cached, manifestText).comparison.verdict === "good";

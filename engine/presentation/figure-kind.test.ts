@@ -45,6 +45,7 @@ test.each<[string, string, FigureKind, string | RegExp]>([
   ["a.json", "/word", "number", /is "verified", not a number. To show it, pass kind="word"/],
   ["a.json", "/list", "number", /has 2 entries/],
   ["a.json", "/count", "count", /needs a list/],
+  ["a.json", "/deep", "count", /needs a list at \/deep: a.json at \/deep has a\/b/],
   ["a.json", "/nothing", "number", /only the value null/],
   ["a.json", "/deep", "number", /at \/deep has a\/b/],
   ["a.json", "/lost", "number", /no value to show at \/lost/],

@@ -4,6 +4,7 @@ import { failBuild } from "./fail-build.ts";
 import { isJson, isTable, isText } from "./media.ts";
 import type { ProjectReader } from "./project-reader.ts";
 import {
+  describeNewOutput,
   type LoadedFile,
   type LoadedOutput,
   loadFile,
@@ -81,7 +82,7 @@ function loadNamedFile(lookup: Lookup, name: string, purpose: Purpose): RunFile 
   if (inputs.length > 0) return loadPublicInput(lookup, inputs);
   return failBuild(
     usage,
-    `the run "${run.id}" has no output ${name}, and no such input. Its outputs: ${formatNames(run.products)}. Its inputs: ${formatNames(run.materials)}`,
+    `the run "${run.id}" has no output ${name}, and no such input. Its outputs: ${formatNames(run.products)}. Its inputs: ${formatNames(run.materials)}. ${describeNewOutput(run)}`,
   );
 }
 
@@ -91,6 +92,8 @@ function getDefaultFilter({ products }: Run, purpose: Purpose, { at, row }: File
   if (purpose === "figure" && !has(isText)) return undefined;
   if (purpose === "figure" && row === undefined) return has(isJson) ? isJson : isText;
   if (has(isJson) && (at !== undefined || !has(isTable))) return isJson;
+  // A pointer selects a table only in JSON.
+  if (at) return undefined;
   return has(isTable) || (at === undefined && products.length > 0) ? isTable : undefined;
 }
 

@@ -24,6 +24,11 @@ export default { integrations: [receipts()], devToolbar: { enabled: false } };
   "time.sh": "echo 7\n",
   "sum.mjs": "console.log(1 + 2);\n",
   "days/1.txt": "rain\n",
+  "notes/1.txt": "rain\n",
+  "notes.sh": "find notes -type f -exec cat {} + | wc -l\nfind notes -mindepth 1 -type d | wc -l\n",
+  "src/pages/notes.astro": createPage(
+    '<p><Figure run="notes" at="/0" /> lines, <Figure run="notes" at="/1" /> directories</p>',
+  ),
   "src/pages/total.astro": createPage('<p><Figure run="total" at="/0" /> trees</p>'),
   "src/pages/copy.astro": createPage('<p><Figure run="copy" at="/0" /> trees</p>'),
   "src/pages/time.astro": createPage('<p><Figure run="time" at="/0" /> ms</p>'),
@@ -70,6 +75,7 @@ beforeAll(async () => {
     receipts add copy -- cat total.txt
     receipts add time --recorded -- sh time.sh
     receipts add days --reads 'days/*.txt' -- sh -c 'cat days/*.txt | wc -l'
+    receipts add notes -- sh notes.sh
     receipts accept`,
   );
   const args = ["node_modules/astro/bin/astro.mjs", "dev", "--port", "0"];
@@ -143,6 +149,19 @@ test("a page follows a new helper file, although the first version of that file 
 test("a page follows a new file that matches a run's glob", async () => {
   write("days/2.txt", "snow\n");
   await expectPage("days", /^2 days$/);
+});
+
+test("a page follows the entries of a listed directory, although no glob matches them", async () => {
+  const directory = path.join(project, "notes/old");
+  expect(await read("notes")).toBe("1 lines, 0 directories");
+  write("notes/2.md", "snow\n");
+  await expectPage("notes", /^2 lines, 0 directories$/);
+  fs.mkdirSync(directory);
+  await expectPage("notes", /^2 lines, 1 directories$/);
+  write("notes/old/3.md", "hail\n");
+  await expectPage("notes", /^3 lines, 1 directories$/);
+  fs.rmSync(directory, { recursive: true });
+  await expectPage("notes", /^2 lines, 0 directories$/);
 });
 
 test.for([
