@@ -21,15 +21,15 @@ const latencies = besideSql.filter(({ unit }) => unit === "ms");
 /** The workloads behind each clause of the sentence on when plain SQL is faster. */
 const lossPatterns = {
   "few transfers arrive at once": /-1$/,
-  "half of them fail with a database error": /postgres-half-failing-/,
+  "some of them fail with a database error": /postgres-(half-)?failing-/,
   "a row stays locked": /postgres-locked-/,
 };
 
-const tiePattern = /postgres-(deferred|failing)-/;
+const tiePattern = /postgres-deferred-/;
 
 const lossSentences = {
-  en: "faster when few transfers arrive at once, when half of them fail with a database error, or while a row stays locked",
-  ja: "同時に届く振替が少ない場合、振替の半数がデータベースのエラーで失敗する場合、行がロックされたままの場合は、",
+  en: "faster when few transfers arrive at once, when some of them fail with a database error, or while a row stays locked",
+  ja: "同時に届く振替が少ない場合、振替の一部がデータベースのエラーで失敗する場合、行がロックされたままの場合は、",
 };
 
 test.for([
@@ -56,9 +56,9 @@ test("plain SQL is faster in no workload that the pages omit", () => {
   expect(others.filter(({ gain }) => gain < 1)).toEqual([]);
 });
 
-test("plain SQL is about as fast when a few transfers fail or are deferred, as the limitations say", () => {
+test("plain SQL is about as fast when a few transfers are deferred, as the limitations say", () => {
   expect(readProse("docs/admit/limitations.md")).toContain(
-    "about as fast when a few transfers fail or are deferred",
+    "about as fast when a few transfers are deferred",
   );
   const gains = selectGains(besideSql, tiePattern);
   expect(gains.filter((gain) => Math.max(gain, 1 / gain) > 1.2)).toEqual([]);

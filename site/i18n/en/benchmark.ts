@@ -52,7 +52,7 @@ const messages = {
   },
   admissionBars: {
     intro:
-      "Plain SQL is faster when few transfers arrive at once, when half of them fail with a database error, or while a row stays locked. The bars include our worst throughput and latency beside it, and our worst throughput beside a hand-written batch.",
+      "Plain SQL is faster when few transfers arrive at once, when some of them fail with a database error, or while a row stays locked. The bars include our worst throughput and latency beside it, and our worst throughput beside a hand-written batch.",
     caveats: [
       "The workloads with deferrals, failures or a locked row have uniform accounts. Their throughput counts every answer, including a rejection.",
       "A shared limit reads other rows, such as the balances of a family of accounts. Its SQL baseline takes fewer locks than safety requires, so concurrent transfers could break the limit.",
