@@ -125,3 +125,14 @@ test("as in release 0.9.0, a reference to the other call's random text key fails
   };
   expect(await judge(users, signUp)).toBe("fails");
 });
+
+test("as in release 0.9.0, amounts of 400 and 500 in a refusal are not taken for HTTP statuses", async () => {
+  const withdraw: Call = async (pool) => {
+    const { cents } = (await pool.query("table wallets")).rows[0];
+    const take = "update wallets set cents = cents - 100 where cents >= 450";
+    if ((await pool.query(take)).rowCount) return ok;
+    throw new Error(`cannot withdraw from a balance of ${cents}`);
+  };
+  const schema = `${wallets}; update wallets set cents = 500`;
+  expect(await judge(schema, withdraw, { rule })).not.toBe("fails");
+});

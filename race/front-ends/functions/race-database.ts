@@ -63,12 +63,15 @@ export function withRaceDatabase<Result>(
   return withPersistentDatabase(address, async (hasExtensions) => {
     try {
       await load(address).catch(async (error: unknown) => {
-        // The schema may create a kept extension itself. Many clients and our own loader drop the error's code.
-        if (!hasExtensions || !getErrorMessage(error).includes("already exists")) throw error;
+        // The schema may create a kept extension itself. A migration tool may hide that cause, so any failure is retried.
+        if (!hasExtensions) throw error;
         await releaseLinks();
         await dropSchemas(address);
         await resumeLinks(proxy);
-        await load(address);
+        await load(address).catch((retryError: unknown) => {
+          // A schema that relies on a kept extension now fails for the lack of it, which would hide its own error.
+          throw getErrorMessage(error).includes("already exists") ? retryError : error;
+        });
       });
       return await work(databaseProxy);
     } finally {
