@@ -51,6 +51,8 @@ export type BatchDecision = ParsedBatch & {
   /** The source texts by path, used to report lines and columns. */
   readonly texts: ReadonlyMap<string, string>;
   readonly startState?: StartState | undefined;
+  /** Set if a bound may depend on the operation's amount, so that the admitted amounts are unknown. */
+  readonly omitsRanges?: boolean;
 };
 
 type Stage = "compile" | "read" | "decide" | "replay" | "result";

@@ -23,11 +23,13 @@ beforeEach(() => {
 const readIds = (table: string) =>
   psql(`copy (select id from ${table} order by 1) to stdout`).split(/\s+/).filter(Boolean);
 
-async function open(write?: WriteCallback, rules = fixtureText(`${fixture}/rules.json`)) {
+function importInstalled(): Promise<typeof import("yichus/postgres")> {
   const { resolve } = createRequire(path.join(installed.directoryOf("yichus"), "package.json"));
-  const { openAdmitter }: typeof import("yichus/postgres") = await import(
-    pathToFileURL(resolve("yichus/postgres")).href
-  );
+  return import(pathToFileURL(resolve("yichus/postgres")).href);
+}
+
+async function open(write?: WriteCallback, rules = fixtureText(`${fixture}/rules.json`)) {
+  const { openAdmitter } = await importInstalled();
   const { submit, close } = await openAdmitter({
     sources: [{ path: "rules.json", text: rules }],
     database: url,
@@ -87,6 +89,62 @@ describe("an admitter of release 0.9.0", () => {
     psql("drop table yichus_applied_coupons_used");
     await expect(redeem("b")).rejects.toMatchObject({ code: "setup" });
     expect(readIds("uses")).toEqual(["a"]);
+  });
+});
+
+describe("a purchase that breaks a tier's cap and the venue's shared limit", () => {
+  const sql = `(select seats from venues where id = tiers.venue)
+    - (select coalesce(sum(sold), 0) from tiers o where o.venue = tiers.venue and o.id <> tiers.id)`;
+  const rules = JSON.stringify({
+    operations: { buy: { adds: ["tier"], amount: "seats" } },
+    limits: { tier: { atMost: { sql: "cap" } }, venue: { atMost: { sql }, check: "after" } },
+  });
+  const buy = (seats: number) => ({
+    id: `buy-${seats}`,
+    operation: "buy",
+    input: { tier: "front", seats },
+  });
+
+  beforeEach(() => {
+    psql(`create table venues (id text primary key, seats int);
+      create table tiers (id text primary key, venue text, cap int, sold int not null);
+      insert into venues values ('v', 100);
+      insert into tiers values ('front', 'v', 50, 48), ('back', 'v', 60, 51)`);
+  });
+
+  test("has both limits in deferredBy", async () => {
+    const { openAdmitter } = await importInstalled();
+    const { submit, close } = await openAdmitter({
+      sources: [{ path: "rules.json", text: rules }],
+      database: url,
+      table: "tiers",
+      keyColumn: "id",
+      balanceColumn: "sold",
+      details: true,
+      onNotice: () => undefined,
+    });
+    onTestFinished(close);
+    const tier = { limit: "tier", key: "front", amount: "3" };
+    const venue = { limit: "venue", key: "front", amount: "4" };
+    const verdicts = [await submit(buy(5)), ...(await Promise.all([5, 2].map(buy).map(submit)))];
+    expect(verdicts.map(({ deferredBy }) => deferredBy)).toEqual([
+      [tier, venue],
+      [tier, venue],
+      [{ ...venue, amount: "1" }],
+    ]);
+  });
+
+  test("has the amount that fits both limits in the command's result", () => {
+    const { directory, yichus, readText } = openYichusFixture(installed, fixture);
+    writeFileSync(path.join(directory, "tiers.json"), rules);
+    writeFileSync(path.join(directory, "purchases.json"), JSON.stringify([5, 1].map(buy)));
+    yichus(
+      `admit tiers.json --batch purchases.json --database ${url} --table tiers --key-column id --balance-column sold --result result.json`,
+    );
+    expect(JSON.parse(readText("result.json")).operations[0]).toMatchObject({
+      why: [{ bound: "tier" }, { bound: "venue" }],
+      admittedIff: { amountAtMost: "1" },
+    });
   });
 });
 

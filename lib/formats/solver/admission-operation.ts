@@ -86,8 +86,8 @@ const decisionPathSchema = z.enum(["escrow", "search"]);
 /**
  * The range of amounts for which the operation would be admitted ("iff" means "if and only if"). A negative amount
  * moves money in the opposite direction. The range is present only when all of the operation's changes have the same
- * size and no property reads their keys. `given` names what is assumed to stay the same: the rest of the batch, which
- * is then decided again, or the set of other admitted operations.
+ * size, no property reads their keys, and no write that was skipped could move their bounds. `given` names what is
+ * assumed to stay the same: the rest of the batch, which is then decided again, or the set of other admitted operations.
  */
 export const admittedIffSchema = z.strictObject({
   amountAtLeast: z.nullable(integerSchema),

@@ -95,8 +95,19 @@ function toCompactVerdict(operation: AdmissionOperation): unknown {
     operation.verdict === "deferred" &&
     operation.path === "escrow" &&
     operation.effects.length > 0 &&
+    !omitsRange(operation) &&
     operation.why.every((deferralReason) => "bound" in deferralReason);
   return isDeferredByBound ? 0 : omitInput(operation);
+}
+
+/** Returns whether an explained deferral lacks the range that `yichus explain` would compute from its effects. */
+function omitsRange({
+  why,
+  admittedIff,
+  effects,
+}: Extract<AdmissionOperation, { verdict: "deferred" }>): boolean {
+  if (admittedIff !== undefined || why.length === 0) return false;
+  return new Set(effects.map(({ delta }) => delta.replace("-", ""))).size === 1;
 }
 
 function omitInput({ input: _, ...withoutInput }: AdmissionOperation): unknown {

@@ -26,7 +26,7 @@ export function createOperationEntryBuilder(
   const fitsAfter = createFitsAfterWriteCheck(problem, decision);
   const getDecidedFields = (index: number) => {
     const path = decision.componentByOperation.has(index) ? "search" : "escrow";
-    const range = getRange(index);
+    const range = batchDecision.omitsRanges ? undefined : getRange(index);
     // The range of amounts for which the operation would be admitted ("if and only if").
     const admittedIff = range && {
       amountAtLeast: range.low?.toString() ?? null,

@@ -5,6 +5,7 @@ import { type AdmissionProblem, type BlockingReason, getSide } from "../../decid
 import { isRowBound, type RuleBound } from "../../rules/rules.ts";
 import type { QueryRows } from "../session.ts";
 import { formatUnits, parseUnits } from "../table/column-types.ts";
+import type { Outlook } from "../table/forecast.ts";
 import type { RowSnapshot } from "./decide-rows.ts";
 import { getLimitColumn, isBoundBy, refuseOnRow } from "./row-rules.ts";
 import type { CommitTarget } from "./target.ts";
@@ -16,6 +17,9 @@ export type LimitWarning = { readonly limit: string; readonly message: string };
 type Judgment = Pick<RowSnapshot, "selectedRows" | "blockedBy"> & {
   readonly warnings: readonly LimitWarning[];
 };
+
+/** `rows` is the result of `readForecast`. It is null if no bound has a forecast, or if the query has failed. */
+export type Forecast = { readonly outlooks: readonly Outlook[]; readonly rows: QueryRows | null };
 
 /** One limit on one row that the operation names. A limit is undefined if it is not a number. */
 type Comparison = {
@@ -88,8 +92,36 @@ export function judgeLimits(
   };
 }
 
+/**
+ * Returns the rows with the bounds that the problem's only operation would leave if it ran. A row is exempt from a bound
+ * that is unknown. `mayMove` says that some bound is unknown or differs from its earlier value.
+ */
+export function forecastLimits(
+  target: CommitTarget,
+  problem: AdmissionProblem,
+  before: RowSnapshot,
+  { outlooks, rows: forecast }: Forecast,
+): Pick<RowSnapshot, "selectedRows"> & { readonly mayMove: boolean } {
+  const rows = new Map(before.selectedRows.map((row) => [row[0], [...row]]));
+  // A forecast lacks the rows that the operation would create.
+  const isComplete = forecast !== null && rows.size === before.rows.size;
+  const moving = listRowBounds(target).flatMap(({ bound, index }) => {
+    if (outlooks[index] === "fixed") return [];
+    const isKnown = isComplete && outlooks[index] === "forecast";
+    return compareRows(problem, { bound, index }, before, forecast ?? [])
+      .filter(({ key }) => (bound.key ?? key) === key)
+      .filter((each) => !isKnown || each.after !== each.before)
+      .map((each) => ({ index, each, isKnown: isKnown && each.after !== undefined }));
+  });
+  for (const { index, each, isKnown } of moving) {
+    const columns = isKnown ? toColumns(each) : [null, "true"];
+    rows.get(each.key)?.splice(getLimitColumn(index), 2, ...columns);
+  }
+  return { selectedRows: [...rows.values()], mayMove: moving.length > 0 };
+}
+
 /** Lists the bounds that depend on the row, and whether each is checked only after the writes. */
-export function listRowBounds({ model, table }: CommitTarget) {
+export function listRowBounds({ model, table }: Pick<CommitTarget, "model" | "table">) {
   return (model.program.rules?.bounds ?? []).filter(isRowBound).map((bound, index) => {
     const { check = table.rowExpressions.bounds[index]?.isShared ? "after" : "before" } = bound;
     return { bound, index, isAfter: check === "after" };

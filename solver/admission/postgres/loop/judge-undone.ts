@@ -6,7 +6,7 @@ import { hasInputConditions, indexInputFailures } from "../commit/input-conditio
 import type { BatchEntry } from "../commit/model.ts";
 import { isLockTimeout, isRaised, isRejection } from "../commit/retry.ts";
 import { computeScope } from "../commit/scope.ts";
-import { isAdmitted, omitLaterLimits, toStep } from "../commit/serial-steps.ts";
+import { isAdmitted, isDeferredUntried, toStep, toUntriedStep } from "../commit/serial-steps.ts";
 import { type DecidedStep, parseBalances } from "../commit/steps.ts";
 import type { CommitTarget } from "../commit/target.ts";
 import type { QueryRows } from "../session.ts";
@@ -25,7 +25,7 @@ const rejectionPattern = /^(?:2[123]|44|P0)/;
 /** Decides an operation as `runSerially` would have. Throws if the solver cannot use its rows. */
 export function judgeUndone(
   target: CommitTarget,
-  { serialCause }: Dependencies,
+  dependencies: Dependencies,
   entry: BatchEntry,
   undone: UndoneOperation,
 ): Fate {
@@ -38,12 +38,12 @@ export function judgeUndone(
   if (isError && !isAboutData(failure)) return "doubt";
   // Without the values of its conditions, an operation has no verdict.
   if (isError && failedLegs === null && hasInputConditions(target.table)) return "failed";
-  return judgeOnRows(target, serialCause !== undefined, entry, { ...undone, rows });
+  return judgeOnRows(target, dependencies, entry, { ...undone, rows });
 }
 
 function judgeOnRows(
   target: CommitTarget,
-  isSerial: boolean,
+  { serialCause, outlooks }: Dependencies,
   entry: BatchEntry,
   {
     failure: { sqlState = "" },
@@ -51,6 +51,7 @@ function judgeOnRows(
     newRows,
     rowsAfter,
     failedLegs,
+    forecast,
   }: UndoneOperation & { rows: QueryRows },
 ): Fate {
   const isMisfit = sqlState === loopStates.misfit;
@@ -66,10 +67,12 @@ function judgeOnRows(
   // Its writes have not run, and they could move a limit out of its way.
   if (isMisfit && rowsAfter === null && isAdmitted(hope())) return "doubt";
   // Unless operations are decided one at a time, later ones may make room.
-  if (!isSerial && decided.decision.reasons[0] === undefined) return "afterwards";
-  return judgment
-    ? toStep(entry, decided, judgment.warnings)
-    : toStep(entry, omitLaterLimits(decided, hope()));
+  if (serialCause === undefined && decided.decision.reasons[0] === undefined) return "afterwards";
+  if (judgment) return toStep(entry, decided, judgment.warnings);
+  const hoped = hope();
+  return isDeferredUntried(decided, hoped)
+    ? toUntriedStep(target, entry, { snapshot, hoped }, { outlooks, rows: forecast })
+    : toStep(entry, decided);
 }
 
 function toSnapshot(

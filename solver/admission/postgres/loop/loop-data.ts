@@ -39,6 +39,8 @@ export type UndoneOperation = {
   readonly rowsAfter: QueryRows | null;
   /** Set if it got past its input conditions. */
   readonly failedLegs: FailedLegs | null;
+  /** As `readForecast` selects it. Set if a bound has a forecast, unless `rowsAfter` is set or the query has failed. */
+  readonly forecast: QueryRows | null;
 };
 
 export type LoopReport = {
@@ -90,7 +92,7 @@ export function joinLoopOperations(operations: readonly LoopOperation[]) {
 export function parseLoopReport(rows: QueryRows | undefined): LoopReport {
   const [count, items, balances] = JSON.parse(rows?.[0]?.[0] ?? "");
   const undone = new Map<number, UndoneOperation>();
-  for (const [index, isRecorded, rows, newRows, rowsAfter, failedLegs, ...error] of items)
+  for (const [index, isRecorded, rows, newRows, rowsAfter, failedLegs, forecast, ...error] of items)
     undone.set(index, {
       failure: rebuildFailure(error),
       isRecorded,
@@ -98,6 +100,7 @@ export function parseLoopReport(rows: QueryRows | undefined): LoopReport {
       newRows,
       rowsAfter,
       failedLegs,
+      forecast,
     });
   return { count, undone, balances };
 }

@@ -14,6 +14,7 @@ declare
   yichus_preview json;
   yichus_after json;
   yichus_failed json;
+  yichus_forecast json;
   yichus_pg_exception_detail text;
   yichus_pg_exception_hint text;
   yichus_pg_exception_context text;
@@ -47,6 +48,7 @@ begin
     yichus_preview := null;
     yichus_after := null;
     yichus_failed := null;
+    yichus_forecast := null;
     begin
       if yichus_at = 0 then
         select count(*), coalesce(jsonb_object_agg(key, balance) filter (where is_usable), '{}')
@@ -96,7 +98,7 @@ insert into history select operation_id from admitted where leg = 1
       get stacked diagnostics yichus_pg_datatype_name = pg_datatype_name;
       get stacked diagnostics yichus_constraint_name = constraint_name;
       yichus_undone := array_append(yichus_undone, json_build_array(
-        yichus_at, yichus_is_recorded, yichus_read, yichus_preview, yichus_after, yichus_failed, sqlstate, sqlerrm,
+        yichus_at, yichus_is_recorded, yichus_read, yichus_preview, yichus_after, yichus_failed, yichus_forecast, sqlstate, sqlerrm,
         yichus_pg_exception_detail, yichus_pg_exception_hint, yichus_pg_exception_context, yichus_schema_name, yichus_table_name, yichus_column_name, yichus_pg_datatype_name, yichus_constraint_name));
     end;
     yichus_reached := yichus_at + 1;

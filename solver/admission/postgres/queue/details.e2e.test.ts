@@ -16,10 +16,7 @@ test.for([
   async ([, atLeast, writes]) => {
     const db = await createDatabase(schemaSql);
     const sources = [
-      createRulesFile({
-        limits: { floor: { atLeast, check: "before" }, cap: { atMost: 12 } },
-        writes,
-      }),
+      createRulesFile({ limits: { floor: { atLeast }, cap: { atMost: 12 } }, writes }),
     ];
     const { submit } = await db.open({ sources, scale: 2, details: true });
     const first = transfer("a", "ann", "bo", "0.25");
@@ -82,29 +79,26 @@ test("deferredBy omits a limit under which the batch has made room", async () =>
 test.for([
   ["the loop", undefined],
   ["a transaction", () => undefined],
-] as const)(
-  'a deferral in %s names an "after" limit only if it was evaluated',
-  async ([, write]) => {
-    const db = await createDatabase();
-    const total = "300 - (select sum(balance) from accounts o where o.account <> accounts.account)";
-    const limits = { floor: { atLeast: 0 }, total: { atMost: { sql: total }, check: "after" } };
-    const operations = {
-      transfer: { takes: ["source"], adds: ["target"], amount: "amount" },
-      deposit: { adds: ["target"], amount: "amount" },
-    };
-    const sources = [createRulesFile({ operations, limits })];
-    const { submit } = await db.open({ sources, write, details: true });
-    const deposit = { id: "c", operation: "deposit", input: { target: "bo", amount: 2 } };
-    const batch = [transfer("a", "cy", "bo", 41), transfer("b", "cy", "bo", 40), deposit];
-    const verdicts = await Promise.all(batch.map(submit));
-    expect(verdicts.map(({ deferredBy }) => deferredBy)).toEqual([
-      [{ limit: "floor", key: "cy", amount: "1" }],
-      undefined,
-      [{ limit: "total", key: "bo", amount: "2" }],
-    ]);
-    expect(verdicts[0]?.reasons.join()).not.toContain("total");
-  },
-);
+] as const)('a deferral in %s names no "after" limit that would hold', async ([, write]) => {
+  const db = await createDatabase();
+  const total = "300 - (select sum(balance) from accounts o where o.account <> accounts.account)";
+  const limits = { floor: { atLeast: 0 }, total: { atMost: { sql: total }, check: "after" } };
+  const operations = {
+    transfer: { takes: ["source"], adds: ["target"], amount: "amount" },
+    deposit: { adds: ["target"], amount: "amount" },
+  };
+  const sources = [createRulesFile({ operations, limits })];
+  const { submit } = await db.open({ sources, write, details: true });
+  const deposit = { id: "c", operation: "deposit", input: { target: "bo", amount: 2 } };
+  const batch = [transfer("a", "cy", "bo", 41), transfer("b", "cy", "bo", 40), deposit];
+  const verdicts = await Promise.all(batch.map(submit));
+  expect(verdicts.map(({ deferredBy }) => deferredBy)).toEqual([
+    [{ limit: "floor", key: "cy", amount: "1" }],
+    undefined,
+    [{ limit: "total", key: "bo", amount: "2" }],
+  ]);
+  expect(verdicts[0]?.reasons.join()).not.toContain("total");
+});
 
 test.for([
   ["a transaction", ""],

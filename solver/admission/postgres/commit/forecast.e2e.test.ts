@@ -1,0 +1,74 @@
+import { streamCompactJson } from "@receipts/formats/solver/compact.ts";
+import { expect, test } from "vitest";
+import { verifyAdmission } from "../../../certificate/certificate.ts";
+import { accountsTableSql, createRulesFile, transfer, useTestServer } from "../database.testing.ts";
+
+const { createDatabase } = await useTestServer();
+
+const schemaSql = `${accountsTableSql};
+alter table accounts add doubled bigint generated always as (2 * balance) stored;
+create table caps (cap int); insert into caps values (90); create table history (id text);
+create view everyone as select * from accounts`;
+
+const readCy = (column: string, table = "accounts") =>
+  `(select o.${column} from ${table} o where o.account = 'cy')`;
+const readAnn = "(select balance - 110 from accounts o where o.account = 'ann')";
+const history = ["insert into history select operation_id from admitted"];
+
+// Cy has 40 and sends 41 to Bo, who has 60. Each bound is 90 before the operation. The last two values are the amount by
+// which the operation is known to break it, and the largest amount that is known to fit.
+test.for<[string, string, readonly string[], string?, string?]>([
+  ["reads a table that nothing changes", "(select cap from caps)", history, "11", "30"],
+  ["reads a balance that stays", readAnn, history, "11", "30"],
+  ["falls with a balance", `50 + ${readCy("balance")}`, [], "52"],
+  ["rises with a balance", `130 - ${readCy("balance")}`, []],
+  ["fails on the new balances", `90 + 0 / (1 + ${readCy("balance")})`, []],
+  ["is NULL on the new balances", `90 + 0 * nullif(${readCy("balance")}, -1)`, []],
+  ["reads a balance through a view", `130 - ${readCy("balance", "everyone")}`, []],
+  ["reads a column that follows a balance", `170 - ${readCy("doubled")}`, []],
+  ["reads a system column", `90 + 0 * length(${readCy("ctid::text")})`, []],
+  ["reads a table that a write changes", "(select 90 + 20 * count(*) from history)", history],
+  [
+    "counts rows that a write adds",
+    "(select 30 * count(*) from accounts o)",
+    ["insert into accounts select operation_id, 0 from admitted where leg = 1"],
+  ],
+])(
+  'a deferral by another limit reports what is known of an "after" bound that %s',
+  async ([, sql, writes, excess, amountAtMost]) => {
+    const db = await createDatabase(schemaSql);
+    const limits = { floor: { atLeast: 0 }, cap: { atMost: { sql }, key: "bo", check: "after" } };
+    // The condition has the operations decided one at a time, whatever the bound reads.
+    const conditions = { any: { sql: "exists (select from accounts o)" } };
+    const rules = createRulesFile({ limits, conditions, writes, writesPer: "operation" });
+    const operation = transfer("a", "cy", "bo", 41);
+    const expected = [["floor", "1"], ...(excess ? [["cap", excess]] : [])];
+
+    // The command decides in a transaction.
+    const files = { "rules.json": rules.text, "batch.json": JSON.stringify([operation]) };
+    const { stdout } = await db.admit(files, { batch: "batch.json", format: "json" });
+    const result = JSON.parse(stdout);
+    const [{ why, admittedIff }] = result.operations;
+    expect(why).toMatchObject(expected.map(([bound, shortfall]) => ({ bound, shortfall })));
+    expect(admittedIff?.amountAtMost).toBe(amountAtMost);
+    expect(verifyAdmission(result)).toMatchObject({ ok: true });
+
+    const { submit, stats } = await db.open({ sources: [rules], details: true });
+    const [first] = await Promise.all([operation, transfer("b", "ann", "cy", 1)].map(submit));
+    expect(first?.deferredBy?.map(({ limit, amount }) => [limit, amount])).toEqual(expected);
+    expect(stats().diagnostics).toMatchObject({ loopCommits: 1 });
+  },
+);
+
+test("a compact result keeps a deferral whose admitted amounts are unknown", async () => {
+  const db = await createDatabase(schemaSql);
+  const cap = { atMost: { sql: `50 + ${readCy("balance")}` }, key: "bo" };
+  const files = {
+    "rules.json": createRulesFile({ limits: { floor: { atLeast: 0 }, cap } }).text,
+    "batch.json": JSON.stringify([transfer("a", "cy", "bo", 41)]),
+  };
+  const { stdout } = await db.admit(files, { batch: "batch.json", format: "json" });
+  const compact = JSON.parse([...streamCompactJson(JSON.parse(stdout))].join(""));
+  // `yichus explain` would compute a range for the verdict 0.
+  expect(compact.operations[0][1]).toMatchObject({ verdict: "deferred" });
+});
