@@ -7,20 +7,39 @@ import { forgePage } from "./project-site.ts";
 import { createAstroProject, createTemporaryDirectory, runScript } from "./support.ts";
 
 // Release 0.8.0 let an earlier integration prepare an input, and 0.9.0 let an ignored output reach its page.
-// This site needs both.
+// This site needs both. Release 0.9.0 also let a collection load a stored output.
 
 const files = {
   ".gitignore": ".receipts/\ndist/\nnode_modules\n.astro/\n*.tgz\n/laps.txt\n/src/posts/\n",
   "packed.txt": "61\n59\n",
   "topic.txt": "rain\n",
-  "astro.config.mjs": `import { copyFileSync } from "node:fs";
+  "astro.config.mjs": `import { copyFileSync, existsSync } from "node:fs";
 import receipts from "@receipts/astro";
 const unpack = { name: "unpack", hooks: { "astro:build:start": () => copyFileSync("packed.txt", "laps.txt") } };
-export default { integrations: [unpack, receipts()] };
+const keepCache = { name: "keep-cache", hooks: { "astro:config:done": () => {
+  const cache = ".receipts/artifacts/reuse.json";
+  if (process.env.CI && existsSync(cache)) copyFileSync(cache, "../early.json");
+} } };
+export default { integrations: [unpack, receipts(), keepCache] };
 `,
   "src/content.config.js": `import { defineCollection } from "astro:content";
-import { glob } from "astro/loaders";
-export const collections = { posts: defineCollection({ loader: glob({ base: "src/posts", pattern: "*.md" }) }) };
+import { file, glob } from "astro/loaders";
+const parser = (text) => [{ id: "text", text: text.trim() }];
+const load = (name) => defineCollection({ loader: file(".receipts/artifacts/" + name, { parser }) });
+export const collections = {
+  posts: defineCollection({ loader: glob({ base: "src/posts", pattern: "*.md" }) }),
+  laps: load("laps/stdout.txt"),
+  fetched: load("fetched/src/posts/a.md"),
+  timed: load("timed/src/posts/c.md"),
+  close: load("close/stdout.txt"),
+  hidden: load("hidden/stdout.txt"),
+};
+`,
+  "src/pages/stored.astro": `---
+import { getCollection } from "astro:content";
+const collections = await Promise.all(["laps", "fetched", "timed", "close", "hidden"].map((name) => getCollection(name)));
+---
+<p>{collections.map(([entry]) => entry?.data.text).join(", ")}</p>
 `,
   "trees.txt": `{"sizes": [{"name": "ash", "bytes": 120}, {"name": "elm", "bytes": 310}],
     "counts": {"elm": 31, "2020": -2.50, "oak": 9400, "fir": null}}`,
@@ -47,14 +66,15 @@ const inAuthor = (script: string) =>
   runScript(path.join(scratch, "author"), `${prelude}\n${script}`);
 const inClone = (script: string) => runScript(path.join(scratch, "clone"), `${prelude}\n${script}`);
 
+const read = (name: string) => readFileSync(path.join(scratch, name), "utf8");
+const readText = (page: string) =>
+  /<p>.*<\/p>/s.exec(read(`clone/dist/${page}`))?.[0].replaceAll(/<[^>]*>/g, "");
+let log = "";
+
 /** Builds the clone, and returns the report of each rerun and the text of the page. */
-async function build() {
-  const log = await inClone("node node_modules/astro/bin/astro.mjs build");
-  const page = readFileSync(path.join(scratch, "clone/dist/index.html"), "utf8");
-  return {
-    reruns: log.match(/\d+ runs, \d+ good/g),
-    text: /<p>.*<\/p>/s.exec(page)?.[0].replaceAll(/<[^>]*>/g, ""),
-  };
+async function build(environment = "-u CI") {
+  log = await inClone(`env ${environment} node node_modules/astro/bin/astro.mjs build`);
+  return { reruns: log.match(/\d+ runs, \d+ good/g), text: readText("index.html") };
 }
 
 beforeAll(async () => {
@@ -65,12 +85,36 @@ beforeAll(async () => {
     receipts add fetched --recorded --publish src/posts/a.md -- sh -c 'echo Fetched $(cat topic.txt) >src/posts/a.md'
     receipts add plain -- sh -c 'echo Plain $(cat topic.txt) >src/posts/b.md'
     receipts add timed --normalize 'pid \\d+' -- sh -c 'echo Timed $(cat topic.txt) pid 7 >src/posts/c.md'
+    receipts add close --tolerance 0.1 -- sh -c 'echo $(grep -c . laps.txt).0$(date +%N)'
+    receipts add hidden --withhold stdout.txt -- sed 's/^/Hidden /' topic.txt
+    receipts add late --withhold stdout.txt -- sed 's/^/Lap /' laps.txt
+    receipts add kept --recorded --withhold stdout.txt -- cat topic.txt
     receipts accept; commit
     git clone --quiet . ../clone; cp -a ../node_modules ../clone`);
 });
 
 test("a fresh clone builds with an input from an earlier integration, and shows an ignored download", async () => {
-  expect(await build()).toEqual({ reruns: ["5 runs, 4 good"], text: "2 laps: Fetched rain" });
+  expect(await build("CI=1")).toEqual({ reruns: ["9 runs, 7 good"], text: "2 laps: Fetched rain" });
+});
+
+/** Returns the text that the page of stored outputs must have. */
+function formatStored(laps: number, topic: string): string {
+  const [timed, close] = ["timed/src/posts/c.md", "close/stdout.txt"].map((name) =>
+    read(`author/accepted/${name}`).trim(),
+  );
+  return `${laps}, Fetched ${topic}, ${timed}, ${close}, Hidden ${topic}`;
+}
+
+test("collections in a fresh clone load the stored outputs", () => {
+  expect(readText("stored/index.html")).toBe(formatStored(2, "rain"));
+});
+
+test("a build in CI executes only runs with withheld outputs early, and reuses a valid execution", () => {
+  const early = JSON.parse(read("early.json")).runs;
+  const last = JSON.parse(read("clone/.receipts/artifacts/reuse.json")).runs;
+  expect(Object.keys(early)).toEqual(["hidden", "late"]);
+  expect(Object.keys(last)).toHaveLength(7);
+  expect(last.hidden.usage).toEqual(early.hidden.usage);
 });
 
 test("a figure selects a JSON record by name, and a table shows a JSON object in the order of its file", () => {
@@ -100,17 +144,32 @@ test.for([
 });
 
 test("a clone with an outdated input and outdated ignored posts shows the new results", async () => {
+  await inClone("cp -r ../author/.receipts/artifacts/.recordings .receipts/artifacts");
   await inClone("cp packed.txt laps.txt; receipts accept");
   await inAuthor(`echo 60 >>packed.txt; cp packed.txt laps.txt; echo snow >topic.txt
-    receipts accept fetched --record; receipts accept; commit`);
+    receipts accept fetched --record; receipts accept kept --record; receipts accept; commit`);
   await inClone("git pull --quiet");
   expect(await build()).toEqual({
-    reruns: ["5 runs, 4 good"],
+    reruns: ["9 runs, 7 good"],
     text: "3 laps: Fetched snow, Plain snow, Timed snow pid 7",
   });
 });
 
+test("collections load the new stored outputs after a pull", () => {
+  expect(readText("stored/index.html")).toBe(formatStored(3, "snow"));
+});
+
+test("the build warns about a withheld output whose input was prepared too late for a collection", () => {
+  expect(log.match(/\S+(?= was written only now)/g)).toEqual([
+    ".receipts/artifacts/late/stdout.txt",
+  ]);
+});
+
+test("the build warns about an outdated withheld output that only its author has", () => {
+  expect(log.match(/\S+(?= was outdated)/g)).toEqual([".receipts/artifacts/kept/stdout.txt"]);
+});
+
 test("the build fails if the earlier integration changes a result", async () => {
   await inClone("cp packed.txt laps.txt; echo 58 >>packed.txt");
-  await expect(build()).rejects.toThrow(/5 runs, .*1 bad.*laps/s);
+  await expect(build()).rejects.toThrow(/9 runs, .*3 bad.*laps/s);
 });
