@@ -149,7 +149,7 @@ test("an audit that is started by keyboard passes, and its report can be copied 
   const consoleErrors: string[] = [];
   page.on("console", (message) => {
     if (/Content Security Policy|Failed to load/i.test(message.text()))
-      consoleErrors.push(message.text());
+      consoleErrors.push(`${message.text()} ${message.location().url}`);
   });
   expect(await openAndAudit({ origin })).toContain("Result: passed.");
   expect(await findRowsWithMark("bad")).toEqual([]);

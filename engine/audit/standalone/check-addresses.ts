@@ -10,6 +10,9 @@ export const unknownAddress = "receipts-audit-no-such-page";
 /** An error page has no address of its own. */
 export const errorPage = /(?:^|\/)404\.html$/;
 
+/** Pages embed the frame of `Rerun` under the name of its file, which the audit has already checked. */
+const rerunFrame = /(?:^|\/)rerun-frame-[\da-f]{8}\.html$/;
+
 /**
  * Compares each intact page with the response at the address that readers open, such as `a/` for `a/index.html` and `a`
  * for `a.html`. A cache or a rewrite rule can serve other content there. If the host serves no such page there, the
@@ -36,7 +39,7 @@ export async function checkPageAddresses(
   };
   let fallback: ReturnType<typeof readAddress> | undefined;
   await readEach(
-    pages.filter((name) => !reported.has(name) && !errorPage.test(name)),
+    pages.filter((name) => !reported.has(name) && !errorPage.test(name) && !rerunFrame.test(name)),
     async (name) => {
       const address = name.replace(/(?<=^|\/)index\.html$|\.html$/, "");
       const isTaken =
