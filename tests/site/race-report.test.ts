@@ -88,7 +88,7 @@ test("yichus race --report writes a page that opens at the first conflict and pl
   await page.goto(file.href);
   expect(await readPart("fact")).toBe("BROKEN in 22 of 24 interleavings");
   expect(await page.getByRole("region", { name: "Diagnosis" }).textContent()).toMatch(
-    /^Lost update on products \(id = 1\)\n.*\n.*\(last-ticket\.sql:9\)\n/,
+    /^Result: orders has 2 rows\..*\nLost update on products \(id = 1\)\n.*\n.*\(last-ticket\.sql:9\)\n/,
   );
   expect(await page.content()).not.toContain(inRoot("content"));
   expect(await readPart("step")).toMatch(/^Step 1: ana.*select stock/s);
