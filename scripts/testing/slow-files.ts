@@ -2,11 +2,17 @@ import path from "node:path";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { root } from "../common/paths.ts";
 
-/** The test files that start first, slowest first. Take them from the "Slowest files" that a full run prints. */
+/** The test files that start first. Take them from the "Slowest files" that a full run prints. */
 export const slowFiles: readonly string[] = [
-  "tests/deploy/rebuild.site.test.ts",
   "tests/packages/init-site.test.ts",
   "tests/deploy/author.site.test.ts",
+  "race/front-ends/scan/responses.e2e.test.ts",
+  "race/front-ends/scan/keep-findings.e2e.test.ts",
+  "tests/packages/package-managers.test.ts",
+  "tests/packages/astro-versions.test.ts",
+  "tests/packages/application-quick-starts.test.ts",
+  "tests/packages/receipts-recipes.test.ts",
+  "tests/clients/applications.test.ts",
   "race/drivers/default-rule.e2e.test.ts",
 ];
 

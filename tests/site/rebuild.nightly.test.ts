@@ -4,23 +4,23 @@ import path from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { listBuiltFiles } from "../../scripts/pages/built-pages.ts";
 import { runScript } from "../packages/pages-runner.ts";
-import { serveSite } from "../site/support/static-server.ts";
 import { base, dist, listSiteFiles, readSiteFile } from "../support/built-site.ts";
 import { type Forgery, forgeFile } from "../support/forge-site.ts";
-import { includesNightly } from "../support/nightly.ts";
 import { listCommandBlocks } from "../support/page-commands.ts";
 import { copyRepository } from "../support/repository-copy.ts";
+import { serveSite } from "./support/static-server.ts";
 
 // A reviewer types the audit page's commands in an empty directory, with another time zone and locale, without caches
-// and without the site's settings.
+// and without the site's settings. In CI, `init-site.test.ts` does this for the starter, and `author.site.test.ts` compares
+// this site's pages with those of another checkout.
 
 const copy = copyRepository("repository");
 const published = path.join(copy.directory, "build/published");
 const reviewer = path.join(copy.directory, "../a reviewer 査読者");
 const rebuilt = path.join(reviewer, "receipts/build/rebuild");
-// The site has no signature here. `take-home.test.ts` runs the second step on a sample of the runs.
+// The site has no signature here.
 const blocks = listCommandBlocks(readSiteFile("en/audit/index.html").toString()).filter(
-  (block) => !block.includes("--repository") && (includesNightly || !block.includes("--rerun")),
+  (block) => !block.includes("--repository"),
 );
 let output = "";
 
@@ -53,7 +53,7 @@ afterAll(() => {
 });
 
 test("the audit page's commands pass in the order shown", () => {
-  expect(output.match(/^clean: /gm), output).toHaveLength(includesNightly ? 3 : 2);
+  expect(output.match(/^clean: /gm), output).toHaveLength(3);
   expect(output).toMatch(/reruns +passed .* by your rebuild/);
   expect(output).toContain(" 0 objections.");
 });
