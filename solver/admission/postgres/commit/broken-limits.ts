@@ -2,11 +2,12 @@ import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import { add, type Int } from "../../../bosatsu/evaluate/int.ts";
 import { breaksLimit, getLimitedSide, getLimitHeadroom } from "../../decide/escrow.ts";
 import { type AdmissionProblem, type BlockingReason, getSide } from "../../decide/question.ts";
-import { isRowBound, type RuleBound } from "../../rules/rules.ts";
+import type { RuleBound } from "../../rules/rules.ts";
 import type { QueryRows } from "../session.ts";
 import { formatUnits, parseUnits } from "../table/column-types.ts";
 import type { Outlook } from "../table/forecast.ts";
 import type { RowSnapshot } from "./decide-rows.ts";
+import { listRowBounds } from "./row-bounds.ts";
 import { getLimitColumn, isBoundBy, refuseOnRow } from "./row-rules.ts";
 import type { CommitTarget } from "./target.ts";
 
@@ -118,14 +119,6 @@ export function forecastLimits(
     rows.get(each.key)?.splice(getLimitColumn(index), 2, ...columns);
   }
   return { selectedRows: [...rows.values()], mayMove: moving.length > 0 };
-}
-
-/** Lists the bounds that depend on the row, and whether each is checked only after the writes. */
-export function listRowBounds({ model, table }: Pick<CommitTarget, "model" | "table">) {
-  return (model.program.rules?.bounds ?? []).filter(isRowBound).map((bound, index) => {
-    const { check = table.rowExpressions.bounds[index]?.isShared ? "after" : "before" } = bound;
-    return { bound, index, isAfter: check === "after" };
-  });
 }
 
 function compareRows(

@@ -1,9 +1,9 @@
 import { fromBigInt } from "../../../bosatsu/evaluate/int.ts";
 import { isRowBound, isRowExpression, type RuleBound } from "../../rules/rules.ts";
-import { listRowBounds } from "../commit/broken-limits.ts";
 import type { Dependencies } from "../commit/dependencies.ts";
 import { hasInputConditions, selectInputFailures } from "../commit/input-conditions.ts";
 import { quoteWithDollars } from "../commit/repeat-statements.ts";
+import { listRowBounds } from "../commit/row-bounds.ts";
 import type { GuardedWriter } from "../guarded/guarded-write.ts";
 import { buildRowCheck } from "../guarded/row-check.ts";
 import { toArrayLiteral } from "../session.ts";
