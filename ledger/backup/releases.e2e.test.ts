@@ -103,14 +103,12 @@ async function readContent({ database, evenly }: OpenLedger) {
 }
 
 /** Runs the commands that the release recorded, such as known sheets and `undo`, and checks the balances after each. */
-async function followSteps(
-  { database, evenly }: OpenLedger,
-  steps: readonly string[],
-): Promise<void> {
-  for (const [index, step] of steps.entries()) {
+async function followSteps({ database, evenly }: OpenLedger, fixtures: string): Promise<void> {
+  // The steps of release 0.8.0 omit a flag.
+  const flags = fixtures.includes("0.8.0") ? ["--column", "Who ate=sharers"] : [];
+  for (const [index, step] of readSteps(fixtures).entries()) {
     const cells = step.split("|").map((cell) => cell.trim());
-    // The steps of release 0.8.0 omit their group and a flag.
-    const flags = cells.length === 2 ? ["--column", "Who ate=sharers"] : [];
+    // Since release 0.8.0, the steps omit their group.
     if (cells.length === 2) cells.unshift("Flat");
     const [group = "", command = "", expected = ""] = cells;
     const before = await readAllRows(database);
@@ -177,7 +175,7 @@ test.each(storedLedgers)(
         out: expect.stringMatching(/^read \d+/),
         err: "",
       });
-      await followSteps(ledger, readSteps(fixtures));
+      await followSteps(ledger, fixtures);
     }
   },
 );
