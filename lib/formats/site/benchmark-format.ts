@@ -1,4 +1,4 @@
-import type { BenchmarkFigure, BenchmarkTarget } from "./benchmark.ts";
+import type { BenchmarkFigure, BenchmarkMeasurement, BenchmarkTarget } from "./benchmark.ts";
 
 const countUnits: ReadonlySet<BenchmarkFigure["unit"]> = new Set([
   "operations",
@@ -44,6 +44,30 @@ export function formatFactor(ratio: number): string {
   if (factor < 1.095) return factor.toFixed(2);
   const rounded = Number(factor.toPrecision(2));
   return rounded < 10 ? rounded.toFixed(1) : formatMeasurement(rounded);
+}
+
+type BaselineComparison = {
+  /** The larger median divided by the smaller, each as `formatMeasurement` prints it. It is never below one. */
+  readonly factor: number;
+  readonly verdict: "better" | "worse" | "unclear";
+};
+
+/**
+ * Compares a measurement with its baseline, so that a reader can check the factor against the two printed medians. The
+ * verdict is `unclear` if the factor rounds to 1.0, or unless the whole range of the rounds' ratios is on the same side
+ * of one as the medians.
+ */
+export function compareWithBaseline(
+  { value, reference, ratio }: Pick<BenchmarkMeasurement, "value" | "reference" | "ratio">,
+  better: BenchmarkFigure["better"],
+): BaselineComparison {
+  const measured = Number(roundToSignificant(value.median));
+  const baseline = Number(roundToSignificant(reference.median));
+  const isAbove = measured > baseline;
+  const factor = isAbove ? measured / baseline : baseline / measured;
+  const roundsAgree = isAbove ? ratio.low > 1 : ratio.high < 1;
+  if (!roundsAgree || factor.toFixed(1) === "1.0") return { factor, verdict: "unclear" };
+  return { factor, verdict: isAbove === (better === "more") ? "better" : "worse" };
 }
 
 /**

@@ -1,0 +1,27 @@
+import { expect, test } from "vitest";
+import { compareWithBaseline, formatFactor } from "./benchmark-format.ts";
+
+const exactly = (median: number) => ({ median, low: median, high: median });
+
+test.for([
+  ["a higher rate", "more", 7773, 961.1, [7.7, 8.1], "8.1", "better"],
+  ["a lower rate", "more", 411.5, 2221, [0.15, 0.21], "5.4", "worse"],
+  ["a shorter time", "less", 1690, 6015, [0.23, 0.26], "3.6", "better"],
+  ["a longer time", "less", 280.4, 53.42, [5, 6.4], "5.2", "worse"],
+  ["a range that includes one", "more", 1521, 1838, [0.74, 1.009], "1.2", "unclear"],
+  ["a range that starts at one", "more", 1200, 1000, [1, 1.3], "1.2", "unclear"],
+  ["a range that ends at one", "more", 1000, 1200, [0.7, 1], "1.2", "unclear"],
+  ["a lower median with higher rounds", "more", 1000, 1200, [1.1, 1.3], "1.2", "unclear"],
+  ["a higher median with lower rounds", "less", 1200, 1000, [0.8, 0.9], "1.2", "unclear"],
+  ["a factor that rounds to 1.0", "more", 1049, 1000, [1.04, 1.06], "1.05", "unclear"],
+  ["a factor that rounds to 1.1", "more", 1051, 1000, [1.04, 1.06], "1.05", "better"],
+  ["medians that print as 245 and 101", "more", 245.4, 100.5, [2.4, 2.5], "2.4", "better"],
+  ["medians that print as 246 and 100", "more", 245.5, 100.4, [2.4, 2.5], "2.5", "better"],
+] as const)("compareWithBaseline judges %s", ([, better, value, baseline, range, ...expected]) => {
+  const [low, high] = range;
+  const { factor, verdict } = compareWithBaseline(
+    { value: exactly(value), reference: exactly(baseline), ratio: { low, median: low, high } },
+    better,
+  );
+  expect([formatFactor(factor), verdict]).toEqual(expected);
+});
