@@ -8,6 +8,7 @@ import {
   encodeBenchmark,
 } from "@receipts/formats/site/benchmark.ts";
 import { afterAll, describe, expect, test } from "vitest";
+import packageJson from "../package.json" with { type: "json" };
 import { nightly } from "../tests/support/nightly.ts";
 import { runInProcess } from "../tests/support/run-in-process.ts";
 import { benchCommand } from "./command.ts";
@@ -38,10 +39,11 @@ test.for([
     expect(stdout).toMatch(/[01] of 1 targets met/);
     expect(stdout).toContain(comparison);
     expect(status).toBe(exitCode);
-    const { figures, machine } = decodeBenchmark(readFileSync(measuredFile, "utf8"));
+    const { figures, machine, version } = decodeBenchmark(readFileSync(measuredFile, "utf8"));
     expect(figures.map(({ id, outcome }) => `${id} ${outcome.status}`)).toEqual([
       "language/cold-start measured",
     ]);
+    expect(version).toBe(packageJson.version);
     expect(machine.node).toBe(process.version);
   },
 );
@@ -69,12 +71,23 @@ function writeScaledResults(factor: number): string {
 }
 
 test("the name of a removed benchmark selects a current one, and npm run bench says which", async () => {
-  expect(await selectBenchmarks([...formerBenchmarks.values()])).toMatchObject({ ok: true });
+  expect(await selectBenchmarks([...formerBenchmarks.values()].flat())).toMatchObject({ ok: true });
   const { status, stderr } = await runBench("interleaving/race-size", "--quick");
   expect(stderr).toContain(
     "race-size was removed. Measuring interleaving/isolationtester instead.",
   );
   expect(status).toBe(0);
+});
+
+test("the former name of a hand-written batch selects both benchmarks that measure its figures", async () => {
+  const file = toTempPath("loop.json");
+  await runBench("admission/postgres-loop-counter", "--quick", "--out", file);
+  expect(decodeBenchmark(readFileSync(file, "utf8")).figures.map(({ id }) => id)).toEqual(
+    expect.arrayContaining([
+      "admission/postgres-loop-counter-100",
+      "admission/postgres-loop-counter-1000",
+    ]),
+  );
 });
 
 describe("npm run bench with invalid arguments", () => {

@@ -14,12 +14,14 @@ import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 // Not through the engine's entry point, whose modules would all become inputs of a recorded benchmark.
 import { getCommit } from "../engine/publish/commit.ts";
 import { describeMachine } from "../engine/publish/machine.ts";
+import packageJson from "../package.json" with { type: "json" };
 import { listInstallations } from "../scripts/servers/postgres.ts";
 import { compareResults, formatComparison } from "./harness/compare.ts";
+import { findMissingLabels } from "./harness/labels.ts";
 import { measureAll } from "./harness/measure.ts";
 import { mergeResults } from "./harness/merge-results.ts";
 import { createProgressReporter } from "./harness/progress.ts";
-import { listOtherResults, omitPublished } from "./harness/result-files.ts";
+import { isPublishedFile, omitRecorded } from "./harness/result-files.ts";
 import { formerBenchmarks, type SubjectSelection, selectBenchmarks } from "./harness/subjects.ts";
 import { formatFigureTable, formatTally } from "./harness/table.ts";
 
@@ -100,15 +102,17 @@ async function runBenchCommand(args: BenchArgs): Promise<number> {
     return fail(`--out ${args.out} is not writable`);
   }
   // This check comes last because it imports the benchmarks.
-  const selection = await selectBenchmarks(args.names.map(replaceFormerName));
+  const selection = await selectBenchmarks(args.names.flatMap(replaceFormerName));
   if (!selection.ok) return fail(selection.error);
-  const otherResults = args.out === undefined ? [] : listOtherResults(args.out);
-  if (otherResults.length > 0) {
+  const missingLabels = findMissingLabels(selection.value.flatMap(({ benchmarks }) => benchmarks));
+  if (missingLabels !== undefined) return fail(missingLabels);
+  const isPublishing = args.out !== undefined && isPublishedFile(args.out);
+  if (isPublishing) {
     printError(
-      `bench: ${args.out} omits the figures of ${otherResults.join(" and ")}. To measure those of admission.json, run \`npm run accept -- admission/throughput --record\`.`,
+      `bench: ${args.out} omits the figures of admission.json. To measure those, run \`npm run accept -- admission/throughput --record\`.`,
     );
   }
-  const selected = omitPublished(selection.value, otherResults);
+  const selected = isPublishing ? omitRecorded(selection.value) : selection.value;
   if (selected.length === 0) return fail("nothing is left to measure");
   return measureAndReport(selected, {
     rounds,
@@ -119,11 +123,11 @@ async function runBenchCommand(args: BenchArgs): Promise<number> {
   });
 }
 
-function replaceFormerName(name: string): string {
+function replaceFormerName(name: string): readonly string[] {
   const current = formerBenchmarks.get(name);
   if (current !== undefined)
-    printError(`bench: ${name} was removed. Measuring ${current} instead.`);
-  return current ?? name;
+    printError(`bench: ${name} was removed. Measuring ${current.join(" and ")} instead.`);
+  return current ?? [name];
 }
 
 async function measureAndReport(
@@ -145,6 +149,7 @@ async function measureAndReport(
     volatile: true,
     startedOn,
     finishedOn: new Date().toISOString(),
+    version: packageJson.version,
     commit: getCommit(),
     machine: { ...describeMachine(), node: process.version, postgres: await getServerVersion() },
     load: { before: initialLoad, after: getLoadAverage() },

@@ -1,4 +1,3 @@
-import { formatMeasurement } from "@receipts/formats/site/benchmark-format.ts";
 import type { BenchmarkDefinition, FigurePlan, Measurements } from "../harness/definition.ts";
 import { measureAdmission } from "./measure-admission.ts";
 import { generateBatch, loadLedgerProgram } from "./workload.ts";
@@ -15,30 +14,17 @@ const warmUpRounds = 6;
 const accountCounts = [50, 10_000] as const;
 
 /**
- * The title of the baseline (a figure's `reference`): a hand-written greedy loop over the same numbers, which neither
- * explains its decisions nor replays them through the handlers.
- */
-export const greedyBaselineTitle = {
-  en: "a greedy loop over typed arrays",
-  ja: "型付き配列での貪欲ループ",
-};
-
-/**
  * Measures the admission of a batch of 8,190 transfers (TigerBeetle's batch size), from parsing the batch to
- * serializing the result. It runs once with few accounts and once with many.
+ * serializing the result. It runs once with few accounts and once with many. The baseline is a hand-written greedy loop
+ * over the same numbers, which neither explains its decisions nor replays them through the handlers.
  */
 export const batchBenchmark: BenchmarkDefinition = {
   name: "batch",
   figures: accountCounts.map(
     (accountCount): FigurePlan => ({
       id: `admission/batch-${accountCount}`,
-      title: {
-        en: `8,190 transfers over ${formatMeasurement(accountCount)} accounts, replayed in one order`,
-        ja: `${formatMeasurement(accountCount)} 口座にわたる 8,190 件の振替（1つの順序でリプレイ）`,
-      },
       unit: "ms",
       better: "less",
-      reference: greedyBaselineTitle,
       target: { of: "value", limit: 150 },
     }),
   ),

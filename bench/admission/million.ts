@@ -5,7 +5,6 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import * as z from "zod";
 import type { BenchmarkDefinition, Measurements } from "../harness/definition.ts";
-import { greedyBaselineTitle } from "./batch.ts";
 import { measureAdmission } from "./measure-admission.ts";
 import { generateBatch, loadLedgerProgram } from "./workload.ts";
 
@@ -30,21 +29,14 @@ export const millionBenchmark: BenchmarkDefinition = {
   figures: [
     {
       id: "admission/million",
-      title: {
-        en: "a million transfers over 10,000 accounts, replayed in one order",
-        ja: "10,000 口座にわたる 100 万件の振替（1つの順序でリプレイ）",
-      },
       unit: "s",
       better: "less",
-      reference: greedyBaselineTitle,
       target: { of: "value", limit: 15 },
     },
     {
       id: "admission/million-memory",
-      title: { en: "peak memory for a million transfers", ja: "その最大メモリ" },
       unit: "MB",
       better: "less",
-      reference: { en: "size of the batch file", ja: "バッチのテキスト" },
       target: { of: "value", limit: 3000 },
     },
   ],

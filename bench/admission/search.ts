@@ -7,11 +7,6 @@ import { loadLedgerProgram } from "./workload.ts";
 
 const sizes = [10, 12, 14, 16, 18, 20];
 
-const baselineTitle = {
-  en: "a specialized counting loop over typed arrays",
-  ja: "型付き配列で順序を数える手書きコード",
-};
-
 /**
  * Measures the solver's search for safe orders over all subsets of one connected component, which is a group of
  * operations that share accounts. An order is safe if no step violates an invariant.
@@ -21,24 +16,15 @@ export const searchBenchmark: BenchmarkDefinition = {
   figures: [
     {
       id: "admission/component-table",
-      title: {
-        en: "witness search over 20 operations, counting safe orders",
-        ja: "効果の分かっている 20 件の操作の探索（順序も数える）",
-      },
       unit: "ms",
       better: "less",
-      reference: baselineTitle,
       target: { of: "value", limit: 150 },
     },
   ],
   curves: [
     {
       id: "admission/component-size",
-      title: { en: "Witness search", ja: "成分の探索" },
-      // `along` is the label of the x-axis.
-      along: { en: "operations in the component", ja: "成分の操作の数" },
       unit: "ms",
-      series: [{ en: "yichus", ja: "探索" }, baselineTitle],
     },
   ],
   measure(rounds): Measurements {

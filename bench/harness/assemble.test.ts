@@ -7,39 +7,35 @@ import {
   MissingRequirementError,
 } from "./definition.ts";
 
-const label = { en: "one", ja: "一" };
-
 /**
  * Creates a benchmark with one curve and two figures (measured quantities). The first figure's target is at most twice
  * its baseline, which is stored as `reference`.
  */
 function createBenchmark(measure: BenchmarkDefinition["measure"]): BenchmarkDefinition {
-  const sharedFields = { title: label, unit: "ms", better: "less", reference: label } as const;
+  const sharedFields = { unit: "ms", better: "less" } as const;
   return {
     name: "part",
     roundsMax: 3,
     figures: [
-      { id: "ledger/one", ...sharedFields, target: { of: "ratio", limit: 2 } },
-      { id: "ledger/two", ...sharedFields, target: null },
+      { id: "ledger/relay", ...sharedFields, target: { of: "ratio", limit: 2 } },
+      { id: "ledger/local-add", ...sharedFields, target: null },
     ],
-    // `along` is the label of the curve's x-axis, and `at` below is the x-coordinate of a point.
-    curves: [{ id: "ledger/curve", title: label, along: label, unit: "ms", series: [label] }],
+    curves: [{ id: "ledger/postings", unit: "ms" }],
     measure,
   };
 }
 
 const createMeasurements = (value: number): Measurements => ({
   figures: {
-    "ledger/one": [1, 2, 4].map((reference) => ({ value: value * reference, reference })),
-    "ledger/two": { why: "no-pgbench", detail: null },
+    "ledger/relay": [1, 2, 4].map((reference) => ({ value: value * reference, reference })),
+    "ledger/local-add": { why: "no-pgbench", detail: null },
   },
   curves: {
-    "ledger/curve": [
-      [
-        { at: 1, values: [3] },
-        { at: 10, values: [30] },
-      ],
-    ],
+    // `at` is the x-coordinate of a point.
+    "ledger/postings": [3, 4, 5].map((first) => [
+      { at: 1, values: [first] },
+      { at: 10, values: [first * 10] },
+    ]),
   },
 });
 
@@ -50,8 +46,10 @@ test("buildFigures summarizes a benchmark's rounds as medians and quartiles, com
     createMeasurements(1.5),
   );
   expect(firstFigure).toMatchObject({
-    id: "ledger/one",
+    id: "ledger/relay",
     subject: "ledger",
+    title: { en: expect.stringContaining("relaying"), ja: expect.stringContaining("リレー") },
+    reference: { en: expect.stringContaining("reading"), ja: expect.stringContaining("読む") },
     outcome: {
       status: "measured",
       rounds: 3,
@@ -85,7 +83,7 @@ test("buildCurves computes the growth exponent of each series", () => {
 test("buildFigures throws if a benchmark omits a measurement that its definition declares", () => {
   const benchmark = createBenchmark(() => ({ figures: {} }));
   expect(() => buildFigures("ledger", benchmark, { figures: {} })).toThrow(
-    "did not measure ledger/one",
+    "did not measure ledger/relay",
   );
 });
 

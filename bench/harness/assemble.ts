@@ -12,6 +12,7 @@ import {
   type Sample,
   type UnavailableReason,
 } from "./definition.ts";
+import { labelCurve, labelFigure } from "./labels.ts";
 import { computeSpread, fitExponent, median, roundSignificant } from "./statistics.ts";
 
 /** A benchmark's measurements or, if there are none, an object whose `why` field gives the reason. */
@@ -67,7 +68,8 @@ export function buildFigures(
     const result = "why" in outcome ? outcome : outcome.figures[plan.id];
     if (result === undefined)
       throw new Error(`${subject}/${benchmark.name} did not measure ${plan.id}`);
-    const { id, title, unit, better, reference, target } = plan;
+    const { id, unit, better, target } = plan;
+    const { title, reference } = labelFigure(id);
     const summary =
       "why" in result ? { status: "unavailable" as const, ...result } : summarizeSamples(result);
     return {
@@ -106,7 +108,8 @@ export function buildCurves(
   outcome: BenchmarkOutcome,
 ): readonly BenchmarkCurve[] {
   if ("why" in outcome) return [];
-  return curves.map(({ id, title, along, unit, series }) => {
+  return curves.map(({ id, unit }) => {
+    const { title, along, series } = labelCurve(id);
     const measuredSeries = outcome.curves?.[id] ?? [];
     if (measuredSeries.length !== series.length) {
       throw new Error(`${subject}/${name} measured ${measuredSeries.length} series of ${id}`);

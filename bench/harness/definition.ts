@@ -5,15 +5,13 @@ import type {
 } from "@receipts/formats/site/benchmark.ts";
 
 /**
- * The definition of a figure, without its measurements. A figure is one measured quantity, such as a latency, together
- * with a baseline to compare it with.
+ * The definition of a figure, without its labels and measurements. A figure is one measured quantity, such as a
+ * latency, together with a baseline to compare it with.
  */
-export type FigurePlan = Omit<BenchmarkFigure, "subject" | "outcome">;
+export type FigurePlan = Omit<BenchmarkFigure, "subject" | "title" | "reference" | "outcome">;
 
-/** The definition of a curve, without its measurements. */
-type CurvePlan = Omit<BenchmarkCurve, "subject" | "series"> & {
-  readonly series: readonly BenchmarkCurve["title"][];
-};
+/** The definition of a curve, without its labels and measurements. */
+type CurvePlan = Pick<BenchmarkCurve, "id" | "unit">;
 
 /** One round's measured value and its baseline (`reference`), both in the figure's unit. */
 export type Sample = { readonly value: number; readonly reference: number };
@@ -27,7 +25,7 @@ type CurvePoint = { readonly at: number; readonly values: readonly number[] };
 /** A benchmark's result: the samples of each figure, or the reason why there are none. */
 export type Measurements = {
   readonly figures: Readonly<Record<string, readonly Sample[] | UnavailableReason>>;
-  /** A list of points for each series of a curve. */
+  /** A list of points for each series of a curve, in the order of its labels. */
   readonly curves?: Readonly<Record<string, readonly (readonly CurvePoint[])[]>>;
 };
 
@@ -72,6 +70,3 @@ export function pairSamples(
     return { value, reference };
   });
 }
-
-/** A text in English and Japanese. Pages in any other language show the English text. */
-export type BilingualText = { readonly en: string; readonly ja: string };

@@ -7,7 +7,7 @@ type ResultEntry = Pick<BenchmarkReport["figures"][number], "id" | "subject">;
 /**
  * Merges a report that covers some of the benchmarks into an earlier report. Fails if they come from different
  * machines, because their measurements cannot be shown together. If they come from different commits, the merged
- * report's commit is marked as not clean.
+ * report's commit is marked as not clean. If they come from different versions, it names none.
  */
 export function mergeResults(
   earlier: BenchmarkReport,
@@ -22,6 +22,7 @@ export function mergeResults(
   return success({
     ...latest,
     startedOn: earlier.startedOn,
+    version: earlier.version === latest.version ? latest.version : undefined,
     commit:
       latest.commit === null || sameCommit ? latest.commit : { ...latest.commit, clean: false },
     load: { before: earlier.load.before, after: latest.load.after },

@@ -12,12 +12,7 @@ import { timeAlternatingWallClock } from "../harness/timing.ts";
 import { createCounterCase, createOutboxCase, type ModelCase } from "./cases.ts";
 import { withSpin } from "./spin.ts";
 
-const spinTitle = {
-  en: "SPIN's compiled verifier, without reduction",
-  ja: "SPIN のコンパイル済み検証器（半順序簡約なし）",
-};
-
-const spinComparison = { unit: "ms", better: "less", reference: spinTitle } as const;
+const spinComparison = { unit: "ms", better: "less" } as const;
 
 /**
  * Measures our model checker in a warmed-up process, including computing verdicts, exact interleaving counts and
@@ -31,28 +26,16 @@ export const explorationBenchmark: BenchmarkDefinition = {
   figures: [
     {
       id: "interleaving/outbox-five",
-      title: {
-        en: "`yichus interleave`: an outbox with 5 writers and a relay",
-        ja: "`yichus interleave`：書き手 5 件とリレーのアウトボックス",
-      },
       ...spinComparison,
       target: { of: "ratio", limit: 10 },
     },
     {
       id: "interleaving/outbox-six",
-      title: {
-        en: "`yichus interleave`: an outbox with 6 writers and a relay",
-        ja: "`yichus interleave`：書き手 6 件とリレーのアウトボックス",
-      },
       ...spinComparison,
       target: { of: "value", limit: 5000 },
     },
     {
       id: "interleaving/seven-different",
-      title: {
-        en: "`yichus interleave`: 7 distinct operations of 3 steps",
-        ja: "`yichus interleave`：3 ステップの操作 7 件（すべて違う）",
-      },
       ...spinComparison,
       target: { of: "ratio", limit: 1 },
     },
@@ -60,17 +43,7 @@ export const explorationBenchmark: BenchmarkDefinition = {
   curves: [
     {
       id: "interleaving/operations",
-      title: { en: "Exploring interleavings", ja: "インターリービングの探索" },
-      // `along` is the label of the x-axis.
-      along: {
-        en: "distinct operations of 3 steps",
-        ja: "3 ステップの操作の数（すべて違う）",
-      },
       unit: "ms",
-      series: [
-        { en: "yichus", ja: "yichus" },
-        { en: "SPIN", ja: "SPIN" },
-      ],
     },
   ],
   async measure(rounds): Promise<Measurements> {

@@ -23,13 +23,8 @@ export const isolationTesterBenchmark: BenchmarkDefinition = {
   figures: [
     {
       id: "interleaving/race-doctors",
-      title: {
-        en: "`yichus race` on 1,680 interleavings, with the start of its server",
-        ja: "1,680 通りのインターリービングの `yichus race`（サーバーの起動を含む）",
-      },
       unit: "ms",
       better: "less",
-      reference: { en: "PostgreSQL's `isolationtester`", ja: "PostgreSQL の `isolationtester`" },
       target: { of: "ratio", limit: 0.2 },
     },
   ],

@@ -21,24 +21,14 @@ export const raceScanBenchmark: BenchmarkDefinition = {
   figures: [
     {
       id: "interleaving/race-scan",
-      title: {
-        en: "`yichus race --scan`: ten distinct requests",
-        ja: "`yichus race --scan`：異なるリクエスト10件",
-      },
       unit: "ms",
       better: "less",
-      reference: { en: "one command for each race", ja: "競合テストごとに1つのコマンド" },
       target: { of: "ratio", limit: 0.35 },
     },
     {
       id: "interleaving/race-scan-twenty",
-      title: {
-        en: "`yichus race --scan`: twenty distinct requests",
-        ja: "`yichus race --scan`：異なるリクエスト20件",
-      },
       unit: "ms",
       better: "less",
-      reference: { en: "ten such requests", ja: "同様のリクエスト10件" },
       target: { of: "ratio", limit: 2 },
     },
   ],

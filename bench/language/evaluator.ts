@@ -35,16 +35,8 @@ export const evaluatorBenchmark: BenchmarkDefinition = {
   figures: [
     {
       id: "language/programs",
-      title: {
-        en: "six Bosatsu programs (recursion, sorting, maps, strings), geometric mean",
-        ja: "6つのプログラム（再帰、ソート、マップ、文字列）の幾何平均",
-      },
       unit: "ms",
       better: "less",
-      reference: {
-        en: "the same programs in TypeScript",
-        ja: "同じものを TypeScript で手書き",
-      },
       target: { of: "ratio", limit: 6 },
     },
   ],

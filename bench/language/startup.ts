@@ -6,7 +6,6 @@ import { measureCommandCpuTime } from "../harness/timing.ts";
 const nodeBaselineFields = {
   unit: "ms",
   better: "less",
-  reference: { en: "`node -e 0`", ja: "`node -e 0`" },
 } as const;
 
 /** Measures the bundled `yichus admit` command, as shipped in its npm package, on the demo's sample batch. */
@@ -15,10 +14,6 @@ export const startupBenchmark: BenchmarkDefinition = {
   figures: [
     {
       id: "language/cold-start",
-      title: {
-        en: "`yichus admit` on the sample batch, CPU time",
-        ja: "サンプルの `yichus admit`（CPU 時間）",
-      },
       ...nodeBaselineFields,
       target: { of: "ratio", limit: 3 },
     },
@@ -44,10 +39,6 @@ export const checkoutBenchmark: BenchmarkDefinition = {
   figures: [
     {
       id: "language/checkout-start",
-      title: {
-        en: "`yichus --help` through npx in a checkout, CPU time including npm",
-        ja: "チェックアウトでの npx 経由の `yichus --help`（npm を含む CPU 時間）",
-      },
       ...nodeBaselineFields,
       target: { of: "ratio", limit: 8 },
     },

@@ -25,16 +25,8 @@ export const addCommandBenchmark: BenchmarkDefinition = {
   figures: [
     {
       id: "ledger/local-add",
-      title: {
-        en: "One `evenly add` on a local ledger, CPU time",
-        ja: "ローカル台帳への `evenly add` 1 回（CPU 時間）",
-      },
       unit: "ms",
       better: "less",
-      reference: {
-        en: "A script that opens the same directory with PGlite's default settings and runs one query",
-        ja: "同じディレクトリを PGlite のデフォルトの設定で開き、クエリを 1 つ実行するスクリプト",
-      },
       target: { of: "ratio", limit: 1.3 },
     },
   ],

@@ -1,4 +1,3 @@
-import { formatCount } from "@receipts/formats/text/plural.ts";
 import { appendJournal } from "../../ledger/journal/append.ts";
 import { appendAll } from "../../ledger/journal/append-all.ts";
 import { tryTransaction } from "../../ledger/store/try-transaction.ts";
@@ -28,25 +27,13 @@ export const appendBenchmark: BenchmarkDefinition = {
   figures: clientCounts.map(
     (clients): FigurePlan => ({
       id: `ledger/append-transfer-${clients}`,
-      title: createTitle(clients),
       unit: "per second",
       better: "more",
-      reference: {
-        en: "pgledger's transfer function, with the same lock contention",
-        ja: "pgledger の振替関数の呼び出し 1 回（ロックの競合は同じ）",
-      },
       target: { of: "ratio", limit: 1.3 },
     }),
   ),
   measure: (rounds) => withLedgerServer((server) => measureAppend(server, rounds)),
 };
-
-function createTitle(clients: number): FigurePlan["title"] {
-  return {
-    en: `evenly: appending journals, ${formatCount(clients, "client")}`,
-    ja: `evenly：仕訳の追記（クライアント ${clients}）`,
-  };
-}
 
 /** A call that writes one journal or transfer. */
 type Workload = () => Promise<unknown>;

@@ -5,7 +5,6 @@ import { countFindings } from "../../lib/formats/ledger/verification.ts";
 import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
 import {
   type BenchmarkDefinition,
-  type BilingualText,
   type FigurePlan,
   type Measurements,
   pairSamples,
@@ -113,30 +112,11 @@ type TaskName = keyof typeof tasks;
 /** The seconds that each task took in each round. */
 type TaskTimes = Readonly<Record<TaskName, readonly number[]>>;
 
-const auditFigures: readonly (BilingualText & {
-  name: Exclude<TaskName, "scan">;
-  maxRatio?: number;
-})[] = [
-  {
-    name: "sums",
-    maxRatio: 8,
-    en: "the four main verification checks, 3 million postings",
-    ja: "4項目の検証（明細 300 万件）",
-  },
-  {
-    name: "whole",
-    en: "full verification, including the structural checks",
-    ja: "その裏の不変条件も含む検証",
-  },
-  {
-    name: "rebuild",
-    maxRatio: 8,
-    en: "rebuilding all balances, with no drift",
-    ja: "すべての残高の再構築（誤りなし）",
-  },
+const auditFigures: readonly { name: Exclude<TaskName, "scan">; maxRatio?: number }[] = [
+  { name: "sums", maxRatio: 8 },
+  { name: "whole" },
+  { name: "rebuild", maxRatio: 8 },
 ];
-
-const scanTitle = { en: "summing one column of the postings table", ja: "明細の1列の合計" };
 
 /** Measures verification and rebuilding as the ledger grows. */
 export const auditBenchmark: BenchmarkDefinition = {
@@ -145,35 +125,24 @@ export const auditBenchmark: BenchmarkDefinition = {
   roundsMax: 3,
   figures: [
     ...auditFigures.map(
-      ({ name, maxRatio, en, ja }): FigurePlan => ({
+      ({ name, maxRatio }): FigurePlan => ({
         id: `ledger/audit-${name}`,
-        title: { en, ja },
         unit: "s",
         better: "less",
-        reference: scanTitle,
         target: maxRatio === undefined ? null : { of: "ratio", limit: maxRatio },
       }),
     ),
     {
       id: "ledger/memory-client",
-      title: {
-        en: "`evenly verify-ledger`: peak memory, 3 million postings",
-        ja: "`evenly verify-ledger`：最大メモリ（明細 300 万件）",
-      },
       unit: "MB",
       better: "less",
-      reference: { en: "with a tenth of the postings", ja: "明細が10分の1のとき" },
       target: { of: "ratio", limit: 1.5 },
     },
   ],
   curves: [
     {
       id: "ledger/postings",
-      title: { en: "Verifying a ledger", ja: "台帳の検証" },
-      // `along` is the label of the x-axis.
-      along: { en: "postings", ja: "明細の件数" },
       unit: "s",
-      series: [{ en: "verify", ja: "検証" }, { en: "rebuild", ja: "再構築" }, scanTitle],
     },
   ],
   measure: (rounds) => withLedgerServer((server) => measureAudit(server, rounds)),

@@ -18,16 +18,8 @@ export const relayBenchmark: BenchmarkDefinition = {
   figures: [
     {
       id: "ledger/relay",
-      title: {
-        en: "relaying events to a no-op consumer, in batches of 1,000",
-        ja: "何もしないコンシューマーへのリレー（1,000 件ずつ）",
-      },
       unit: "per second",
       better: "more",
-      reference: {
-        en: "reading the same rows in batches of 1,000",
-        ja: "同じ行を 1,000 件ずつ読むだけ",
-      },
       target: { of: "value", limit: 75_000 },
     },
   ],

@@ -19,8 +19,6 @@ import { timeAlternatingWallClock } from "../harness/timing.ts";
 const stepCount = 200;
 const largeInputBytes = 2 * 2 ** 30;
 
-const dvcReproTitle = { en: "`dvc repro` on the same steps", ja: "同じステップでの `dvc repro`" };
-
 /**
  * Compares `receipts rerun` with `dvc repro` (the baseline, or `reference`) on independent steps that each turn one
  * file into another.
@@ -32,24 +30,14 @@ export const stepsBenchmark: BenchmarkDefinition = {
   figures: [
     {
       id: "manifest/no-change",
-      title: {
-        en: `\`receipts rerun\`: ${stepCount} runs, no change`,
-        ja: `\`receipts rerun\`：${stepCount} 件の実行、変更なし`,
-      },
       unit: "ms",
       better: "less",
-      reference: dvcReproTitle,
       target: { of: "ratio", limit: 0.3 },
     },
     {
       id: "manifest/one-change",
-      title: {
-        en: `\`receipts rerun\`: ${stepCount} runs, one changed input`,
-        ja: `\`receipts rerun\`：${stepCount} 件の実行、入力を1つ変更`,
-      },
       unit: "ms",
       better: "less",
-      reference: dvcReproTitle,
       target: { of: "ratio", limit: 0.15 },
     },
   ],
@@ -108,13 +96,8 @@ export const largeInputBenchmark: BenchmarkDefinition = {
   figures: [
     {
       id: "manifest/large-input",
-      title: {
-        en: "`receipts rerun`: peak memory with a 2 GB input",
-        ja: "`receipts rerun`：2 GB の入力での最大メモリ",
-      },
       unit: "MB",
       better: "less",
-      reference: { en: "the same run with an empty input", ja: "入力が空の同じ実行" },
       target: { of: "value", limit: 300 },
     },
   ],

@@ -25,13 +25,8 @@ export const overheadBenchmark: BenchmarkDefinition = {
   figures: [
     {
       id: "manifest/overhead",
-      title: {
-        en: "executing and comparing one run",
-        ja: "実行1件の再実行と比較",
-      },
       unit: "ms",
       better: "less",
-      reference: { en: "the bundled program alone", ja: "まとめたプログラムだけ" },
       target: { of: "excess", limit: 150 },
     },
   ],
@@ -53,16 +48,8 @@ export const fullRerunBenchmark: BenchmarkDefinition = {
   figures: [
     {
       id: "manifest/all-once",
-      title: {
-        en: "`npm run rerun` on the whole manifest, CPU time",
-        ja: "`npm run rerun`：すべての実行を1回（CPU 時間）",
-      },
       unit: "s",
       better: "less",
-      reference: {
-        en: "the same number of empty Node processes, run in sequence",
-        ja: "何もしない Node を同じ数だけ順に起動",
-      },
       target: { of: "value", limit: 85 },
     },
   ],

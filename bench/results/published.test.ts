@@ -2,28 +2,24 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { benchmarkSubjects, decodeBenchmark } from "@receipts/formats/site/benchmark.ts";
 import { expect, test } from "vitest";
-import { listOtherResults, omitPublished } from "../harness/result-files.ts";
+import { omitRecorded } from "../harness/result-files.ts";
 import { loadBenchmarks } from "../harness/subjects.ts";
 
 const readReport = (name: string) =>
   decodeBenchmark(readFileSync(path.join(import.meta.dirname, name), "utf8"));
 const { figures: ownFigures, curves } = readReport("published.json");
 const { figures: recordedFigures } = readReport("admission.json");
-const figures = [...ownFigures, ...readReport("postgres.json").figures, ...recordedFigures];
+const figures = [...ownFigures, ...recordedFigures];
 
 test("no figure is in two result files", () => {
   const ids = figures.map(({ id }) => id);
   expect(ids.filter((id, index) => ids.indexOf(id) !== index)).toEqual([]);
 });
 
-test.for([
-  ["published.json", /^(?!postgres-)/],
-  ["postgres.json", /^postgres-(?!history-)/],
-] as const)("publishing %s measures only its own admission benchmarks", async ([name, pattern]) => {
+test("publishing measures every admission benchmark except those of the recorded run", async () => {
   const benchmarks = await loadBenchmarks("admission");
-  const others = listOtherResults(path.join(import.meta.dirname, name));
-  const [kept] = omitPublished([{ subject: "admission", benchmarks }], others);
-  expect(kept?.benchmarks).toEqual(benchmarks.filter((each) => pattern.test(each.name)));
+  const [kept] = omitRecorded([{ subject: "admission", benchmarks }]);
+  expect(kept?.benchmarks).toEqual(benchmarks.filter(({ name }) => !/^postgres-(history-|funds)/.test(name)));
 });
 
 /**

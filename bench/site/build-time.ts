@@ -9,10 +9,6 @@ import { getSharedCopy, runInCopy } from "./repository-copy.ts";
 const buildScenarios = [
   {
     id: "site/build",
-    title: {
-      en: "`npm run build` in a fresh checkout",
-      ja: "`npm run build`（新しいチェックアウト）",
-    },
     limit: 40,
     prepare: ({ directory }: RepositoryCopy) => {
       for (const name of ["artifacts", "build", "dist", ".astro", "node_modules/.cache"]) {
@@ -22,14 +18,12 @@ const buildScenarios = [
   },
   {
     id: "site/build-text",
-    title: { en: "`npm run build` after a prose edit", ja: "`npm run build`（文章の変更後）" },
     limit: 25,
     prepare: ({ directory }: RepositoryCopy) =>
       appendFileSync(path.join(directory, "content/posts/en/why-the-watermark.mdx"), "\nMore.\n"),
   },
   {
     id: "site/build-again",
-    title: { en: "`npm run build` with no changes", ja: "`npm run build`（変更なし）" },
     limit: 15,
     prepare: () => {},
   },
@@ -39,13 +33,12 @@ const buildScenarios = [
 export const buildTimeBenchmark: BenchmarkDefinition = {
   name: "building",
   slow: true,
-  roundsMax: 3,
-  figures: buildScenarios.map(({ id, title, limit }) => ({
+  // A round takes ten minutes on two cores.
+  roundsMax: 1,
+  figures: buildScenarios.map(({ id, limit }) => ({
     id,
-    title,
     unit: "s",
     better: "less",
-    reference: { en: "`astro build` alone", ja: "`astro build` だけ" },
     target: { of: "value", limit },
   })),
   async measure(rounds): Promise<Measurements> {

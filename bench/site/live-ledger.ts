@@ -22,16 +22,8 @@ export const liveLedgerBenchmark: BenchmarkDefinition = {
   figures: [
     {
       id: "site/live-ledger",
-      title: {
-        en: "live ledger startup, from click to first response",
-        ja: "実演台帳：ボタンを押してから最初の答えまで",
-      },
       unit: "ms",
       better: "less",
-      reference: {
-        en: "initializing and starting a PostgreSQL server",
-        ja: "PostgreSQL サーバーの作成と起動",
-      },
       target: { of: "value", limit: 2500 },
     },
   ],

@@ -12,6 +12,7 @@ const exceptions = {
   "lib/formats/site/languages.ts": "defines the list",
   "scripts/pages/axe.ts": "loads ICU's Japanese dictionary",
   "scripts/pages/page-kinds.ts": "lists the sample pages that are measured",
+  "site/i18n/benchmark-titles.ts": "is an input of a recorded run, so it does not use the loader",
 };
 
 const listFiles = (...patterns: string[]) =>

@@ -109,6 +109,8 @@ export const benchmarkSchema = z.strictObject({
   volatile: z.literal(true),
   startedOn: instant,
   finishedOn: instant,
+  /** The version of the programs that were measured. Older reports have none. */
+  version: z.string().min(1).optional(),
   commit: z.strictObject({ sha: z.string(), clean: z.boolean() }).nullable(),
   machine: z.strictObject({
     system: z.string(),

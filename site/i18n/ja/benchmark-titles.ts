@@ -1,0 +1,180 @@
+import type { BenchmarkTitles } from "../en/benchmark-titles.ts";
+
+const emptyNode = "何もしないプロセス（`node -e 0`）";
+const greedyLoop = "型付き配列を使った貪欲法のループ";
+const countingLoop = "型付き配列で順序を数える専用のループ";
+const spin = "SPINのコンパイル済み検証器（半順序簡約なし）";
+const pgledger = "pgledgerの振替関数（ロックの競合は同じ条件）";
+const columnSum = "明細テーブルの1列を合計するクエリ";
+const dvc = "同じステップに対する`dvc repro`";
+const astro = "`astro build`のみ";
+
+export const benchmarkTitles: BenchmarkTitles = {
+  figures: {
+    "language/programs": {
+      title: "Bosatsuのプログラム6本（再帰、ソート、マップ、文字列）の幾何平均",
+      reference: "同じ処理を手書きしたTypeScript",
+    },
+    "language/cold-start": {
+      title: "サンプルのバッチに対する`yichus admit`（CPU時間）",
+      reference: emptyNode,
+    },
+    "language/checkout-start": {
+      title: "チェックアウトからnpxで起動した`yichus --help`（npmを含むCPU時間）",
+      reference: emptyNode,
+    },
+    "admission/batch-50": {
+      title: "50口座間の振替8,190件（1通りの順序でリプレイ）",
+      reference: greedyLoop,
+    },
+    "admission/batch-10000": {
+      title: "10,000口座間の振替8,190件（1通りの順序でリプレイ）",
+      reference: greedyLoop,
+    },
+    "admission/component-table": {
+      title: "操作20件での証拠の探索（安全な順序の数え上げを含む）",
+      reference: countingLoop,
+    },
+    "admission/million": {
+      title: "10,000口座間の振替100万件（1通りの順序でリプレイ）",
+      reference: greedyLoop,
+    },
+    "admission/million-memory": {
+      title: "振替100万件での最大メモリ使用量",
+      reference: "バッチファイルのサイズ",
+    },
+    "interleaving/outbox-five": {
+      title: "`yichus interleave`：書き込み5件とリレーからなるアウトボックス",
+      reference: spin,
+    },
+    "interleaving/outbox-six": {
+      title: "`yichus interleave`：書き込み6件とリレーからなるアウトボックス",
+      reference: spin,
+    },
+    "interleaving/seven-different": {
+      title: "`yichus interleave`：互いに異なる3ステップの操作7件",
+      reference: spin,
+    },
+    "interleaving/race-scan": {
+      title: "`yichus race --scan`：10種類のリクエスト",
+      reference: "リクエストごとに`yichus race`を実行した場合",
+    },
+    "interleaving/race-scan-twenty": {
+      title: "`yichus race --scan`：20種類のリクエスト",
+      reference: "同じスキャンでリクエストが10種類の場合",
+    },
+    "interleaving/race-doctors": {
+      title: "`yichus race`：1,680通りのインターリービング（サーバーの起動を含む）",
+      reference: "PostgreSQLの`isolationtester`",
+    },
+    "ledger/append-transfer-1": {
+      title: "evenly：仕訳の追記（クライアント数1）",
+      reference: pgledger,
+    },
+    "ledger/append-transfer-8": {
+      title: "evenly：仕訳の追記（クライアント数8）",
+      reference: pgledger,
+    },
+    "ledger/append-transfer-16": {
+      title: "evenly：仕訳の追記（クライアント数16）",
+      reference: pgledger,
+    },
+    "ledger/relay": {
+      title: "何もしないコンシューマーへのイベントのリレー（1,000件ずつ）",
+      reference: "同じ行を1,000件ずつ読むだけの処理",
+    },
+    "ledger/audit-sums": { title: "主要4項目の検証（明細300万件）", reference: columnSum },
+    "ledger/audit-whole": {
+      title: "構造の検査を含む全項目の検証（明細300万件）",
+      reference: columnSum,
+    },
+    "ledger/audit-rebuild": {
+      title: "全残高の再構築（明細300万件、不一致なし）",
+      reference: columnSum,
+    },
+    "ledger/memory-client": {
+      title: "`evenly verify-ledger`：最大メモリ使用量（明細300万件）",
+      reference: "同じコマンドで明細が10分の1の場合",
+    },
+    "ledger/local-add": {
+      title: "ローカル台帳への`evenly add`1回（CPU時間）",
+      reference: "同じディレクトリをPGliteのデフォルト設定で開き、クエリを1つ実行するスクリプト",
+    },
+    "manifest/overhead": {
+      title: "コマンド1件の再実行と出力の比較",
+      reference: "バンドル済みのプログラムを直接実行した場合",
+    },
+    "manifest/all-once": {
+      title: "マニフェスト全体の`npm run rerun`（CPU時間）",
+      reference: "何もしないNodeのプロセスを同じ数だけ順に起動した場合",
+    },
+    "manifest/no-change": { title: "`receipts rerun`：コマンド200件、変更なし", reference: dvc },
+    "manifest/one-change": {
+      title: "`receipts rerun`：コマンド200件、入力を1つ変更",
+      reference: dvc,
+    },
+    "manifest/large-input": {
+      title: "`receipts rerun`：入力が2GiBのときの最大メモリ使用量",
+      reference: "同じコマンドで入力が空の場合",
+    },
+    "site/build": { title: "`npm run build`（チェックアウト直後）", reference: astro },
+    "site/build-text": { title: "`npm run build`（文章の変更後）", reference: astro },
+    "site/build-again": { title: "`npm run build`（変更なし）", reference: astro },
+    "site/live-ledger": {
+      title: "ブラウザーで動く台帳の起動（クリックから最初の応答まで）",
+      reference: "PostgreSQLサーバーの初期化と起動",
+    },
+  },
+  curves: {
+    "admission/component-size": {
+      title: "証拠の探索",
+      along: "連結成分に含まれる操作の数",
+      series: ["yichus", countingLoop],
+    },
+    "interleaving/operations": {
+      title: "インターリービングの探索",
+      along: "互いに異なる3ステップの操作の数",
+      series: ["yichus", "SPIN"],
+    },
+    "ledger/postings": {
+      title: "台帳の検証",
+      along: "明細の件数",
+      series: ["検証", "再構築", columnSum],
+    },
+  },
+  postgres: {
+    workloads: {
+      hot: "Bosatsuのハンドラー、90%が同じ口座宛て",
+      uniform: "Bosatsuのハンドラー、口座の偏りなし",
+      "rules-hot": "JSONルール、90%が同じ口座宛て",
+      "rules-uniform": "JSONルール、口座の偏りなし",
+      "history-hot": "履歴付きのJSONルール、90%が同じ口座宛て",
+      "history-uniform": "履歴付きのJSONルール、口座の偏りなし",
+      "counter-hot": "別テーブルのカウンターを更新するJSONルール、90%が同じ口座宛て",
+      "counter-uniform": "別テーブルのカウンターを更新するJSONルール、口座の偏りなし",
+      "shared-hot": "限度を共有するJSONルール、90%が同じ口座宛て",
+      "shared-uniform": "限度を共有するJSONルール、口座の偏りなし",
+      "funds-paying": "履歴付きのJSONルール、残高が十分な1口座からすべて出金",
+      "funds-sold-out": "履歴付きのJSONルール、残高のない1口座からの出金ですべて拒否",
+      "funds-lacking-2": "履歴付きのJSONルール、口座の偏りなし、2%を残高不足で拒否",
+      "funds-lacking-20": "履歴付きのJSONルール、口座の偏りなし、20%を残高不足で拒否",
+    },
+    troubles: {
+      deferred: "共有の限度により2%を見送り",
+      failing: "カウンターの制約違反で5%が失敗",
+      "half-failing": "カウンターの制約違反で50%が失敗",
+      locked: "無関係なカウンターがロック中",
+    },
+    quantities: { rate: "スループット", p99: "p99レイテンシー" },
+    title: (workload, inFlight) => `\`yichus/postgres\`：振替（${workload}、同時${inFlight}件）`,
+    loopTitle: (workload, inFlight) =>
+      `\`yichus/postgres\`と手書きのバッチ：振替（${workload}、同時${inFlight}件）`,
+    troubleTitle: (quantity, trouble, inFlight) =>
+      `\`yichus/postgres\`：${quantity}（${trouble}、同時${inFlight}件）`,
+    effectTitle: (quantity, trouble, inFlight) =>
+      `\`yichus/postgres\`：${quantity}への影響（${trouble}、同時${inFlight}件）`,
+    statement: (connections) => `手作業で最適化したSQLを振替ごとに1文（接続数${connections}）`,
+    loop: (batchSize) => `${batchSize}件ずつ処理する手書きのPL/pgSQLループ`,
+    untroubled: "見送り、失敗、ロック待ちがないときの`yichus/postgres`",
+  },
+};
