@@ -9,7 +9,7 @@ import {
 /** Formats the figures (measured quantities) as a table for a terminal. A figure's `reference` is its baseline. */
 export function formatFigureTable(figures: readonly BenchmarkFigure[]): string {
   const lines = [
-    ["figure", "measured", "baseline", "ratio", "target", ""],
+    ["figure", "measured", "baseline", "ratio per round", "target", ""],
     ...figures.map((figure) => [figure.title.en, ...formatCells(figure)]),
   ];
   const widths = (lines[0] ?? []).map((_, column) =>
