@@ -2,7 +2,7 @@ import type { BenchmarkDefinition } from "../harness/definition.ts";
 import { batchBenchmark } from "./batch.ts";
 import { millionBenchmark } from "./million.ts";
 import { postgresBenchmarks } from "./postgres.ts";
-import { loopBenchmarks } from "./postgres-loop.ts";
+import { fundsBenchmark } from "./postgres-funds.ts";
 import { troubleBenchmarks } from "./postgres-trouble.ts";
 import { searchBenchmark } from "./search.ts";
 
@@ -12,6 +12,6 @@ export const benchmarks: readonly BenchmarkDefinition[] = [
   searchBenchmark,
   millionBenchmark,
   ...postgresBenchmarks,
-  ...loopBenchmarks,
+  fundsBenchmark,
   ...troubleBenchmarks,
 ];

@@ -2,14 +2,17 @@ import type pg from "pg";
 import { type Admitter, openAdmitter, type Source } from "../../solver/admission/postgres/index.ts";
 import { getTemplateFiles } from "../../solver/init/templates.ts";
 import { withDurableServer } from "./durable-server.ts";
+import { formatLoopFunction, type LoopSql } from "./postgres-loop.ts";
+import { accountCount } from "./postgres-trial.ts";
 
-// The tables, rules and hand-written statements of the benchmarks on PostgreSQL. Baselines use the tables `plain_*`.
+// The tables, rules and hand-written statements of the benchmarks on PostgreSQL.
 
-export const accountCount = 10_000;
+/** Each side has its own tables: the admitter, one statement per transfer, and the hand-written batch. */
+export const tablePrefixes = ["", "plain_", "loop_"] as const;
 
 export type Settings = {
   readonly source: Source;
-  /** What both sides do besides moving the amount. */
+  /** What every side does besides moving the amount. */
   readonly extra?: Extra;
 };
 
@@ -19,7 +22,8 @@ type Extra = {
   readonly setupSql?: string;
   /** Returns the baseline's statement, given its `with` queries and its update of the balances. */
   readonly formatBaseline: (start: string, update: string) => string;
-  /** Selects `isComplete`: whether both sides have done all their work. */
+  readonly loopSql: LoopSql;
+  /** Selects `isComplete`: whether every side has done all its work. */
   readonly checkSql: string;
 };
 
@@ -45,10 +49,11 @@ const toSource = (overrides: object): Source => ({
 
 export const deltaSql = "case when a.account = $1 then -$3::bigint else $3::bigint end";
 
-/** Selects whether an aggregate of a table is twice the number of transfers, on both sides. */
+/** Selects whether an aggregate of a table is twice the number of transfers, on every side. */
 const formatLegCheck = (aggregate: string, table: string): string => `select
   (select ${aggregate} from ${table}) = 2 * (select count(*) from yichus_applied_accounts_balance) and
-  (select ${aggregate} from plain_${table}) = 2 * (select count(*) from plain_applied) as "isComplete"`;
+  (select ${aggregate} from plain_${table}) = 2 * (select count(*) from plain_applied) and
+  (select ${aggregate} from loop_${table}) = 2 * (select count(*) from loop_applied) as "isComplete"`;
 
 export const historySettings: Settings = {
   source: toSource({
@@ -62,6 +67,11 @@ export const historySettings: Settings = {
       update,
     ) => `${start}, changed as (${update} returning a.account, a.balance)
 insert into plain_history (operation_id, account, amount, balance) select $4, account, ${deltaSql}, balance from changed a`,
+    loopSql: {
+      floor: "0",
+      write: `insert into loop_history (operation_id, account, amount, balance)
+      values (t.id, t.source, -t.amount, source_balance), (t.id, t.target, t.amount, target_balance)`,
+    },
     checkSql: formatLegCheck("count(*)", "history"),
   },
 };
@@ -73,6 +83,10 @@ export const counterSettings: Settings = {
   extra: {
     formatBaseline: (start, update) => `${start}, changed as (${update} returning a.account)
 update plain_counters c set n = n + 1 from changed where c.account = changed.account`,
+    loopSql: {
+      floor: "0",
+      write: "update loop_counters set n = n + 1 where account in (t.source, t.target)",
+    },
     checkSql: formatLegCheck("sum(n)", "counters"),
   },
 };
@@ -88,7 +102,8 @@ export const sharedSettings: Settings = {
     },
   }),
   extra: {
-    setupSql: ["accounts", "plain_accounts"]
+    setupSql: tablePrefixes
+      .map((prefix) => `${prefix}accounts`)
       .map(
         (
           table,
@@ -99,25 +114,25 @@ create index on ${table} (family); analyze ${table}`,
     // This locks no other row of the family, so it is faster than a statement that is safe under concurrency.
     formatBaseline: (start, update) =>
       `${start} ${update} and (a.account <> $1 or balance - $3 >= ${formatSharedLimit("plain_accounts", "a")})`,
-    checkSql: `select (select sum(balance) from accounts) = (select sum(balance) from plain_accounts) as "isComplete"`,
+    loopSql: { floor: formatSharedLimit("loop_accounts", "a"), write: "null" },
+    checkSql: `select (select sum(balance) from accounts) = all (
+      select sum(balance) from plain_accounts union all select sum(balance) from loop_accounts) as "isComplete"`,
   },
 };
 
-const schemaSql = `
-create table accounts (account text primary key, balance bigint not null check (balance >= 0));
-create table plain_accounts (like accounts including all);
-create table plain_applied (id text collate "C" primary key);
-create table history (
+const formatTables = (prefix: string): string => `
+create table ${prefix}accounts (account text primary key, balance bigint not null check (balance >= 0));
+create table ${prefix}history (
   position bigint generated always as identity primary key,
   operation_id text not null, account text not null, amount bigint not null, balance bigint not null);
-create table plain_history (like history including all);
-insert into accounts select 'a' || g, 1000000 from generate_series(0, ${accountCount - 1}) as g;
-insert into plain_accounts table accounts;
-create table counters (account text primary key, n bigint not null default 0);
-create table plain_counters (like counters including all);
-insert into counters select account from accounts;
-insert into plain_counters table counters;
-analyze accounts, plain_accounts, counters, plain_counters`;
+create table ${prefix}counters (account text primary key, n bigint not null default 0);
+insert into ${prefix}accounts select 'a' || g, 1000000 from generate_series(0, ${accountCount - 1}) as g;
+insert into ${prefix}counters select account from ${prefix}accounts;
+analyze ${prefix}accounts, ${prefix}counters;`;
+
+const schemaSql = `${tablePrefixes.map(formatTables).join("")}
+create table plain_applied (id text collate "C" primary key);
+create table loop_applied (like plain_applied including all)`;
 
 /** Returns one statement that locks both rows in key order, records the id, moves the amount and does any extra work. */
 export function formatBaselineSql({ extra }: Settings): string {
@@ -128,13 +143,14 @@ recorded as (insert into plain_applied values ($4))`;
   return extra?.formatBaseline(start, update) ?? `${start} ${update}`;
 }
 
-/** Runs `measure` on a new server with the tables, and then checks that neither side has lost a write. */
+/** Runs `measure` on a new server with the tables, and then checks that no side has lost a write. */
 export function withTables<Result>(
   settings: Settings,
   measure: (clients: Clients) => Promise<Result>,
 ): Promise<Result> {
   return withDurableServer(async (pool, database) => {
     await pool.query(`${schemaSql}; ${settings.extra?.setupSql ?? ""}`);
+    if (settings.extra) await pool.query(formatLoopFunction(settings.extra.loopSql));
     const admitter = await openAdmitter({
       sources: [settings.source],
       database,

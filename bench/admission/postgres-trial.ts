@@ -1,6 +1,6 @@
 import type pg from "pg";
-import type { Admitter } from "../../solver/admission/postgres/index.ts";
-import { accountCount } from "./postgres-setup.ts";
+
+export const accountCount = 10_000;
 
 const trialMsDefault = 800;
 
@@ -9,7 +9,7 @@ export type Transfer = ReturnType<ReturnType<typeof createTransferGenerator>>;
 export type Trial = { readonly perSecond: number; readonly p99Ms: number };
 
 /** Returns a generator of transfers between different accounts, from a fixed seed. */
-export function createTransferGenerator(hotShare: number, idPrefix = "o") {
+export function createTransferGenerator(hotShare: number) {
   let seed = 1;
   let count = 0;
   const random = (): number => {
@@ -23,7 +23,7 @@ export function createTransferGenerator(hotShare: number, idPrefix = "o") {
     const amount = 1 + Math.floor(random() * 50);
     const input = { source: `a${source}`, target: `a${target === source ? 0 : target}`, amount };
     count += 1;
-    return { id: `${idPrefix}${count}`, operation: "transfer", input };
+    return { id: `o${count}`, operation: "transfer", input };
   };
 }
 
@@ -66,10 +66,4 @@ export function sendStatement(
 ) {
   const values = [input.source, input.target, input.amount, id];
   return client.query({ name: "transfer", text, values });
-}
-
-/** Submits a transfer, and rejects unless it is admitted. */
-export async function admitTransfer(admitter: Admitter, transfer: Transfer): Promise<void> {
-  const { verdict, reasons } = await admitter.submit(transfer);
-  if (verdict !== "admitted") throw new Error(`a transfer is ${verdict}: ${reasons.join(" ")}`);
 }

@@ -2,12 +2,10 @@ import { setTimeout } from "node:timers/promises";
 import pg from "pg";
 import type {
   BenchmarkDefinition,
-  BilingualText,
   FigurePlan,
   Measurements,
   Sample,
 } from "../harness/definition.ts";
-import { poolSizeMax } from "./durable-server.ts";
 import {
   type Clients,
   counterSettings,
@@ -29,7 +27,6 @@ import {
 
 type Workload = Settings & {
   readonly name: string;
-  readonly title: BilingualText;
   readonly baselineSql: string;
   readonly setupSql?: string;
   readonly runTroubled: (traffic: Traffic) => Promise<Trial>;
@@ -65,7 +62,6 @@ const workloads: readonly Workload[] = [
   {
     ...sharedSettings,
     name: "deferred",
-    title: { en: "a shared limit defers 2%", ja: "共有の限度で 2% を見送り" },
     baselineSql: `
 with locked as (select * from plain_accounts where account in ($1, $2) order by account for update),
 recorded as (insert into plain_applied select $4 from locked a
@@ -81,7 +77,6 @@ update plain_accounts a set balance = a.balance + ${deltaSql} from locked, recor
   {
     ...counterSettings,
     name: "locked",
-    title: { en: "an unrelated counter is locked", ja: "無関係なカウンターがロック中" },
     baselineSql: formatBaselineSql(counterSettings),
     setupSql: spareAccountsSql,
     runTroubled: runWithLockedRow,
@@ -90,32 +85,9 @@ update plain_accounts a set balance = a.balance + ${deltaSql} from locked, recor
 ];
 
 const quantities = {
-  perSecond: {
-    id: "rate",
-    en: "transfers",
-    ja: "振替",
-    unit: "per second",
-    better: "more",
-  },
-  p99Ms: {
-    id: "p99",
-    en: "p99 latency",
-    ja: "p99 レイテンシー",
-    unit: "ms",
-    better: "less",
-  },
+  perSecond: { id: "rate", unit: "per second", better: "more" },
+  p99Ms: { id: "p99", unit: "ms", better: "less" },
 } as const;
-
-const baselines = {
-  sql: {
-    en: `one hand-tuned SQL statement per transfer, ${poolSizeMax} connections`,
-    ja: `振替ごとに手で調整した SQL 1 文（接続 ${poolSizeMax}）`,
-  },
-  own: {
-    en: "`yichus/postgres` when no transfer is deferred, fails or is blocked",
-    ja: "見送り、失敗、ロック待ちがないときの `yichus/postgres`",
-  },
-};
 
 /** Measures `submit` while some transfers are deferred, fail or wait for a lock. */
 export const troubleBenchmarks: readonly BenchmarkDefinition[] = workloads.map((workload) => ({
@@ -132,10 +104,6 @@ function createFailingWorkload(name: string, percent: number): Workload {
   return {
     ...counterSettings,
     name,
-    title: {
-      en: `a counter's constraint rejects ${percent}%`,
-      ja: `カウンターの制約で ${percent}% が失敗`,
-    },
     baselineSql: formatBaselineSql(counterSettings),
     setupSql: `${spareAccountsSql}
 alter table counters add check (account <> 'shop' or n = 0);
@@ -146,8 +114,7 @@ alter table plain_counters add check (account <> 'shop' or n = 0)`,
   };
 }
 
-function listFigures({ name, title, goal, rateTarget }: Workload, inFlight: number) {
-  const count = inFlight.toLocaleString("en-US");
+function listFigures({ name, goal, rateTarget }: Workload, inFlight: number) {
   const comparisons = [
     [
       "perSecond",
@@ -158,17 +125,11 @@ function listFigures({ name, title, goal, rateTarget }: Workload, inFlight: numb
     [goal, "own", goal === "p99Ms" ? ({ of: "excess", limit: 500 } as const) : null],
   ] as const;
   return comparisons.map(([quantity, baseline, target]) => {
-    const { id, en, ja, unit, better } = quantities[quantity];
-    const isOwn = baseline === "own";
+    const { id, unit, better } = quantities[quantity];
     const plan: FigurePlan = {
       id: `admission/postgres-${name}-${id}-${baseline}-${inFlight}`,
-      title: {
-        en: `\`yichus/postgres\`: ${isOwn ? "effect on " : ""}${en} when ${title.en}, ${count} in flight`,
-        ja: `\`yichus/postgres\`：${ja}${isOwn ? "への影響" : ""}（${title.ja}、同時 ${count} 件）`,
-      },
       unit,
       better,
-      reference: baselines[baseline],
       target,
     };
     return { plan, quantity, baseline };

@@ -1,15 +1,6 @@
-import { formatCount } from "@receipts/formats/text/plural.ts";
-import type {
-  BenchmarkDefinition,
-  BilingualText,
-  FigurePlan,
-  Measurements,
-  Sample,
-} from "../harness/definition.ts";
-import { poolSizeMax } from "./durable-server.ts";
+import type { BenchmarkDefinition } from "../harness/definition.ts";
 import {
   bosatsuSettings,
-  type Clients,
   counterSettings,
   formatBaselineSql,
   historySettings,
@@ -18,13 +9,8 @@ import {
   sharedSettings,
   withTables,
 } from "./postgres-setup.ts";
-import {
-  admitTransfer,
-  createTransferGenerator,
-  repeatRounds,
-  runTrial,
-  sendStatement,
-} from "./postgres-trial.ts";
+import { compareThroughput, type Load, listPlans, planThroughput } from "./postgres-throughput.ts";
+import { createTransferGenerator } from "./postgres-trial.ts";
 
 const inFlightCounts = [1, 16, 100, 1000];
 
@@ -34,159 +20,87 @@ type Workload = Settings & {
   readonly inFlight?: readonly number[];
   /** The fraction of transfers that go to a single hot account. */
   readonly hotShare: number;
-  readonly title: BilingualText;
   /** The target throughput, as a multiple of the baseline's, keyed by the number of transfers in flight. */
   readonly targets?: Readonly<Record<number, number>>;
+  /** The load at which the hand-written batch is measured too, with the name and the target of its figure. */
+  readonly loop?: { readonly name: string; readonly inFlight: number; readonly target?: number };
 };
 
 const workloads: readonly Workload[] = [
-  {
-    ...bosatsuSettings,
-    name: "hot",
-    hotShare: 0.9,
-    title: {
-      en: "Bosatsu handlers, 90% to one account",
-      ja: "Bosatsu ハンドラー、90% が1つの口座宛て",
-    },
-    targets: { 100: 5, 1000: 15 },
-  },
-  {
-    ...bosatsuSettings,
-    name: "uniform",
-    hotShare: 0,
-    title: { en: "Bosatsu handlers, uniform accounts", ja: "Bosatsu ハンドラー、口座は一様" },
-    targets: { 100: 1.5, 1000: 4 },
-  },
-  {
-    ...rulesSettings,
-    name: "rules-hot",
-    hotShare: 0.9,
-    title: { en: "JSON rules, 90% to one account", ja: "JSON ルール、90% が1つの口座宛て" },
-    targets: { 16: 7, 1000: 20 },
-  },
-  {
-    ...rulesSettings,
-    name: "rules-uniform",
-    hotShare: 0,
-    title: { en: "JSON rules, uniform accounts", ja: "JSON ルール、口座は一様" },
-    targets: { 1: 0.8, 100: 3.5, 1000: 4 },
-  },
+  { ...bosatsuSettings, name: "hot", hotShare: 0.9, targets: { 100: 5, 1000: 15 } },
+  { ...bosatsuSettings, name: "uniform", hotShare: 0, targets: { 100: 1.5, 1000: 4 } },
+  { ...rulesSettings, name: "rules-hot", hotShare: 0.9, targets: { 16: 7, 1000: 20 } },
+  { ...rulesSettings, name: "rules-uniform", hotShare: 0, targets: { 1: 0.8, 100: 3.5, 1000: 4 } },
   {
     ...historySettings,
     name: "history-hot",
     hotShare: 0.9,
-    title: {
-      en: "JSON rules with history, 90% to one account",
-      ja: "履歴付きの JSON ルール、90% が1つの口座宛て",
-    },
+    loop: { name: "loop-history", inFlight: 1000, target: 0.8 },
   },
   {
     ...historySettings,
     name: "history-uniform",
     hotShare: 0,
-    title: {
-      en: "JSON rules with history, uniform accounts",
-      ja: "履歴付きの JSON ルール、口座は一様",
-    },
+    loop: { name: "loop-history", inFlight: 100, target: 0.8 },
   },
   {
     ...counterSettings,
     name: "counter-hot",
     hotShare: 0.9,
-    title: {
-      en: "JSON rules with a counter in a second table, 90% to one account",
-      ja: "別テーブルのカウンター付きの JSON ルール、90% が1つの口座宛て",
-    },
     inFlight: [1000],
+    loop: { name: "loop-counter", inFlight: 1000, target: 0.8 },
   },
   {
     ...counterSettings,
     name: "counter-uniform",
     hotShare: 0,
-    title: {
-      en: "JSON rules with a counter in a second table, uniform accounts",
-      ja: "別テーブルのカウンター付きの JSON ルール、口座は一様",
-    },
     inFlight: [100],
+    loop: { name: "loop-counter", inFlight: 100, target: 0.8 },
   },
+  // These two have no target beside the loop: the admitter also tests the credited row, stores the input and checks the catalog.
   {
     ...sharedSettings,
     name: "shared-hot",
     hotShare: 0.9,
-    title: {
-      en: "JSON rules with a shared limit, 90% to one account",
-      ja: "共有の限度付きの JSON ルール、90% が1つの口座宛て",
-    },
     inFlight: [1000],
     targets: { 1000: 1.3 },
+    loop: { name: "loop-shared", inFlight: 1000 },
   },
   {
     ...sharedSettings,
     name: "shared-uniform",
     hotShare: 0,
-    title: {
-      en: "JSON rules with a shared limit, uniform accounts",
-      ja: "共有の限度付きの JSON ルール、口座は一様",
-    },
     inFlight: [100],
     targets: { 100: 1.3 },
+    loop: { name: "loop-shared", inFlight: 100 },
   },
 ];
 
 /**
- * Measures transfers that are sent to PostgreSQL through the admitter's `submit` method, with durable commits. Bosatsu
- * handlers are replayed in full. The baseline (each figure's `reference`) is one hand-tuned SQL statement per transfer.
+ * Measures transfers that all fit, and are sent to PostgreSQL through the admitter's `submit` method, with durable
+ * commits. Bosatsu handlers are replayed in full.
  */
 export const postgresBenchmarks: readonly BenchmarkDefinition[] = workloads.map((workload) => ({
   name: `postgres-${workload.name}`,
   slow: true,
   roundsMax: 5,
-  figures: (workload.inFlight ?? inFlightCounts).map((inFlight) =>
-    createFigurePlan(workload, inFlight),
-  ),
+  figures: listPlans(listLoads(workload)),
   measure: (rounds) =>
-    withTables(workload, (clients) => compareWithBaseline(workload, clients, rounds)),
+    withTables(workload, async (clients) => {
+      const traffic = {
+        nextTransfer: createTransferGenerator(workload.hotShare),
+        fits: () => true,
+        statementSql: formatBaselineSql(workload),
+      };
+      const loads = listLoads(workload);
+      return { figures: await compareThroughput(clients, traffic, { loads, rounds }) };
+    }),
 }));
 
-function toFigureId({ name }: Workload, inFlight: number): string {
-  return `admission/postgres-${name}-${inFlight}`;
-}
-
-function createFigurePlan(workload: Workload, inFlight: number): FigurePlan {
-  const count = inFlight.toLocaleString("en-US");
-  const poolSize = Math.min(inFlight, poolSizeMax);
-  const limit = workload.targets?.[inFlight];
-  return {
-    id: toFigureId(workload, inFlight),
-    title: {
-      en: `\`yichus/postgres\`: transfers, ${workload.title.en}, ${count} in flight`,
-      ja: `\`yichus/postgres\`：振替（${workload.title.ja}、同時 ${count} 件）`,
-    },
-    unit: "per second",
-    better: "more",
-    reference: {
-      en: `one hand-tuned SQL statement per transfer, ${formatCount(poolSize, "connection")}`,
-      ja: `振替ごとに手で調整した SQL 1 文（接続 ${poolSize}）`,
-    },
-    target: limit === undefined ? null : { of: "ratio", limit },
-  };
-}
-
-async function compareWithBaseline(
-  workload: Workload,
-  { pool, admitter }: Clients,
-  rounds: number,
-): Promise<Measurements> {
-  const nextTransfer = createTransferGenerator(workload.hotShare);
-  const text = formatBaselineSql(workload);
-  const runBaseline = () => sendStatement(pool, text, nextTransfer());
-  const submit = () => admitTransfer(admitter, nextTransfer());
-  const figures: Record<string, readonly Sample[]> = {};
-  for (const inFlight of (workload.inFlight ?? inFlightCounts).toReversed()) {
-    figures[toFigureId(workload, inFlight)] = await repeatRounds(rounds, async () => ({
-      reference: (await runTrial(runBaseline, inFlight)).perSecond,
-      value: (await runTrial(submit, inFlight)).perSecond,
-    }));
-  }
-  return { figures };
+function listLoads({ name, inFlight: counts = inFlightCounts, targets, loop }: Workload): Load[] {
+  return counts.map((inFlight) => ({
+    inFlight,
+    statement: planThroughput(name, inFlight, targets?.[inFlight]),
+    ...(loop?.inFlight === inFlight && { loop: planThroughput(loop.name, inFlight, loop.target) }),
+  }));
 }

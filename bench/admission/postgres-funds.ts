@@ -1,0 +1,86 @@
+import type { BenchmarkDefinition, Sample } from "../harness/definition.ts";
+import { deltaSql, historySettings, tablePrefixes, withTables } from "./postgres-setup.ts";
+import {
+  compareThroughput,
+  type Load,
+  listPlans,
+  planThroughput,
+  type Traffic,
+} from "./postgres-throughput.ts";
+import { accountCount, createTransferGenerator } from "./postgres-trial.ts";
+
+/** Returns the source of a transfer, given a random account and the number of transfers so far. */
+type ChooseSource = (account: string, count: number) => string;
+
+/** Each account has a twin whose name starts with this, and whose balance is zero. */
+const emptyPrefix = "empty-";
+
+const workloads: Readonly<Record<string, ChooseSource>> = {
+  "funds-paying": () => "payer",
+  "funds-sold-out": () => `${emptyPrefix}a0`,
+  "funds-lacking-2": (account, count) => (count % 50 === 0 ? emptyPrefix + account : account),
+  "funds-lacking-20": (account, count) => (count % 5 === 0 ? emptyPrefix + account : account),
+};
+
+const accountsSql = tablePrefixes
+  .map(
+    (prefix) => `insert into ${prefix}accounts values ('payer', 1000000000000);
+insert into ${prefix}accounts select '${emptyPrefix}a' || g, 0 from generate_series(0, ${accountCount - 1}) as g;
+analyze ${prefix}accounts;`,
+  )
+  .join("\n");
+
+/** A transfer that does not fit takes no lock and writes nothing. The balance is tested again under the lock. */
+const statementSql = `
+with locked as materialized (
+  select account, balance from plain_accounts
+  where account in ($1, $2) and (select balance from plain_accounts where account = $1) >= $3::bigint
+  order by account for no key update),
+recorded as (insert into plain_applied select $4 from locked where account = $1 and balance >= $3 returning id),
+changed as (
+  update plain_accounts a set balance = balance + ${deltaSql}
+  from recorded where account in ($1, $2) returning account, balance)
+insert into plain_history (operation_id, account, amount, balance) select $4, account, ${deltaSql}, balance from changed a`;
+
+/** Measures transfers from a hot account, and transfers that a plain limit refuses. Throughput counts every answer. */
+export const fundsBenchmark: BenchmarkDefinition = {
+  name: "postgres-funds",
+  slow: true,
+  roundsMax: 5,
+  figures: listPlans(Object.keys(workloads).flatMap(listLoads)),
+  async measure(rounds) {
+    const figures: Record<string, readonly Sample[]> = {};
+    for (const [name, chooseSource] of Object.entries(workloads)) {
+      const measured = await withTables(historySettings, async (clients) => {
+        await clients.pool.query(accountsSql);
+        const loads = listLoads(name);
+        return compareThroughput(clients, createTraffic(chooseSource), { loads, rounds });
+      });
+      Object.assign(figures, measured);
+    }
+    return { figures };
+  },
+};
+
+function listLoads(name: string): readonly Load[] {
+  return [16, 100].map((inFlight) => ({
+    inFlight,
+    statement: planThroughput(name, inFlight),
+    loop: planThroughput(`loop-${name}`, inFlight),
+  }));
+}
+
+function createTraffic(chooseSource: ChooseSource): Traffic {
+  const nextUniformTransfer = createTransferGenerator(0);
+  let count = 0;
+  return {
+    nextTransfer() {
+      const transfer = nextUniformTransfer();
+      count += 1;
+      transfer.input.source = chooseSource(transfer.input.source, count);
+      return transfer;
+    },
+    fits: ({ input }) => !input.source.startsWith(emptyPrefix),
+    statementSql,
+  };
+}
