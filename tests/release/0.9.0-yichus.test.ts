@@ -1,12 +1,12 @@
-import { symlinkSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import pg from "pg";
 import { afterAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import type { TransactionClient, WriteCallback } from "yichus/postgres";
-import { fixtureText, scratchDirectory } from "./fixture-files.ts";
-import { installedPackages, runNode } from "./installed-packages.ts";
+import { fixtureText } from "./fixture-files.ts";
+import { checkTypes, installedPackages } from "./installed-packages.ts";
 import { startPostgres } from "./support.ts";
 import { openYichusFixture } from "./yichus-fixture.ts";
 
@@ -232,13 +232,21 @@ test("programs that wrap or call the callback's client as in releases 0.8.0 and 
     export const count: Promise<number | null> = client.query({ text: "select" }).then(({ rowCount }) => rowCount);
     export const complete = (): void => client.query("select", [], (error, { rows }) => error?.message ?? rows.length);
     export const explain = ({ refusedBy }: Verdict): Refusal | undefined => refusedBy;`;
-  const directory = scratchDirectory();
-  symlinkSync(path.dirname(installed.directoryOf("yichus")), path.join(directory, "node_modules"));
-  writeFileSync(path.join(directory, "program.mts"), program);
-  const compiler = path.resolve("node_modules/typescript-native/bin/tsc");
-  const options = "--noEmit --strict --skipLibCheck --target es2022 --module nodenext program.mts";
-  expect(runNode([compiler, ...options.split(" ")], directory)).toMatchObject({
-    stdout: "",
-    status: 0,
-  });
+  expect(checkTypes(installed, "yichus", program)).toMatchObject({ stdout: "", status: 0 });
+});
+
+test("stubs and wrappers whose type is inferred from openAdmitter compile, as in release 0.9.0", () => {
+  const program = `
+    import { type Admitter, type AdmitterOptions, type MonitoredAdmitter, openAdmitter } from "yichus/postgres";
+    declare const options: AdmitterOptions;
+    declare const stub: Admitter;
+    declare class StubClass implements Admitter { submit: Admitter["submit"]; close(): Promise<void> }
+
+    export const stubs: Awaited<ReturnType<typeof openAdmitter>>[] = [stub, new StubClass()];
+    export const factory: typeof openAdmitter = async () => stub;
+    let admitter = await openAdmitter(options);
+    export const queued: number | undefined = admitter.stats?.().queued;
+    export const commits: number = (admitter as MonitoredAdmitter).stats().commits;
+    admitter = { submit: admitter.submit, close: async () => {} };`;
+  expect(checkTypes(installed, "yichus", program)).toMatchObject({ stdout: "", status: 0 });
 });

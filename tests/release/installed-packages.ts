@@ -1,8 +1,9 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdirSync, readFileSync, realpathSync } from "node:fs";
+import { mkdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { beforeAll } from "vitest";
+import { scratchDirectory } from "./fixture-files.ts";
 import {
   createTemporaryDirectory,
   getPackage,
@@ -71,6 +72,16 @@ export function runNode(
   const options = { cwd, env: { ...env, ...extraEnv }, encoding: "utf8" } as const;
   const { status, stdout, stderr } = spawnSync(process.execPath, args, options);
   return { status, stdout, stderr };
+}
+
+/** Type-checks a program that imports an installed package. */
+export function checkTypes(installed: Installed, name: PackageName, program: string): Ended {
+  const directory = scratchDirectory();
+  symlinkSync(path.dirname(installed.directoryOf(name)), path.join(directory, "node_modules"));
+  writeFileSync(path.join(directory, "program.mts"), program);
+  const compiler = path.resolve("node_modules/typescript-native/bin/tsc");
+  const options = "--noEmit --strict --skipLibCheck --target es2022 --module nodenext program.mts";
+  return runNode([compiler, ...options.split(" ")], directory);
 }
 
 async function createProject(names: readonly PackageName[]): Promise<string> {

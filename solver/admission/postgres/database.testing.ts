@@ -7,7 +7,13 @@ import {
   startServer,
 } from "../../../scripts/servers/postgres.ts";
 import { shellProgram } from "../../shell-commands.ts";
-import { AdmissionError, type AdmitterOptions, openAdmitter, type Verdict } from "./index.ts";
+import {
+  AdmissionError,
+  type AdmitterOptions,
+  type MonitoredAdmitter,
+  openAdmitter,
+  type Verdict,
+} from "./index.ts";
 
 /** Returns JSON rules for transfers without overdrafts, with `overrides` merged in. */
 export function createRulesFile(overrides: object = {}): {
@@ -102,7 +108,7 @@ function openTestDatabase(url: string, owner: pg.Client) {
       expect.poll(() => sql(blockedSessionsSql), { interval: 5 }).toHaveLength(count),
     open: async (options: Partial<AdmitterOptions> = {}) => {
       const defaults = { ...tableOptions, sources: [createRulesFile()], onNotice: () => undefined };
-      const admitter = await openAdmitter({ ...defaults, ...options });
+      const admitter = (await openAdmitter({ ...defaults, ...options })) as MonitoredAdmitter;
       onTestFinished(admitter.close);
       return admitter;
     },
