@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import type { Pool } from "pg";
+import pg, { type Pool } from "pg";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { installedPackages } from "./installed-packages.ts";
 
@@ -12,12 +12,14 @@ type RaceOptions = Parameters<typeof import("yichus/race").expectNoRace>[0];
 type Call = (pool: Pool, name: string) => Promise<unknown>;
 type Verdict = "passes" | "warns" | "fails";
 
+function importInstalled(): Promise<typeof import("yichus/race")> {
+  const { resolve } = createRequire(path.join(installed.directoryOf("yichus"), "package.json"));
+  return import(pathToFileURL(resolve("yichus/race")).href);
+}
+
 /** Races a call against itself. */
 async function judge(schema: string, call: Call, options?: Partial<RaceOptions>): Promise<Verdict> {
-  const { resolve } = createRequire(path.join(installed.directoryOf("yichus"), "package.json"));
-  const { expectNoRace }: typeof import("yichus/race") = await import(
-    pathToFileURL(resolve("yichus/race")).href
-  );
+  const { expectNoRace } = await importInstalled();
   const warn = vi.spyOn(console, "warn").mockImplementation(() => undefined);
   onTestFinished(() => warn.mockRestore());
   const calls: RaceOptions["calls"] = {
@@ -135,4 +137,19 @@ test("as in release 0.9.0, amounts of 400 and 500 in a refusal are not taken for
   };
   const schema = `${wallets}; update wallets set cents = 500`;
   expect(await judge(schema, withdraw, { rule })).not.toBe("fails");
+});
+
+test("as in release 0.9.0, a schema may create a client's extension again through a tool that rewords errors", async () => {
+  const { expectNoRace, raceDatabase } = await importInstalled();
+  const database = await raceDatabase();
+  const application = new pg.Pool({ connectionString: database.url }).on("error", () => undefined);
+  onTestFinished(() => application.end());
+  await application.query('create extension if not exists "uuid-ossp"');
+  const schema = () =>
+    application.query(`create extension "uuid-ossp"; ${wallets}`).catch((cause) => {
+      throw new Error("Failed query", { cause });
+    });
+  const topUp = async () => void (await application.query("update wallets set cents = cents + 1"));
+  const { notes } = await expectNoRace({ database, schema, calls: { ana: topUp, ben: topUp } });
+  expect(notes).toBeUndefined();
 });

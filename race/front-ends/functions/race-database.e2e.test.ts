@@ -19,13 +19,6 @@ test.for<[string, () => Promise<unknown>]>([
     () => application.query(`create extension "uuid-ossp"; create extension citext; ${counters}`),
   ],
   [
-    "creates it again, through a migration tool that rewords errors",
-    () =>
-      application.query(`create extension "uuid-ossp"; ${counters}`).catch((cause) => {
-        throw new Error("Failed query", { cause });
-      }),
-  ],
-  [
     "relies on it in a later race, which lacks the other one",
     () => application.query(`create domain citext as text; ${counters}`),
   ],
