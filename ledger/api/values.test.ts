@@ -11,7 +11,8 @@ let callCount = 0;
 const now = () => ({ at: "2026-10-03T09:00:00.000Z", seed: `call ${callCount++}` });
 const preview = () => ({ ...now(), preview: true });
 
-const readLog = async (group: string) => orThrow(await log(ledger, { group }))[0]?.entries ?? [];
+const readLog = async (group: string) =>
+  (orThrow(await log(ledger, { group }))[0]?.entries ?? []) as readonly DetailedEntry[];
 
 function formatValues({ kind, isReversal, title, total, ...entry }: DetailedEntry): string {
   const [payers, shares] = [entry.payers, entry.shares].map((parts) =>

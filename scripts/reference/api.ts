@@ -70,11 +70,13 @@ function renderEntry(
     const links = new Set(users.map((user) => renderLink(user.name, anchors)));
     return [heading, ...comments, `Its fields are listed under ${[...links].join(", ")}.`];
   }
+  // Overloads with the same options share the table of the first.
+  const tables = Map.groupBy(declarations, ({ options }) => options.map((it) => it.name).join());
   return [
     heading,
     renderCode(declarations, anchors),
     ...comments,
-    ...declarations.flatMap(({ options }) => renderOptions(options, anchors)),
+    ...[...tables.values()].flatMap(([first]) => renderOptions(first?.options ?? [], anchors)),
   ];
 }
 

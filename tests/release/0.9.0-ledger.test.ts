@@ -4,7 +4,7 @@ import path from "node:path";
 import pg from "pg";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { copyOfFixture, fixturePath, fixtureText, scratchDirectory } from "./fixture-files.ts";
-import { installedPackages, runNode } from "./installed-packages.ts";
+import { checkTypes, installedPackages, runNode } from "./installed-packages.ts";
 import {
   commandsOn,
   importEvenly,
@@ -25,10 +25,10 @@ const localContent = localBackup.slice(0, localBackup.lastIndexOf('{"sha256"'));
 let databaseCount = 0;
 
 /** Creates an empty database. Its commands run in `directory`. */
-function createDatabase(directory?: string) {
+function createDatabase(directory?: string, options = "") {
   databaseCount += 1;
   const name = `ledger_${databaseCount}`;
-  server.psql(`create database ${name}`);
+  server.psql(`create database ${name} ${options}`);
   const url = server.url.replace(/\/postgres(?=$|\?)/, `/${name}`);
   return {
     url,
@@ -197,4 +197,49 @@ describe("the library, as in release 0.9.0,", () => {
     psql("alter table groups add column note text");
     expect(await backup(ledger, named("e"))).toMatchObject(problem("unknown_column"));
   });
+});
+
+test("programs whose types are inferred from the library's functions compile, as in release 0.9.0", () => {
+  const program = `
+    import { add, addPeople, edit, log, orThrow, settle } from "evenly";
+    import type { DetailedEntry, Entry, Ledger, Log, Result, WriteOptions } from "evenly";
+    declare const ledger: Ledger;
+    declare const options: WriteOptions;
+    declare const stored: Result<readonly Log[]>;
+    type Names = string | readonly string[] | undefined;
+
+    let entries = orThrow(await log(ledger))[0].entries;
+    export const title: string | null = (entries[0] as DetailedEntry).title;
+    entries = [] as readonly Entry[];
+    export const stub: typeof log = async () => stored;
+    export const readers = [
+      (input: Parameters<typeof add>[1]): Names => input.for ?? input.paid,
+      (input: Parameters<typeof edit>[1]): Names => input.for ?? input.paid,
+      (input: Parameters<typeof addPeople>[1]): Names => input.members,
+      (input: Parameters<typeof settle>[1]): Names => input.by,
+    ];
+    export const wrappers: (typeof add)[] = [
+      (ledger, input, options) => add(ledger, input, options),
+      (...args) => add(...args),
+    ];
+    await add(ledger, { title: "Tea", amount: "3 EUR", paid: [{ name: "Lee, Jr." }, "Ann"] }, options);`;
+  expect(checkTypes(installed, "evenly", program)).toMatchObject({ stdout: "", status: 0 });
+});
+
+test("a sheet whose file name is outside the database's encoding is imported once, as in release 0.9.0", () => {
+  const directory = scratchDirectory();
+  const { evenly } = createDatabase(directory, "encoding 'WIN1252' locale 'C' template template0");
+  const rows =
+    "Date,Description,Amount,Payer\n2026-01-01,Rent,900 EUR,Ann\n2026-01-12,Food,30 EUR,Bea\n";
+  // macOS decomposes the umlaut.
+  for (const file of ["stycze\u0144.csv", "Ma\u0308rz.csv"]) {
+    writeFileSync(path.join(directory, file), rows);
+    evenly(["import", file, "--group", "Flat"]);
+  }
+  const balances: Record<string, string>[] = JSON.parse(evenly("balances --format json")).groups[0]
+    .balances;
+  expect(balances.map(({ name, minor }) => `${name} ${minor}`).sort()).toEqual([
+    "Ann 43500",
+    "Bea -43500",
+  ]);
 });
