@@ -44,6 +44,33 @@ export function listChangedInputs({ run, findings }: PublishedRun): readonly str
   return findings.filter(({ part }) => part === "material").map(({ name }) => name);
 }
 
+/** What a reader must know about a recorded run that a figure comes from. */
+export type RecordingSummary = {
+  readonly run: string;
+  readonly date?: string | undefined;
+  /** The number of inputs that have changed since. Undefined if this build has not compared them. */
+  readonly changedCount?: number | undefined;
+  /** The names of the published outputs. */
+  readonly outputs: readonly string[];
+};
+
+/** `withheldPaths` are the paths, in `artifacts/`, of the outputs that are not published. */
+export function summarizeRecording(
+  published: PublishedRun,
+  withheldPaths: readonly string[],
+): RecordingSummary {
+  const { run, verdict } = published;
+  const changedCount = listChangedInputs(published).length;
+  return {
+    run: run.id,
+    date: run.recorded?.date,
+    changedCount: verdict === "recorded" || changedCount > 0 ? changedCount : undefined,
+    outputs: run.products
+      .map(({ name }) => name)
+      .filter((name) => !withheldPaths.includes(`artifacts/${run.id}/${name}`)),
+  };
+}
+
 /** Returns the run with this id. Fails the build if the manifest has no such run. */
 export function findRunOrFail(
   runs: readonly PublishedRun[],

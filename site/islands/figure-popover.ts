@@ -1,7 +1,9 @@
+import type { RecordingSummary } from "receipts/presentation/runs.ts";
 import type { FigureMark } from "receipts/results/marks.ts";
 import { outputLineMessages } from "../i18n/en/output-line.ts";
-import { artifactLink } from "../i18n/links.ts";
+import { artifactLink, runLink } from "../i18n/links.ts";
 import { findOutputLine, renderOutputLine } from "../views/output-line.ts";
+import { formatRecordingNote } from "../views/recording-note.ts";
 import { pageLanguage } from "./widget/define.ts";
 import { button, element } from "./widget/elements.ts";
 import { fetchText } from "./widget/load.ts";
@@ -24,13 +26,16 @@ export async function showFigurePopover(figure: HTMLAnchorElement): Promise<void
   const popover: HTMLElement = element(
     "div",
     { class: "said-line", popover: "auto", role: "dialog", "aria-label": messages.title },
+    origin.recordings.map((recording) =>
+      element("p", "recording", formatRecordingNote(recording, messages)),
+    ),
     element("p", "", isFromStdout ? messages.printed : messages.wrote(line.file)),
     element("pre", "", renderOutputLine(line)),
     line.value === "" ? element("p", "", messages.entries(figure.textContent)) : undefined,
     element(
       "p",
       "links",
-      element("a", { href: origin.href }, messages.run),
+      renderRunLinks(origin),
       element("a", { href: artifactLink(origin.run, line.file) }, messages.raw(line.file)),
       close,
     ),
@@ -51,12 +56,28 @@ export async function showFigurePopover(figure: HTMLAnchorElement): Promise<void
   popover.style.setProperty("--left", `${Math.max(16, Math.min(left, maxLeft)) + scrollX}px`);
 }
 
-/** Returns the run, file and JSON pointer in a figure's mark, and its link to the run's page. */
+/** Links to the run's page. A figure that is derived from recordings links to those and their outputs instead. */
+function renderRunLinks({ href, run, recordings }: ReturnType<typeof getFigureOrigin>) {
+  const messages = outputLineMessages[pageLanguage];
+  if (recordings.length === 0) return element("a", { href }, messages.run);
+  return recordings.map(({ run: id, outputs }) => {
+    if (id === run) return element("a", { href }, messages.measurement);
+    return [
+      element("a", { href: runLink(pageLanguage, id) }, messages.measurement),
+      outputs.map((name) =>
+        element("a", { href: artifactLink(id, name) }, messages.raw(name.replace(/.*\//, ""))),
+      ),
+    ];
+  });
+}
+
+/** Returns the run, file and JSON pointer in a figure's mark, its link to the run's page, and its recordings. */
 function getFigureOrigin(figure: HTMLAnchorElement) {
   // A numbered figure links to its entry in the page's list of origins.
   const link = figure.getAttribute("href")?.startsWith("#")
     ? document.querySelector<HTMLAnchorElement>(`${figure.hash} a`)
     : figure;
   const { run, output, pointer }: FigureMark = JSON.parse(figure.dataset["receiptsMark"] ?? "");
-  return { href: link?.href ?? "", run, file: output, pointer };
+  const recordings: readonly RecordingSummary[] = JSON.parse(figure.dataset["recordings"] ?? "[]");
+  return { href: link?.href ?? "", run, file: output, pointer, recordings };
 }

@@ -80,7 +80,8 @@ test("a post with a hyperfine result builds in a clone without hyperfine, and fa
   });
 
   expectSuccess(deploy(`receipts accept times --as historical; ${build}; receipts audit dist`));
-  expect(readText("receipts/runs/times/index.html")).toContain("changed since: fast.sh");
+  expect(readText("receipts/runs/times/index.html")).toMatch(/changed since: 1\.\s*fast\.sh/);
+  expect(readText("index.html")).toContain("changed since: fast.sh");
 
   const source = '<Source run="times" file="fast.sh" />';
   const page = `import { Source } from "@receipts/astro/components";\n\n${source}\n`;

@@ -275,6 +275,27 @@ describe("a figure in a post", () => {
     expect(await link.textContent()).toContain(figureText);
   });
 
+  test("says when its recording was made, and links to the measurement and the raw files", async () => {
+    const page = await openFreshTab();
+    await page.goto(site.url("en/blog/admission-without-locks/"));
+    await page.locator("a[data-recorded='from a recorded result']").first().click();
+    const panel = page.getByRole("dialog");
+    const note = (await panel.locator(".recording").textContent()) ?? "";
+    const getHref = (name: string) => panel.getByRole("link", { name }).getAttribute("href");
+    expect(await getHref("Measurement details")).toBe(`${base}en/runs/admission/throughput/`);
+    expect(await getHref("Raw admission.json")).toBe(
+      `${base}artifacts/admission/throughput/bench/results/admission.json`,
+    );
+    expect(await panel.getByRole("link", { name: "Raw" }).count()).toBe(2);
+
+    // The recording may be current or outdated, and the run's page must agree.
+    const runPage = readSiteFile("en/runs/admission/throughput/index.html").toString();
+    const [, date] = /Recorded on ([\d-]+)\./.exec(runPage) ?? [];
+    const [, count] = /<summary>Inputs that have changed since: (\d+)\./.exec(runPage) ?? [];
+    expect(note).toContain(`measured once, on ${date}`);
+    expect(note).toContain(count ? `has changed since: ${count} input` : "have not changed since");
+  });
+
   test("links to its output line without JavaScript", async () => {
     const page = await openIsolatedTab(site, { javaScriptEnabled: false });
     await page.goto(site.url("en/blog/why-the-watermark/"));

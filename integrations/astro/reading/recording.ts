@@ -1,6 +1,6 @@
 import type { Messages } from "receipts/presentation/language/english.ts";
 import { interpolate } from "receipts/presentation/language/messages.ts";
-import { listChangedInputs, type PublishedRun } from "receipts/presentation/runs.ts";
+import type { PublishedRun } from "receipts/presentation/runs.ts";
 
 const commitLength = 12;
 
@@ -17,15 +17,8 @@ export function describeRecording(
   const { recorded, environment = [] } = published.run;
   if (recorded === undefined) return [];
   const { date, machine, commit, historical, network } = recorded;
-  const list = (template: string, names: readonly string[]) => {
-    const count = names.length - namesMax;
-    const shown = [
-      ...names.slice(0, namesMax),
-      ...(count > 0 ? [interpolate(messages.more, { count })] : []),
-    ];
-    return names.length > 0 && interpolate(template, { names: shown.join(messages.separator) });
-  };
   const secrets = environment.filter(({ value }) => value === undefined).map(({ name }) => name);
+  const hidden = [...withheld, ...secrets];
   const origin = commit
     ? interpolate(commit.clean ? messages.recordedAt : messages.recordedAtUnclean, {
         commit: commit.sha.slice(0, commitLength),
@@ -36,7 +29,21 @@ export function describeRecording(
     machine && interpolate(messages.recordedMachine, machine),
     network && messages.recordedNetwork,
     historical && origin,
-    list(messages.recordedChanged, listChangedInputs(published)),
-    list(messages.recordedWithheld, [...withheld, ...secrets]),
+    hidden.length > 0 && listNames(messages.recordedWithheld, hidden, messages, namesMax),
   ].filter((sentence) => typeof sentence === "string");
+}
+
+/** Fills a message's `{names}` with the first `namesMax` names, and counts the others. */
+export function listNames(
+  template: string,
+  names: readonly string[],
+  messages: Messages,
+  namesMax: number,
+): string {
+  const count = names.length - namesMax;
+  const shown = [
+    ...names.slice(0, namesMax),
+    ...(count > 0 ? [interpolate(messages.more, { count })] : []),
+  ];
+  return interpolate(template, { names: shown.join(messages.separator) });
 }
