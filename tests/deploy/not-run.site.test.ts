@@ -51,7 +51,7 @@ afterAll(() => {
 
 const pages = ["", "audit/", "runs/race/shop/last-ticket/", ...nightly("blog/why-the-watermark/")];
 const executionClaimPattern =
-  /when this site was built|was computed at build time|did not reproduce|program (ran|wrote)|Each run started|ビルド時に(PostgreSQL|、|プログラムが)|違う実行があります|置いたフォルダーで実行しました/;
+  /when this site was built|were reproduced for this build|did not reproduce|program (ran|wrote)|Every other run started|ビルド時に(PostgreSQL|、)|このビルドで再現しました|違う実行があります|置いたフォルダーで実行しました/;
 
 test.for(["en", "ja"].flatMap((language) => pages.map((page) => `${language}/${page}`)))(
   "/%s counts the runs that were not executed in a neutral colour, and does not say that they ran",
@@ -62,7 +62,7 @@ test.for(["en", "ja"].flatMap((language) => pages.map((page) => `${language}/${p
       "unavailable",
       page.startsWith("en")
         ? `${reproducedCount} reproduced, ${recordedCount} recorded, ${notRunIds.length} not run`
-        : `再現${reproducedCount}件、記録値${recordedCount}件、未実行${notRunIds.length}件`,
+        : `再現済み${reproducedCount}件、事前に計測${recordedCount}件、未実行${notRunIds.length}件`,
     ]);
     expect(executionClaimPattern.exec(html)?.[0]).toBeUndefined();
   },

@@ -68,7 +68,7 @@ test.for([
   ["stoppedAtFirstViolation", "read committed", failureMessage],
   ["undecided", "read committed", incompleteMessage],
   ["overlapUndecided", overlapLevel, incompleteMessage],
-  ["empty", "read committed", "No interleaving was recorded."],
+  ["empty", "read committed", "No interleaving was explored."],
 ] as const)(
   'the report of the fixture "%s" opens at the isolation level %s',
   async ([name, level, message]) => {

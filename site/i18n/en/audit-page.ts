@@ -3,7 +3,7 @@ import { withFallback } from "../fallback.ts";
 
 /** The audit page's static text, which no script needs to download. */
 const messages = {
-  pageTitle: "Audit: verify every published result",
+  pageTitle: "Audit: verify the published results",
   title: ["Don’t trust the green light.", "Make it turn red."],
   description:
     "Change one character of a published result and watch your browser detect it. Then audit the files, rerun the programs and rebuild the pages.",

@@ -112,9 +112,9 @@ const messages = {
       `Whether this manifest matches the repository. An attacker who controls the host can recompute every digest. This manifest has SHA-256 ${manifest}; enter the digest from a checkout under “Audit options” to compare them.`,
     signature: () => "The publisher: no signature was verified.",
     rerun: () =>
-      "Runs marked unavailable or skipped. “Audit from the command line” has a command that reruns them.",
+      "Runs marked unavailable or skipped. “Audit from the command line” has a command that reruns those that are not recorded.",
     certificates: () =>
-      "The certificates inside the results. The command that reruns all runs also verifies them.",
+      "The certificates inside the results. The command-line rerun also verifies them.",
     clocks: () =>
       "Timings, memory, machine and tool versions in execution.json, which have no expected values.",
     unlisted: () => "Unlisted files on the host: a browser cannot list directories.",

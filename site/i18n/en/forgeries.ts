@@ -91,7 +91,7 @@ const messages: ForgeryMessages = {
     },
     {
       next: "Forge the event and digests",
-      message: "The sums are right now, but the digest and the bill’s recorded event don’t match.",
+      message: "The sums are right now, but the digest and the bill’s stored event don’t match.",
     },
     {
       next: "Settle up with Mika",

@@ -10,6 +10,7 @@ const messages = {
   docs: "Docs",
   blog: "Blog",
   demos: "Demos",
+  benchmarks: "Benchmarks",
   notes: "Concepts",
   audit: "Audit",
   search: "Search",
@@ -32,9 +33,9 @@ const messages = {
   team: "the Receipts team",
   byline: (authors: readonly string[]) => `By ${authors.join(", ")}`,
   footer:
-    "Every number with a dotted underline was computed at build time. The programs are published here with their inputs and outputs.",
+    "A number with a dotted underline links to the program output that it comes from. Those marked ◆ are recorded: they were measured once. The others were reproduced for this build.",
   footerNotRun:
-    "Every number with a dotted underline is a program’s output. Some runs were not executed for this build, and show their accepted results.",
+    "A number with a dotted underline links to the program output that it comes from. Those marked ◆ are recorded: they were measured once. Some other runs were not executed for this build, and show their accepted results.",
   footerRepository: "Source repository",
   footerManifest: "Manifest",
   footerChecksums: "Checksums",

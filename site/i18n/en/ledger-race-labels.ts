@@ -26,9 +26,9 @@ const earlyDelivery: RaceLabels = {
 export const ledgerRaceLabels: Readonly<Record<string, RaceLabels>> = {
   "ledger-once": {
     statements,
-    failurePhrase: { one: "records the expense twice", many: "record the expense twice" },
-    failureVerdict: "Recorded twice.",
-    successVerdict: "Recorded once.",
+    failurePhrase: { one: "saves the expense twice", many: "save the expense twice" },
+    failureVerdict: "Saved twice.",
+    successVerdict: "Saved once.",
     watchedColumns: [{ column: "expense_versions.version", label: "versions" }],
   },
   "ledger-delivered": {

@@ -37,15 +37,18 @@ const messages = {
       ["good", "the rerun’s output matches the manifest byte for byte"],
       ["bad", "the bytes differ; the report shows where"],
       ["unknown", "a download failed or a run did not finish, so there is no verdict"],
-      ["unavailable", "the run needs something that a browser lacks, such as a PostgreSQL server"],
+      [
+        "unavailable",
+        "the run is recorded, or needs something that a browser lacks, such as a PostgreSQL server",
+      ],
       ["edited", "you edited an input, so there is no verdict"],
     ] satisfies readonly (readonly [Verdict, string])[],
     browserNeedsScript:
       "The in-browser audit requires JavaScript. The commands below run the same checks without it.",
     tableTitle: (runs: number) => `The ${runs} runs behind this site`,
-    lede: "Each run started in an empty directory with only its declared inputs, and had to reproduce the accepted output. Any difference would have blocked this deploy.",
+    lede: "A run marked “recorded” was measured once, and the build only checks its files against their digests. Every other run started in an empty directory with only its declared inputs, and had to reproduce the accepted output. Any difference would have blocked this deploy.",
     ledeNotRun:
-      "Runs marked “not run” were not executed for this build, and show their accepted results. Every other run started in an empty directory with only its declared inputs, and had to reproduce the accepted output.",
+      "Runs marked “not run” or “recorded” were not executed for this build, and show their accepted results. Each of the rest started in an empty directory with only its declared inputs, and had to reproduce the accepted output.",
     tableCaption: "Runs, in manifest order",
     outputs: "Outputs",
     checkTitle: "Audit from the command line",
@@ -54,7 +57,7 @@ const messages = {
       "Every file matches the site’s own digests, and the figures that link to a run match its outputs.",
     rerunsTitle: "2. Reruns",
     rerunsProve:
-      "The published programs produce the published outputs on your machine, and the certificates inside them are valid.",
+      "The published programs produce the published outputs on your machine, and the certificates inside them are valid. Recorded runs are not rerun.",
     checkRerunNeeds: ({ all, recorded, postgres, bubblewrap }: RerunCounts) =>
       `The report should say “${all - recorded} of ${all} runs reproduced${recorded > 0 ? ` (${recorded} recorded)` : ""}”. The command needs Node 20.12 or newer, and no clone. PostgreSQL 15 or newer must be installed for ${postgres} of the runs, and Linux with bubblewrap for ${bubblewrap}. Without them, the audit lists the runs that it skipped and exits with code 2, unless you add --allow-partial.`,
     checkRerunUnpublished: (ids: readonly string[]) =>

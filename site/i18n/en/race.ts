@@ -51,7 +51,7 @@ export const messages = {
   log: "SQL log",
   nothingSent: "No statement has run yet.",
   provenance:
-    "Nothing here is simulated: these responses were recorded from PostgreSQL when this site was built.",
+    "Nothing here is simulated: these responses came from PostgreSQL when this site was built.",
   someFail: <Piece>(failing: Piece, all: Piece, fail: string): readonly (Piece | string)[] => [
     failing,
     " of the ",
@@ -106,7 +106,7 @@ export const messages = {
   anomaly: "Anomaly",
   never: "never",
   failureCount: (failing: string, all: string) => `${failing} of ${all}`,
-  fetchFailed: "The recorded responses could not be fetched. Try again in a moment.",
+  fetchFailed: "PostgreSQL’s responses could not be fetched. Try again in a moment.",
   invalidLink:
     "The steps in this link are not valid for this race, so it starts from the beginning.",
   /** The separator between a transaction's name and its next step. */

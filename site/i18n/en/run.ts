@@ -4,7 +4,7 @@ import { withFallback } from "../fallback.ts";
 
 const messages = {
   /** Overrides or translates the text of the `@receipts/astro` components. */
-  components: { audit: "Verify all runs in your browser" } as Partial<Messages>,
+  components: { audit: "Audit this site in your browser" } as Partial<Messages>,
   indexDescription: "Every command behind this site’s results, grouped by subject.",
   orNewer: (tool: string) => `${tool} or newer`,
   acceptedWith: (tool: string, version: string) => `${tool} (accepted with ${version})`,

@@ -68,7 +68,7 @@ export const messages: AuditMessages = {
   waiting: "…",
   noRun: "–",
   needs: {
-    author: "記録値のため、内容は公開者の申告です",
+    author: "事前に計測した結果のため、内容は公開者の申告です",
     server: "PostgreSQL サーバーが必要",
     program: "ブラウザーでは動かないプログラム",
     database: "台帳の実行を含めるか、この実行のページで再実行してください",
@@ -85,18 +85,18 @@ export const messages: AuditMessages = {
   runsDiffering: (count) => `${count} 件は違う結果になりました。`,
   runsUnknown: (count) => `${count} 件は判定できませんでした。`,
   runsUnavailable: (count) => `${count} 件はブラウザーでは実行できません。`,
-  runsRecorded: (count) => `${count}件は記録値で、再実行しません。`,
+  runsRecorded: (count) => `${count}件は事前に計測した結果で、再実行しません。`,
   stopped: "中止したため、監査は完了していません。",
   programLoadFailed: (reason) => `監査プログラムを読み込めなかったので、判定できません：${reason}`,
   notChecked: "検証していないこと",
   uncheckedAspects: {
-    recorded: () => "記録値。ファイルは確認しましたが、内容は公開者の申告です。",
+    recorded: () => "事前に計測した結果。ファイルは確認しましたが、内容は公開者の申告です。",
     origin: (manifest) =>
       `マニフェストがリポジトリのものと同じかどうか。サーバーを支配する攻撃者は、すべてのダイジェストを計算し直せます。このマニフェストの SHA-256 は ${manifest} です。クローンしたリポジトリのものと、「検証する範囲を選ぶ」の入力欄で比べてください。`,
     signature: () => "誰が公開したか。署名は検証していません。",
     rerun: () =>
-      "「実行不可」または「スキップ」の実行。「コマンドラインで監査する」のコマンドで再実行できます。",
-    certificates: () => "結果に含まれる証明書。すべてを再実行するコマンドは、証明書も検証します。",
+      "「実行不可」または「スキップ」の実行。事前に計測したもの以外は、「コマンドラインで監査する」のコマンドで再実行できます。",
+    certificates: () => "結果に含まれる証明書。コマンドラインで再実行すると、証明書も検証します。",
     clocks: () =>
       "execution.json にある時間、メモリ、マシン、ツールのバージョン。これらには期待値がありません。",
     unlisted: () =>

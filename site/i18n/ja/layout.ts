@@ -8,6 +8,7 @@ export const messages: LayoutMessages = {
   docs: "ドキュメント",
   blog: "ブログ",
   demos: "デモ",
+  benchmarks: "ベンチマーク",
   notes: "仕組み",
   audit: "監査",
   search: "検索",
@@ -16,22 +17,23 @@ export const messages: LayoutMessages = {
   engineering: "エンジニアリング",
   breadcrumb: "現在位置",
   contents: "このページの内容",
-  searchShortcut: "/ または Ctrl+K で開きます",
+  searchShortcut: "/またはCtrl+Kで開きます",
   theme: { toLight: "ライトテーマに切り替える", toDark: "ダークテーマに切り替える" },
-  runSummary: ({ all, good, notRun, recorded, mark }) =>
-    [
-      ...(mark === "unavailable" ? [] : [notRun === 0 ? `${all}件の実行` : `${all}件中`]),
-      `再現${good}件`,
-      ...(recorded > 0 ? [`記録値${recorded}件`] : []),
+  runSummary: ({ all, good, notRun, recorded, mark }) => {
+    const counts = [
+      `再現済み${good}件`,
+      ...(recorded > 0 ? [`事前に計測${recorded}件`] : []),
       ...(notRun > 0 ? [`未実行${notRun}件`] : []),
-    ].join("、"),
-  readingTime: (minutes) => `読了 約 ${minutes} 分`,
+    ].join("、");
+    return mark === "unavailable" ? counts : `結果${all}件（${counts}）`;
+  },
+  readingTime: (minutes) => `読了まで約${minutes}分`,
   team: "Receipts 編集部",
   byline: (authors) => `文 ${authors.join("、")}`,
   footer:
-    "点線の付いた数字は、サイトのビルド時にプログラムが出力したものです。プログラムと入力と結果を、すべて公開しています。",
+    "点線の付いた数字からは、元になったプログラムの出力を開けます。◆付きの数字は事前に計測したもので、それ以外はこのビルドで再現しました。",
   footerNotRun:
-    "点線の付いた数字は、プログラムが出力したものです。このビルドで実行していないものは、承認済みの結果を表示しています。",
+    "点線の付いた数字からは、元になったプログラムの出力を開けます。◆付きの数字は事前に計測したものです。ほかにもこのビルドで実行していないものがあり、承認済みの結果を表示しています。",
   footerRepository: "ソースのリポジトリ",
   footerManifest: "マニフェスト",
   footerChecksums: "チェックサム",

@@ -71,7 +71,7 @@ export const messages: RaceMessages = {
   anomaly: "異常",
   never: "なし",
   failureCount: (broken, all) => `${broken}/${all}通り`,
-  fetchFailed: "記録された応答を取得できませんでした。少し待って、もう一度試してください。",
+  fetchFailed: "PostgreSQLの応答を取得できませんでした。少し待って、もう一度試してください。",
   invalidLink: "リンクの順序はここでは実行できないため、最初から始めます。",
   nameSeparator: "：",
 };

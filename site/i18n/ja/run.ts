@@ -1,7 +1,7 @@
 import type { RunMessages } from "../en/run.ts";
 
 export const messages: RunMessages = {
-  components: { audit: "すべての実行をブラウザーで検証する" },
+  components: { audit: "このサイトをブラウザーで監査する" },
   indexDescription: "このサイトの結果の元になるすべてのコマンドを、分野別に掲載しています。",
   orNewer: (tool) => `${tool}以降`,
   acceptedWith: (tool, version) => `${tool}（承認時は${version}）`,
@@ -25,7 +25,7 @@ export const messages: RunMessages = {
   installFromRepository:
     "Git、Node、npmが必要です。リポジトリをクローンし、次の行を実行すると、プログラムを使えるようになります。",
   measureInRepository:
-    "記録値にはアーカイブがありません。リポジトリのクローンで実行できますが、値は一致しません。",
+    "事前に計測した結果にはアーカイブがありません。リポジトリのクローンで実行できますが、値は一致しません。",
   rerunInRepository: "リポジトリのクローンで再実行できます。Git、Node、npmが必要です。",
   rerunNeedsUnpublished: (needs) =>
     `${needs.join("、")}は公開していないため、手元で用意してください。`,

@@ -90,13 +90,13 @@ export function renderReportParts(
 }
 
 /**
- * Adapts the messages to an isolation level whose search was incomplete. There, a transaction without a recorded next
+ * Adapts the messages to an isolation level whose search was incomplete. There, a transaction without an explored next
  * step may still be unfinished.
  */
 function withIncompleteSearchMessages(playerState: PlayerState): PlayerState {
   const { view, node } = playerState;
   if (!Array.isArray(view.race.nodes[node])) return playerState;
-  const noNextStepText = "has no recorded next step";
+  const noNextStepText = "has no explored next step";
   const messages = { ...view.messages, isDone: noNextStepText, wasAborted: noNextStepText };
   return { ...playerState, view: { ...view, messages } };
 }
@@ -107,9 +107,9 @@ function renderStatus(playerState: PlayerState, isSearchComplete: boolean): Mark
     return renderOutcome(playerState, node, isSearchComplete);
   if (isSearchComplete) return renderRaceStatus(playerState);
   if (playerState.next.length > 0)
-    return "The search is incomplete. Only recorded steps can be chosen.";
+    return "The search is incomplete. Only explored steps can be chosen.";
   return playerState.steps.length === 0
-    ? "No interleaving was recorded."
+    ? "No interleaving was explored."
     : "The search did not continue from here.";
 }
 

@@ -71,7 +71,7 @@ export function renderCommittedTables({ view: { race }, steps }: PlayerState): M
   );
   return [
     element("h3", {}, "Committed state"),
-    tables.length === 0 ? element("p", {}, "No recorded step changes a table.") : tables,
+    tables.length === 0 ? element("p", {}, "No explored step changes a table.") : tables,
   ];
 }
 
