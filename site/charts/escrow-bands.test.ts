@@ -1,6 +1,13 @@
 import type { Admission, AdmissionKey, BoundWhyTrace } from "@receipts/formats/solver/admission.ts";
 import { expect, test } from "vitest";
-import { type BandFrame, layOutEscrowBands } from "./escrow-bands.ts";
+import {
+  type BandFrame,
+  type BandRow,
+  columnFrame,
+  layOutEscrowBands,
+  narrowFrame,
+  wideFrame,
+} from "./escrow-bands.ts";
 import { createLinearScale, findRange } from "./scale.ts";
 
 // In this frame, the amounts 0 to 200 span 100 chart units, between a gutter of 10 for the account name and a right
@@ -137,13 +144,43 @@ test("the scale handles an empty range without dividing by zero, and rejects an 
   expect(() => findRange([])).toThrow("no amounts");
 });
 
-test.each([
-  ["60", "120", [false, false]],
-  ["20", "120", [true, false]],
-  ["60", "140", [false, true]],
-])("with a band from %s to %s, the limit lines under a label have a gap", (low, high, gaps) => {
-  const wideEnough = { ...frame, width: 148, gutter: 40 };
-  const admission = createAdmission([{ ...account, interval: { low, high } }], []);
-  const [row] = layOutEscrowBands(admission, wideEnough).rows;
-  expect(row?.limits.map(({ hasGap }) => hasGap)).toEqual(gaps);
+test.for([narrowFrame, columnFrame, wideFrame])(
+  "in a chart that is $width wide, no label of a band's end touches a limit line or the initial balance",
+  (size) => {
+    const getExtent = ({ x, text, anchor }: BandRow["ends"][number]) => {
+      const width = text.length * 8;
+      const left = x - { start: 0, middle: width / 2, end: width }[anchor];
+      return { left, right: left + width };
+    };
+    const collisions = Array.from({ length: 100 }, (_, low) => {
+      const interval = { low: String(low), high: String(200 - low) };
+      const admission = createAdmission([{ ...account, interval }], []);
+      const { ends, limits, start } =
+        layOutEscrowBands(admission, size, [-40n, 240n]).rows[0] ?? {};
+      expect(ends).toHaveLength(low === 0 ? 0 : 2);
+      const obstacles = [...(limits ?? []), start].flatMap((it) => it?.x ?? []);
+      return ends?.filter((end) => {
+        const { left, right } = getExtent(end);
+        return obstacles.some((x) => x > left - 2 && x < right + 2);
+      });
+    });
+    expect(collisions.flat()).toEqual([]);
+  },
+);
+
+test("on a phone, leaves room at the right of the highest cap, so that a value near it keeps its label", () => {
+  const key = { ...account, interval: { low: "100", high: "180" } };
+  const [row] = layOutEscrowBands(createAdmission([key], []), narrowFrame).rows;
+  expect(row?.ends).toMatchObject([{ text: "180", isAbove: true }]);
+});
+
+test.for([
+  ["has room beside the band", "100", "60", [{ text: "60", isAbove: false }], "right"],
+  ["is near the limit", "100", "15", [{ text: "15", isAbove: true }], "left"],
+  ["is near both the limit and the initial balance", "20", "15", [], "left"],
+] as const)("on a phone, places a lowest balance that %s", ([, initial, low, ends, labelSide]) => {
+  const key = { ...account, initial, interval: { low, high: initial } };
+  const [row] = layOutEscrowBands(createAdmission([key], []), narrowFrame, [-40n, 240n]).rows;
+  expect(row?.ends).toMatchObject(ends);
+  expect(row?.limits[0]?.labelSide).toBe(labelSide);
 });

@@ -28,8 +28,13 @@ export type BandKey = Pick<AdmissionKey, "key" | "initial" | "interval" | "debit
   readonly bounds: readonly Pick<AdmissionKey["bounds"][number], "kind" | "limit">[];
 };
 
-/** The value at one end of a band, which is written beside that end. */
-type BandEnd = { readonly x: number; readonly text: string; readonly anchor: "start" | "end" };
+/** The value at one end of a band. It is written beside that end, or above it if a limit's line is in the way. */
+type BandEnd = {
+  readonly x: number;
+  readonly text: string;
+  readonly anchor: "start" | "middle" | "end";
+  readonly isAbove: boolean;
+};
 
 /** A segment of a band, which stands for one admitted operation that lowers or raises the balance. */
 type BandSegment = {
@@ -62,8 +67,6 @@ export type BandLimit = {
   readonly limit: string;
   readonly x: number;
   readonly labelSide: "left" | "right";
-  /** Whether the label of the lowest or highest balance lies across the line, which then has a gap. */
-  readonly hasGap: boolean;
 };
 
 export type BandRow = {
@@ -123,9 +126,10 @@ export function layOutEscrowBands(
   markedBalances: readonly bigint[] = [],
 ): BandLayout {
   const deferrals = groupDeferralsByKey(admission);
-  const rightMargin = 8;
-  const axis = { left: frame.gutter, width: frame.width - frame.gutter - rightMargin };
   const { low, high } = findRange([0n, ...listBalances(admission, deferrals), ...markedBalances]);
+  const fullAxis = { left: frame.gutter, width: frame.width - frame.gutter };
+  const rightMargin = getRightMargin(admission, createLinearScale(low, high, fullAxis), frame);
+  const axis = { ...fullAxis, width: fullAxis.width - rightMargin };
   const scale = createLinearScale(low, high, axis);
   const rows: BandRow[] = [];
   let y = 0;
@@ -142,6 +146,14 @@ export function layOutEscrowBands(
     scale,
     rows,
   };
+}
+
+/** Returns the space after the axis. A small chart needs a cap's label there, to leave room for the values before it. */
+function getRightMargin({ keys }: BandData, scale: Scale, frame: BandFrame): number {
+  const hasCapAtEdge = keys
+    .flatMap(({ bounds }) => bounds.filter(({ kind }) => kind === "at_most"))
+    .some(({ limit }) => scale(BigInt(limit)) + limitLabelWidths.compact > frame.width);
+  return frame.compact && hasCapAtEdge ? limitLabelWidths.compact : 8;
 }
 
 /** A deferred operation, with the details of the bound that it would have violated. */
@@ -197,7 +209,15 @@ function layOutRow(key: BandKey, deferrals: readonly Deferral[], context: RowCon
   const drawnDeferrals = deferrals.slice(0, overshootsMax);
   const hiddenCount = deferrals.length - drawnDeferrals.length;
   const lines = drawnDeferrals.length + (hiddenCount > 0 ? 1 : 0);
-  const ends = layOutEnds(key, context);
+  const besideEnds = layOutEnds(key, context);
+  const limits = key.bounds.map(({ kind, limit }): BandLimit => {
+    const x = scale(BigInt(limit));
+    const isCrowded = besideEnds.some((end) => isUnderLabel(x, end));
+    // The limit's label moves away from a value that has to go above the band.
+    const labelSide =
+      isCrowded && kind === "at_least" ? "left" : chooseLabelSide(x, start.x, frame);
+    return { kind, limit, x, labelSide };
+  });
   return {
     key,
     y,
@@ -206,17 +226,11 @@ function layOutRow(key: BandKey, deferrals: readonly Deferral[], context: RowCon
       ...layOutSegments(key, "debits", context),
       ...layOutSegments(key, "credits", context),
     ],
-    ends,
-    limits: key.bounds.map(({ kind, limit }) => {
-      const x = scale(BigInt(limit));
-      return {
-        kind,
-        limit,
-        x,
-        labelSide: chooseLabelSide(x, start.x, frame),
-        hasGap: ends.some((end) => isUnderLabel(x, end)),
-      };
+    ends: besideEnds.flatMap((end) => {
+      const limit = limits.find(({ x }) => isUnderLabel(x, end));
+      return limit === undefined ? [end] : moveAboveBand(end, limit, start);
     }),
+    limits,
     overshoots: drawnDeferrals.map((deferral, index) =>
       layOutOvershoot(deferral, scale, bandBottom + 10 + index * overshootHeight),
     ),
@@ -235,8 +249,13 @@ function layOutEnds(
 ): readonly BandEnd[] {
   const labelled = [initial, ...bounds.map(({ limit }) => limit)];
   const ends: readonly BandEnd[] = [
-    { text: interval.low, x: scale(BigInt(interval.low)) - endGap, anchor: "end" },
-    { text: interval.high, x: scale(BigInt(interval.high)) + endGap, anchor: "start" },
+    { text: interval.low, x: scale(BigInt(interval.low)) - endGap, anchor: "end", isAbove: false },
+    {
+      text: interval.high,
+      x: scale(BigInt(interval.high)) + endGap,
+      anchor: "start",
+      isAbove: false,
+    },
   ];
   return ends.filter(({ text, x, anchor }) => {
     const room = anchor === "end" ? x - frame.gutter / 2 : frame.width - x;
@@ -248,6 +267,25 @@ function isUnderLabel(x: number, end: BandEnd): boolean {
   const width = end.text.length * digitWidth;
   const left = end.anchor === "end" ? end.x - width : end.x;
   return Math.abs(x - (left + width / 2)) < width / 2 + endGap;
+}
+
+/** Places a value above its end of the band, between the labels of the limit and the initial balance, if it fits. */
+function moveAboveBand(
+  end: BandEnd,
+  limit: BandLimit,
+  start: BandRow["start"],
+): readonly BandEnd[] {
+  const isLow = end.anchor === "end";
+  if (limit.labelSide !== (isLow ? "left" : "right")) return [];
+  const halfWidth = (end.text.length * digitWidth) / 2;
+  const startDistance = (start.text.length * digitWidth) / 2 + 2 * endGap + halfWidth;
+  const limitDistance = endGap + halfWidth;
+  const [min, max] = isLow
+    ? [limit.x + limitDistance, start.x - startDistance]
+    : [start.x + startDistance, limit.x - limitDistance];
+  if (min > max) return [];
+  const x = Math.min(Math.max(end.x + (isLow ? endGap : -endGap), min), max);
+  return [{ text: end.text, x, anchor: "middle", isAbove: true }];
 }
 
 export function layOutOvershoot(deferral: Deferral, scale: Scale, y: number): BandOvershoot {

@@ -115,10 +115,12 @@ export function renderBand(
         : undefined,
     ]),
     limits.map((limit) => [
-      limit.hasGap ? renderSplitLimit(limit.x) : renderTick("limit", limit.x),
+      renderTick("limit", limit.x),
       renderLabel("soft", getLimitLabelPosition(limit), formatLimit(limit, frame, messages)),
     ]),
-    ends.map((end) => renderLabel("end", { ...end, y: bandCenterY + 4.5 }, end.text)),
+    ends.map((end) =>
+      renderLabel("end", { ...end, y: end.isAbove ? 12 : bandCenterY + 4.5 }, end.text),
+    ),
     renderTick("start", start.x),
     renderLabel("value", { x: start.x, y: 12, anchor }, start.text),
   ];
@@ -187,15 +189,6 @@ export function renderLabel(
 /** Draws a cross on a band, at a balance that is wrong. */
 export function renderCross(x: number): MarkupElement {
   return element("path", { class: "cross", d: `M${x} ${bandCenterY}m-6 -6l12 12m0 -12l-12 12` });
-}
-
-/** Draws a limit above and below a band, and leaves room for a label between. */
-function renderSplitLimit(x: number): Markup {
-  const bottom = bandTop + bandHeight;
-  return [
-    element("line", { class: "limit", x1: x, x2: x, y1: bandTop - 6, y2: bandTop + 2 }),
-    element("line", { class: "limit", x1: x, x2: x, y1: bottom - 1, y2: bottom + 3 }),
-  ];
 }
 
 /** Draws a line across a band. */
