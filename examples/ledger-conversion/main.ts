@@ -44,7 +44,7 @@ const convert = command({
       `${amount.major} ${amount.currency} at ${rate} is ${converted.major} ${converted.currency}.\n`,
     );
     out(`Ignoring the exponents gives ${ignoringExponents.major} ${converted.currency}.\n`);
-    out(`Floating-point arithmetic gives ${usingFloats.minor} minor units.\n`);
+    out(`In floating point, ${usingFloats.expression} gives ${usingFloats.minor} minor units.\n`);
     return 0;
   },
 });
@@ -63,14 +63,22 @@ function convertFile(path: string, files: CommandContext["files"]) {
   const converted = convertOrThrow(amount);
   // Between equal currencies the exponents cancel, which leaves the stored amount times the rate.
   const ignoringExponents = convertOrThrow({ ...amount, currency: into });
-  const usingFloats = { minor: String(convertUsingFloats(amount, into, rate)) };
+  const usingFloats = convertUsingFloats(amount, into, rate);
   return { amount: describeMoney(amount), rate, converted, ignoringExponents, usingFloats };
 }
 
-/** Applies the ledger's formula to JavaScript numbers, which the ledger itself never does. */
-function convertUsingFloats({ currency, minor }: Money, into: string, rate: string): number {
+/**
+ * Applies the ledger's formula to JavaScript numbers, which the ledger itself never does. The result depends on the
+ * order of the factors, so the expression is returned with it.
+ */
+function convertUsingFloats({ currency, minor }: Money, into: string, rate: string) {
   const getScale = (code: string) => 10 ** Number(getCurrencyExponent(code));
-  return (Number(minor) * getScale(into) * Number(rate)) / getScale(currency);
+  const factors = [Number(minor), getScale(into), Number(rate)];
+  const divisor = getScale(currency);
+  return {
+    expression: `${factors.join(" * ")}${divisor === 1 ? "" : ` / ${divisor}`}`,
+    minor: String(factors.reduce((product, factor) => product * factor) / divisor),
+  };
 }
 
 function readExchange(path: string, files: CommandContext["files"]) {

@@ -163,7 +163,7 @@ describe("the widget that demonstrates ledger tampering", () => {
       expect.stringContaining("was anchored as"),
     ]);
     await nextButton.press("Enter");
-    expect(await page.locator("h3:focus").textContent()).toContain("Three layers");
+    expect(await page.locator("h3:focus").textContent()).toContain("Privileges, a trigger");
     const price = page.locator("correct-bill input");
     const balances = page.locator("correct-bill tfoot text");
     const getLastHeight = async () =>
@@ -284,6 +284,7 @@ const formerAnchors = {
   "en/blog/the-append-only-ledger/": [
     "a-number-nobody-writes",
     "three-guards-for-zero",
+    "three-layers-enforce-the-zero-sum",
     "corrections-come-in-pairs",
     "a-yen-has-no-cents",
     "letting-go-is-not-paying",
@@ -302,6 +303,7 @@ const formerAnchors = {
   "ja/blog/the-append-only-ledger/": [
     "誰も書かない数字",
     "ゼロを守る三つの番人",
+    "合計がゼロであることを3か所で検査します",
     "訂正は二つ一組",
     "円に銭はない",
     "許すことは払うことではない",
@@ -324,6 +326,7 @@ const formerAnchors = {
     "when-a-rule-is-no-limit",
     "the-handlers-have-the-last-word",
     "adding-it-up-yourself",
+    "an-independent-checker-verifies-the-result",
     "what-it-costs",
   ],
   "ja/blog/admission-without-locks/": [
@@ -336,6 +339,7 @@ const formerAnchors = {
     "限度では書けない規則",
     "最後に決めるのはハンドラー",
     "自分で検算する",
+    "独立したチェッカーが結果を検証します",
     "いくらかかるか",
   ],
   "en/demos/admission/": [

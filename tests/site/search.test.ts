@@ -59,7 +59,7 @@ const japaneseCases: readonly SearchCase[] = [
   ["円", ledgerPost],
   ["モデルのずれ", "notes/how-admission-decides/", "docs/glossary/"],
   ["勧告的ロック", "docs/admit/rules/", ledgerPost],
-  ["検算", `${admissionPost}#独立したチェッカーが結果を検証します`],
+  ["検算", "notes/how-admission-decides/#証明書"],
   ["残高を捨てる", `${ledgerPost}#残高は複式簿記の明細の投影です`],
   [
     "端数",
