@@ -53,11 +53,14 @@ test("every module of a catalogue is loaded, so a misspelled file name cannot fa
 /** Variants that have appeared in Japanese text, each with the term that the manuals use for that concept. */
 const japaneseVariants = [
   ["既定", "デフォルト"],
-  ["下限と上限|上限[とや]下限", "境界"],
+  ["下限と上限|上限[とや]下限", "限度"],
   ["ヘッドルーム", "余裕"],
   ["実行記録", "実行 or レシート"],
   ["検算", "検証"],
-  ["レイテンシー", "レイテンシ"],
+  ["レイテンシ(?!ー)", "レイテンシー"],
+  ["規則", "ルール"],
+  ["送金", "振替"],
+  ["呼び出し側", "呼び出し元"],
   ["待避", "退避"],
   ["貸し?倒れ", "帳消し"],
   ["打ち消し", "逆仕訳"],
@@ -75,7 +78,7 @@ test("Japanese articles, messages and run titles use the terms of the manuals", 
   );
   expect(files.length).toBeGreaterThan(1);
   const problems = files.flatMap((file) => {
-    const text = read(file).replaceAll(/<Formerly [^>]*>/g, "");
+    const text = read(file).replaceAll(/<Formerly [^>]*>|<span id="[^"]*" \/>/g, "");
     return japaneseVariants.flatMap(([variant, term]) =>
       (text.match(new RegExp(variant, "g")) ?? []).map((it) => `${file}: write ${term}, not ${it}`),
     );

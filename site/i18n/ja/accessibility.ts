@@ -21,7 +21,7 @@ export const messages: AccessibilityMessages = {
   noReport: "このビルドには報告が付いていません。",
   needsScript: "要約の表示にはJavaScriptが必要です。報告のファイルはこちらです。",
   summary: (pages, passes, violations, version) =>
-    `axe ${version} が ${pages} ページを検査し、合格は${passes}件、違反は${violations}件でした。`,
+    `axe ${version}が${pages}ページを検査し、合格は${passes}件、違反は${violations}件でした。`,
   needsReview: "人が判断するもの：",
   weightTitle: "ページの読み込み量",
   weight:
@@ -29,7 +29,7 @@ export const messages: AccessibilityMessages = {
   weightTable: {
     caption: "各種類のページを1つずつ",
     page: "ページ",
-    reading: "HTML と CSS",
+    reading: "HTMLとCSS",
     scripts: "JavaScript",
     fonts: "フォント",
     requests: "リクエスト数",
@@ -42,7 +42,7 @@ export const messages: AccessibilityMessages = {
       editor: "エディター",
       "names in the editor": "エディターの補完と名前の変更",
       race: "競合状態のデモ。順番を選ぶとき",
-      database: "PostgreSQL と、用意済みのクラスター",
+      database: "PostgreSQLと、用意済みのクラスター",
     },
   },
   weightUnavailable: "表を取得できませんでした。ファイルはこちらです。",

@@ -24,14 +24,14 @@ export const messages: AdmissionMessages = {
   bands: {
     ...chartMessages,
     caption:
-      "口座ごとのエスクロー区間です。太い縦線が初期残高で、左が出金、右が入金です。受理した操作をどの順序で実行しても、残高は区間の外に出ません。下の破線は見送った操作で、赤い部分が境界を超える金額です。",
+      "口座ごとのエスクロー区間です。太い縦線が初期残高で、左が出金、右が入金です。受理した操作をどの順序で実行しても、残高は区間の外に出ません。下の破線は見送った操作で、赤い部分が限度を超える金額です。",
     asTable: "表で表示",
     key: "口座",
     initial: "初期残高",
     low: "最低",
     high: "最高",
     final: "最終残高",
-    limits: "境界",
+    limits: "限度",
     atLeast: (name, limit) => `${toJapaneseName(name)}：${limit}以上`,
     atMost: (name, limit) => `${toJapaneseName(name)}：${limit}以下`,
   },

@@ -3,11 +3,11 @@ import type { EditingMessages } from "../en/editing.ts";
 export const messages: EditingMessages = {
   copyLink: "リンクをコピー",
   copied: "リンクをコピーしました。ここでの設定と編集がすべて入っています。",
-  clipboardBlocked: (url) => `ブラウザーがコピーを許可しませんでした。リンクは ${url}`,
+  clipboardBlocked: (url) => `ブラウザーがコピーを許可しませんでした。リンクは${url}`,
   linkTooLong: "編集した内容が長すぎて、リンクに入りません。",
   files: "ファイル",
   shortcuts:
-    "カーソル位置の名前について、型は Ctrl+I（またはポインターを重ねる）、定義は F12（または Ctrl+クリック）、名前の変更は F2。名前の補完は Ctrl+Space、整形は Shift+Alt+F、次の問題は F8。Tab でエディターを出ます。",
+    "カーソル位置の名前について、型はCtrl+I（またはポインターを重ねる）、定義はF12（またはCtrl+クリック）、名前の変更はF2。名前の補完はCtrl+Space、整形はShift+Alt+F、次の問題はF8。Tabでエディターを出ます。",
   noTypeInfo: "この位置の型情報はありません。",
   symbols: {
     newName: "新しい名前",
@@ -17,7 +17,7 @@ export const messages: EditingMessages = {
     close: "閉じる",
   },
   noProblems: "問題はありません。",
-  problemCount: (count) => `問題 ${count} 件`,
+  problemCount: (count) => `問題${count}件`,
   shareLinkErrors: {
     version: "このリンクは、このページの別のバージョンが作ったものです。何も取り込んでいません。",
     "too long": "このリンクは、このページが作るどのリンクよりも長いので、何も取り込んでいません。",

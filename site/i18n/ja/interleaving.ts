@@ -19,7 +19,7 @@ export const messages: InterleavingMessages = {
   interleavings: "実行順序",
   explored: (all, states, steps) =>
     `${all}通りの実行順序をすべて調べました。状態は${states}個、ステップは${steps}個です。`,
-  stoppedAt: (bound) => `${bound} ステップで探索を打ち切ったので、すべては分かりません。`,
+  stoppedAt: (bound) => `${bound}ステップで探索を打ち切ったので、すべては分かりません。`,
   notExplored: "最初のステップより前に性質が破れていたため、調べていません。",
   shows: {
     violation: (property, preemptions, steps) =>
@@ -40,8 +40,8 @@ export const messages: InterleavingMessages = {
   before: "開始前",
   action: "起こること",
   initialState: "まだ実行していない",
-  reads: (cells) => `${cells.join("、")} を読む`,
-  writes: (cells) => `${cells.join("、")} を書く`,
+  reads: (cells) => `${cells.join("、")}を読む`,
+  writes: (cells) => `${cells.join("、")}を書く`,
   cellValue: (cell, value) => `${cell} = ${value}`,
   noSharedState: "どのセルにも触れない",
   preempts: (operation) => `${toJapaneseName(operation)}に割り込む`,
@@ -60,16 +60,16 @@ export const messages: InterleavingMessages = {
   pgliteName: "PGlite",
   pgliteMatches: (seen, all) =>
     seen === all
-      ? `このタブの PostgreSQL（PGlite）は、モデルと同じように動きました。${all} ステップすべての後でテーブルを比べています。`
-      : `このタブの PostgreSQL（PGlite）は、モデルと同じように動きました。${all} ステップのうち ${seen} ステップの後でテーブルを比べています。残りではトランザクションが開いたままで、外からは見えません。`,
+      ? `このタブのPostgreSQL（PGlite）は、モデルと同じように動きました。${all}ステップすべての後でテーブルを比べています。`
+      : `このタブのPostgreSQL（PGlite）は、モデルと同じように動きました。${all}ステップのうち${seen}ステップの後でテーブルを比べています。残りではトランザクションが開いたままで、外からは見えません。`,
   pgliteDiffers: (detail) =>
-    `このタブの PostgreSQL（PGlite）は、モデルとは違う動きをしました：${detail}`,
+    `このタブのPostgreSQL（PGlite）は、モデルとは違う動きをしました：${detail}`,
   needsTwoConnections: ({ step, operation, openOperation }) =>
     `接続が2つ必要ですが、このタブのPostgreSQLの接続は1つだけです。ステップ${step}で、「${toJapaneseName(openOperation)}」のトランザクションが終わる前に「${toJapaneseName(operation)}」が始まります。`,
   withoutServer: "この実行順序はデータベースでは実行していません。シナリオにSQL文がないためです。",
   previous: "戻る",
   next: "進む",
   slider: "実行順序のステップ",
-  position: (step, total) => `${total} ステップ中 ${step}`,
-  announcement: (step, total, detail) => `${total} ステップ中 ${step}：${detail}`,
+  position: (step, total) => `${total}ステップ中${step}`,
+  announcement: (step, total, detail) => `${total}ステップ中${step}：${detail}`,
 };

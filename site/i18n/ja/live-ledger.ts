@@ -7,9 +7,9 @@ export const messages: LiveLedgerMessages = {
   snapshotUnavailable: "公開中のbook.jsonを取得できなかったため、比較していません。",
   replayFailed:
     "以前の操作を再実行できませんでした。サイトが更新された可能性があります。台帳を最初の状態から始めます。",
-  truncated: (text, length) => `${text}…（全 ${length} 文字）`,
-  publishedPreview: "公開中の台帳です。PostgreSQL が起動するまで、こちらをご覧ください。",
-  opened: "このタブで PostgreSQL が動いています。",
+  truncated: (text, length) => `${text}…（全${length}文字）`,
+  publishedPreview: "公開中の台帳です。PostgreSQLが起動するまで、こちらをご覧ください。",
+  opened: "このタブでPostgreSQLが動いています。",
   reproduced: "再現",
   good: "異常なし",
   bad: "指摘あり",
@@ -59,7 +59,7 @@ export const messages: LiveLedgerMessages = {
       action: "もう一度再構築する",
     },
     spend: {
-      title: "夕食代を Asha と Jonas が一緒に払う",
+      title: "夕食代をAshaとJonasが一緒に払う",
       prediction:
         "台帳に仕訳が1件追記されます。払った人の明細が2行、食べた人の明細が3行で、合計はゼロです。",
       action: "夕食代を記録する",
@@ -76,7 +76,7 @@ export const messages: LiveLedgerMessages = {
       action: "支出を削除する",
     },
     settle: {
-      title: "Jonas が Mika に 1,000 円払う",
+      title: "JonasがMikaに1,000円払う",
       prediction: "2行の仕訳が追記されます。変わるのは2人の残高だけです。",
       action: "1,000円を支払う",
     },
@@ -154,12 +154,12 @@ export const messages: LiveLedgerMessages = {
   deliveredCount: (count) =>
     count === 0 ? "配信するイベントはありません。" : `イベントを${count}件配信しました。`,
   invalidAmount: (name, text, currency, exponent) =>
-    `${name}：「${text}」は ${currency} の金額として読めません。${currency} の小数は ${exponent} 桁です。`,
+    `${name}：「${text}」は${currency}の金額として読めません。${currency}の小数は${exponent}桁です。`,
   eventPending: "イベントはアウトボックスにあります。まだ配信されていないため、仕訳はありません。",
   duplicateEvent: "すでに台帳にあるため、何も追記しませんでした。",
   show: "表示",
   appended: (sequence, kind, title, lines) =>
-    `追記：仕訳 ${sequence}、${kind}${title === "" ? "" : `「${title}」`}、${lines} 行。`,
+    `追記：仕訳${sequence}、${kind}${title === "" ? "" : `「${title}」`}、${lines}行。`,
 
   tamper: "履歴を書き換えてみる",
   tamperIntro:
@@ -227,14 +227,14 @@ export const messages: LiveLedgerMessages = {
   stop: "止める",
   examples: "例",
   rows: (visible, all) =>
-    visible === all ? `${all} 行。` : `${all} 行のうち、はじめの ${visible} 行。`,
+    visible === all ? `${all}行。` : `${all}行のうち、はじめの${visible}行。`,
   noRows: "結果に行はありません。",
   nullValue: "null",
 
   undoTitle: "取り消す、やり直す",
   undoIntro:
     "このタブは操作の一覧を保存し、再読み込みの後に新しいデータベースで再現します。外部には送信しません。タブを閉じると消えます。",
-  savedSteps: (count) => `残っている操作：${count} 件。`,
+  savedSteps: (count) => `残っている操作：${count}件。`,
   undo: "最後の操作を取り消す",
   reset: "はじめからやり直す",
   undone: "最後の操作を取り消しました。新しいデータベースで、ほかの操作を再実行しました。",

@@ -1,11 +1,11 @@
 import type { SourceMessages } from "../en/source.ts";
 
 export const messages: SourceMessages = {
-  description: (path) => `${path} の全行と、そのダイジェスト、これを読む実行。`,
+  description: (path) => `${path}の全行と、そのダイジェスト、これを読む実行。`,
   usedBy: "これを読む実行",
   notAnInput:
     "このファイルを入力にする実行はありません。プログラムの一部で、記事が引用しています。内容はこのサイトをビルドしたときのものです。",
-  lineCount: (count) => `${count} 行`,
+  lineCount: (count) => `${count}行`,
   copy: "ファイルをコピー",
   copied: "コピーしました。",
   clipboardBlocked: "ブラウザーがコピーを許可しませんでした。",
