@@ -92,9 +92,20 @@ describe("the relay interleavings widget", () => {
     });
     expect(new Set(valueTexts).size).toBe(interleavingCount - 1);
     expect(valueTexts.filter((text) => text.endsWith("fails"))).toHaveLength(failingCount);
-    await page.locator("orders-here input[type=radio]:checked").press("ArrowLeft");
+    const checked = page.locator("orders-here input[type=radio]:checked");
+    await checked.press("ArrowLeft");
+    await expect.poll(() => status.textContent()).toContain("Correct.");
+    await checked.press("ArrowLeft");
     await expect.poll(() => status.textContent()).toContain("An event is lost.");
     expect(await page.locator("orders-here .wrong").textContent()).toContain("never read");
+  });
+
+  test("compares each fix with the same writers and the same failure", async () => {
+    const page = await open("en/blog/why-the-watermark/");
+    const readCounts = (name: string) =>
+      page.getByRole("group", { name }).locator("label b").allTextContents();
+    expect(await readCounts("Loses an event")).toEqual(["10 of 90", "0 of 90"]);
+    expect(await readCounts("Reorders events")).toEqual(["1 of 56", "0 of 14"]);
   });
 
   test("shows the failing interleaving without JavaScript", async () => {
@@ -103,6 +114,19 @@ describe("the relay interleavings widget", () => {
     expect(await page.locator("orders-here input").first().isVisible()).toBe(false);
   });
 });
+
+test.each(["ja", "en"])(
+  "the outbox article shows the writer's statements before and after the fix, outside its folds, in %s",
+  async (language) => {
+    const page = await open(`${language}/blog/why-the-watermark/`);
+    expect(await page.locator("article > .excerpt pre").allTextContents()).toEqual([
+      expect.stringMatching(/begin;\s*insert into requests .*select append\(.*commit;/s),
+      expect.stringMatching(
+        /begin;\s*select pg_advisory_xact_lock\(.*insert into events .*commit;/s,
+      ),
+    ]);
+  },
+);
 
 describe("the ledger article's opening figure", () => {
   const stored = ["−15,867", "−13,867", "+29,734"];
@@ -355,6 +379,24 @@ const formerAnchors = {
     "sources",
     "p4-lost-update",
     "what-counts-as-an-order",
+    "how-interleavings-are-counted",
+    "let-yichus-find-the-race-and-test-the-fixes",
+    "race-an-unchanged-application",
+    "deadlock-two-transfers-block-each-other",
+    "more-races",
+    "check-then-act-a-voucher-is-redeemed-twice",
+    "a-unique-constraint-stops-the-second-insert",
+    "no-isolation-level-prevents-this-skipped-event",
+  ],
+  "ja/blog/races/": [
+    "実行順序の数え方",
+    "yichusで原因を調べ対策を検証する",
+    "アプリケーションをそのまま調べる",
+    "デッドロック2つの振替が互いを待つ",
+    "ほかの競合",
+    "確認してから実行クーポンが2回使われる",
+    "一意制約が2回目の挿入を止める",
+    "どの分離レベルでも失われるイベント",
   ],
   "en/demos/interleavings/": [
     "mended-in-one-step",

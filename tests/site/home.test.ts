@@ -32,6 +32,32 @@ describe.each(["en", "ja"])("the home page in %s", (language) => {
     );
   });
 
+  test("links to the race article once the puzzle ends", async () => {
+    const page = await open(`${language}/`);
+    const link = page.locator(`race-here a[href="${base}${language}/blog/races/"]`);
+    await page.locator('race-here button[data-does="go 0"]').press("Enter");
+    await page.locator("race-here .turn.now").waitFor();
+    expect(await link.isVisible()).toBe(false);
+    await page.locator('race-here button[data-does="clearest"]').press("Enter");
+    await link.waitFor();
+    expect(await page.locator(".race").textContent()).not.toMatch(/recorded|事前に計測/);
+  });
+
+  test("shows each outbox failure before and after its fix", async () => {
+    const page = await open(`${language}/`);
+    const counts = await page
+      .locator(".posts .comparison")
+      .evaluateAll((all) =>
+        all.map((it) =>
+          [...it.querySelectorAll("a")].map((a) => a.textContent.match(/\d+/g)?.join("/")),
+        ),
+      );
+    expect(counts).toEqual([
+      ["10/90", "0/90"],
+      ["1/56", "0/14"],
+    ]);
+  });
+
   test("lists four articles with pictures above the programs, under their names in the blog and the feed", async () => {
     const listArticles = (page: Page) =>
       page
@@ -45,7 +71,7 @@ describe.each(["en", "ja"])("the home page in %s", (language) => {
     const articles = await listArticles(page);
     expect(articles).toHaveLength(4);
     expect(articles.map(({ href }) => href)).toContain(`${base}${language}/blog/races/`);
-    expect(await page.locator('main a[href*="/blog/"]').count()).toBe(articles.length);
+    expect(await page.locator('main a[href*="/blog/"]:visible').count()).toBe(articles.length);
     expect(await listArticles(await open(`${language}/blog/`))).toEqual(articles);
     const feed = readSiteFile(`${language}/rss.xml`).toString();
     for (const { title } of articles) expect(feed).toContain(`<title><![CDATA[${title}]]></title>`);

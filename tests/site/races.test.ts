@@ -205,10 +205,34 @@ describe("the last-ticket race widget", () => {
   });
 });
 
+test.for(["en", "ja"])(
+  "in %s, the race article shows the buyer's transaction before its first heading",
+  async (language) => {
+    const page = await open(`${language}/blog/races/`);
+    const excerpt = page.locator("article > .excerpt:not(h2 ~ *) pre");
+    expect(await excerpt.textContent()).toMatch(
+      /begin;.*update products set stock = :stock - 1 where id = 1 and :stock > 0;.*commit;/s,
+    );
+  },
+);
+
+test.for([
+  ["#r1:run=race/voucher&level=read-committed&turns=01", "voucher", ".turn.now"],
+  ["#race-shop-last-ticket", "shop/last-ticket", "figure:target"],
+  ["#server.cjs-L3", "shop/scan", ":target"],
+])(
+  "the race article's link %s continues on the page of race/%s",
+  async ([fragment, run, selector]) => {
+    const page = await open(`en/blog/races/${fragment}`);
+    await page.waitForURL(site.url(`en/runs/race/${run}/${fragment}`));
+    await page.locator(`${selector}`).first().waitFor();
+  },
+);
+
 describe("the race of the Node application", () => {
   test("fails in as many interleavings as the SQL file, and can be played", async () => {
     const { race, button, status } = getRaceWidget(
-      await open("en/blog/races/#race-shop-last-ticket"),
+      await open("en/runs/race/shop/last-ticket/"),
       "shop/last-ticket",
     );
     expect(await race.locator("[data-part=fact]").textContent()).toContain(
@@ -219,10 +243,10 @@ describe("the race of the Node application", () => {
   });
 
   test.for(["en", ...nightly("ja")])(
-    "in %s, the page shows the command of the application's run",
+    "in %s, the scan's page shows its command",
     async (language) => {
-      const page = await open(`${language}/blog/races/`);
-      const command = await page.locator("pre.typed", { hasText: "--scan" }).textContent();
+      const page = await open(`${language}/runs/race/shop/scan/`);
+      const command = await page.locator("pre.receipts-command").first().textContent();
       const args = execFileSync("sh", ["-c", `printf '%s\\n' ${command}`], { encoding: "utf8" });
       const { runs } = decodeManifest(readSiteFile("deploy-manifest.json").toString());
       const run = runs.find(({ id }) => id === "race/shop/scan");
@@ -249,8 +273,8 @@ describe("a share link of a race", () => {
   });
 
   test("opens the fold around its race", async () => {
-    const page = await open("en/blog/races/#r1:run=race/voucher&level=read-committed&turns=01");
-    const { race, boxes } = getRaceWidget(page, "voucher");
+    const page = await open("en/blog/races/#r1:run=race/lost-update&level=read-committed&turns=01");
+    const { race, boxes } = getRaceWidget(page, "lost-update");
     await expect.poll(() => boxes.count()).toBe(2);
     expect(await race.isVisible()).toBe(true);
   });
@@ -268,7 +292,7 @@ describe("a share link of a race", () => {
 });
 
 test("a race with many interleavings has a slider that works by keyboard", async () => {
-  const page = await open("en/blog/races/#race-outbox");
+  const page = await open("en/runs/race/outbox/");
   const { race, status } = getRaceWidget(page, "outbox");
   const slider = race.locator("input[type=range]");
   await slider.press("End");
@@ -323,10 +347,12 @@ test("without JavaScript, the simplest failing interleaving is shown complete an
 // `race-report.test.ts` runs axe on the player.
 if (includesNightly) {
   test("a played race has no axe violations in either colour scheme", async () => {
-    const page = await open("en/blog/races/#race-transfer");
+    const page = await open("en/runs/race/transfer/");
     const { button, boxes } = getRaceWidget(page, "transfer");
     await button("clearest").press("Enter");
     await expect.poll(() => boxes.count()).toBeGreaterThan(0);
+    expect(await listViolationsInBothSchemes(page, { within: [".race"] })).toEqual([]);
+    await page.goto(site.url("en/blog/races/"));
     await getRaceWidget(page, "last-ticket").button("go 0").press("Enter");
     await expect.poll(() => getRaceWidget(page, "last-ticket").boxes.count()).toBe(1);
     expect(await listViolationsInBothSchemes(page, { within: [".race"] })).toEqual([]);

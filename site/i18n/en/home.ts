@@ -16,6 +16,7 @@ const messages = {
   tagline: "Every result except the benchmarks is rerun at each deploy.",
   puzzle:
     "Ana and Ben both try to buy the last ticket. You choose how their SQL statements interleave.",
+  raceArticle: "Read why the ticket can be sold twice, and three ways to fix it",
   articlesTitle: "Articles",
   programsTitle: "The programs",
   programsIntro: "These programs produce and check the site’s results. Each also works alone.",
@@ -35,7 +36,7 @@ const messages = {
       path: "audit",
       title: "Audit this site",
       description:
-        "Your browser downloads every file, reruns the programs and compares the output.",
+        "Your browser checks the published files, and repeats some of the runs: those that work in a browser.",
     },
     {
       path: "demos/admission",

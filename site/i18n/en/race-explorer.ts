@@ -25,7 +25,8 @@ export type ExplorerLabels = {
 
 export type ExplorerMessages = {
   readonly failureCount: (failing: number, all: number) => string;
-  readonly variants: string;
+  /** The name of each failure, above the variants that are compared on it. */
+  readonly failures: Readonly<Record<"lost" | "reordered", string>>;
   readonly steps: string;
   readonly blocked: string;
   readonly stepSeparator: string;
@@ -35,6 +36,8 @@ export type ExplorerMessages = {
   readonly sliderLabel: string;
   readonly position: (index: number, all: number) => string;
   readonly positionAnnouncement: (index: number, all: number, isBroken: boolean) => string;
+  /** Says what the counts are, and which of them can be compared. */
+  readonly scenarios: string;
   readonly provenance: string;
   readonly runsLink: string;
   readonly sentenceSeparator: string;
@@ -42,8 +45,8 @@ export type ExplorerMessages = {
 };
 
 const messages: ExplorerMessages = {
-  failureCount: (failing, all) => `${failing} of ${all} fail`,
-  variants: "How the relay reads new rows",
+  failureCount: (failing, all) => `${failing} of ${all}`,
+  failures: { lost: "Loses an event", reordered: "Reorders events" },
   steps: "Steps, in execution order",
   blocked: "blocked",
   stepSeparator: ", then ",
@@ -57,11 +60,13 @@ const messages: ExplorerMessages = {
   position: (index, all) => `${index} of ${all}`,
   positionAnnouncement: (index, all, isBroken) =>
     `interleaving ${index} of ${all}: ${isBroken ? "fails" : "passes"}`,
+  scenarios:
+    "Each count is of failing interleavings. The first pair races two independent writers, and the second an expense and its correction.",
   provenance: "PostgreSQL ran every one of these interleavings when this site was built.",
   runsLink: "Runs",
   labelsByRace: {
     "relay-by-number": {
-      variant: "The relay reads every row above the last ID it saw",
+      variant: "Relay polls by ID",
       names: ["Asha", "Ben", "relay"],
       statements: [
         statementLabel("insert into events", "takes ID #"),
@@ -76,7 +81,7 @@ const messages: ExplorerMessages = {
       missedCommit: (eventId) => `commits ${eventId}, never read`,
     },
     "relay-by-xid": {
-      variant: "The relay reads only rows below the watermark",
+      variant: "With the xmin watermark",
       names: ["Asha", "Ben", "relay"],
       statements: [
         statementLabel("insert into events", "takes ID #"),
@@ -87,7 +92,7 @@ const messages: ExplorerMessages = {
       explainFailure: () => "",
     },
     "relay-below-watermark": {
-      variant: "The usual fix: read only rows below the xmin watermark",
+      variant: "With the xmin watermark",
       names: ["expense", "correction", "relay"],
       statements: [
         statementLabel("insert into requests", "takes ID #"),
@@ -100,7 +105,7 @@ const messages: ExplorerMessages = {
         `It took ID ${correction}, then blocked on the lock. Meanwhile the expense took ID ${expense} and committed. The relay delivers in ID order.`,
     },
     "relay-lock-first": {
-      variant: "Each writer also takes its lock before it gets an ID",
+      variant: "Watermark, and lock first",
       names: ["expense", "correction", "relay"],
       statements: [
         statementLabel("select pg_advisory", "gets the lock"),

@@ -3,11 +3,12 @@ import type { HomeMessages } from "../en/home.ts";
 export const messages: HomeMessages = {
   title: "お金、並行処理、PostgreSQL",
   description:
-    "PostgreSQLの競合状態、追記専用の台帳、バッチの受理判定についての記事とデモです。記録値と明示したものを除き、結果をデプロイのたびに再実行しています。",
+    "PostgreSQLの競合状態、追記専用の台帳、バッチの受理判定についての記事とデモです。「事前に計測」と示したものを除き、結果はデプロイのたびに再実行しています。",
   headline: "お金、並行処理、PostgreSQLの技術ブログ",
   tagline: "ベンチマーク以外の結果は、すべてデプロイのたびに再実行しています。",
   puzzle:
     "AnaとBenが、残り1枚のチケットを同時に買おうとしています。次にどちらのSQL文を実行するかを選んでください。",
+  raceArticle: "二重販売が起こる理由と、3つの対策を読む",
   articlesTitle: "記事",
   programsTitle: "プログラム",
   programsIntro:
@@ -27,12 +28,12 @@ export const messages: HomeMessages = {
       path: "audit",
       title: "このサイトを監査する",
       description:
-        "ブラウザーがすべてのファイルを取得し、プログラムを再実行して、結果をバイト単位で比べます。",
+        "公開ファイルをブラウザーで検査します。一部の結果は、その場でプログラムを動かして再現できます。",
     },
     {
       path: "demos/admission",
       title: "バッチを受理する",
-      description: "振替、規則、ハンドラーを編集して、どの振替が見送られるかを確かめてください。",
+      description: "振替、ルール、ハンドラーを編集して、どの振替が見送られるかを確かめてください。",
     },
     {
       path: "demos/ledger-live",

@@ -6,8 +6,8 @@ const japaneseNames = ["支出", "訂正", "リレー"];
 const japaneseValues = { expense: "支出", correction: "訂正" };
 
 export const messages: ExplorerMessages = {
-  failureCount: (broken, all) => `${all}通り中${broken}通りで失敗`,
-  variants: "リレーが新しい行を読む方法",
+  failureCount: (broken, all) => `${broken}/${all}通り`,
+  failures: { lost: "イベントが失われる", reordered: "順序が入れ替わる" },
   steps: "この順に実行されます",
   blocked: "待機",
   stepSeparator: "→",
@@ -21,11 +21,13 @@ export const messages: ExplorerMessages = {
   position: (index, all) => `${index}/${all}`,
   positionAnnouncement: (index, all, isBroken) =>
     `${all}通りの${index}番目：${isBroken ? "失敗" : "正常"}`,
+  scenarios:
+    "数字は、失敗する実行順序の数です。左の組は互いに無関係な2件の書き込み、右の組は支出とその訂正を競合させています。",
   provenance: "どの順序も、サイトのビルド時にPostgreSQLで実行しました。",
   runsLink: "実行",
   labelsByRace: {
     "relay-by-number": {
-      variant: "最後に読んだIDより大きい行をすべて読む",
+      variant: "IDの順に読む",
       names: ["Asha", "Ben", "リレー"],
       statements: [
         statementLabel("insert into events", "ID #を取得"),
@@ -40,7 +42,7 @@ export const messages: ExplorerMessages = {
       missedCommit: (number) => `${number}は読まれない`,
     },
     "relay-by-xid": {
-      variant: "ウォーターマークより下の行だけを読む",
+      variant: "ウォーターマークを使う",
       names: ["Asha", "Ben", "リレー"],
       statements: [
         statementLabel("insert into events", "ID #を取得"),
@@ -51,7 +53,7 @@ export const messages: ExplorerMessages = {
       explainFailure: () => "",
     },
     "relay-below-watermark": {
-      variant: "よくある対策。実行中のどのトランザクションよりも古い行だけを読む",
+      variant: "ウォーターマークを使う",
       names: japaneseNames,
       values: japaneseValues,
       statements: [
@@ -65,7 +67,7 @@ export const messages: ExplorerMessages = {
         `訂正はID ${correction}を取ってからロックを待ちました。その間に支出がID ${expense}を取ってコミットしました。リレーはIDの順に配信します。`,
     },
     "relay-lock-first": {
-      variant: "さらに、書き込む側はIDを取る前にロックを待つ",
+      variant: "さらに、先にロックを取る",
       names: japaneseNames,
       values: japaneseValues,
       statements: [

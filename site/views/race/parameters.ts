@@ -15,7 +15,12 @@ export function listStatementTemplates(source: string): readonly string[] {
  */
 export function showParameters(text: string, templates: readonly string[]): string {
   const template = templates.find((candidate) => toPattern(candidate).test(text));
-  return template?.replaceAll(parameterPattern, ":$1") ?? text;
+  return template === undefined ? text : nameParameters(template);
+}
+
+/** Replaces each parameter of a SQL race file, and its placeholder value, with `:NAME`. */
+export function nameParameters(source: string): string {
+  return source.replaceAll(parameterPattern, ":$1");
 }
 
 function toPattern(template: string): RegExp {
