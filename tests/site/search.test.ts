@@ -31,7 +31,7 @@ const englishCases: readonly SearchCase[] = [
   ["double-entry", ledgerPost],
   ["settle-up", "docs/evenly/#settle-up"],
   ["install", "docs/install/"],
-  ["advisory lock", ledgerPost],
+  ["advisory lock", `${watermarkPost}#take-the-lock-before-the-id`],
   ["need no lock", admissionPost],
   ["soundness rules", "notes/how-admission-decides/#soundness-rules"],
   ["deferred constraint trigger", `${ledgerPost}#try-to-forge-the-history`],
@@ -58,7 +58,7 @@ const japaneseCases: readonly SearchCase[] = [
   ["チェックサム", "audit/", "docs/receipts/audit/"],
   ["円", ledgerPost],
   ["モデルのずれ", "notes/how-admission-decides/", "docs/glossary/"],
-  ["勧告的ロック", "docs/admit/rules/", ledgerPost],
+  ["勧告的ロック", watermarkPost],
   ["検算", "notes/how-admission-decides/#証明書"],
   ["残高を捨てる", `${ledgerPost}#残高は複式簿記の明細の投影です`],
   [

@@ -2,7 +2,7 @@ import { importTranslations } from "../catalogues.ts";
 import { withFallback } from "../fallback.ts";
 
 const messages = {
-  text: "yichus runs your transactions in every interleaving on a real PostgreSQL, and prints one that fails. Write them as SQL, or call your own functions from a test. You need Node, and PostgreSQL 15 or newer.",
+  text: "These results come from yichus. It runs your transactions in every interleaving on a real PostgreSQL, and prints one that fails. Write them as SQL, or call your own functions from a test. You need Node, and PostgreSQL 15 or newer.",
   quickStart: "Race testing quick start",
   install: "Installation",
 };
