@@ -23,7 +23,7 @@ export type Restoration = {
   /** The IDs of the runs that were executed after the artifacts were cleared. Undefined if they were not cleared. */
   readonly executed: ReadonlySet<string> | undefined;
   /** The outputs that still lack their accepted content in the artifacts directory. */
-  readonly unrestored: readonly (StoredOutput & { readonly hasContent: boolean })[];
+  readonly unrestored: readonly (StoredOutput & { readonly wasOutdated: boolean })[];
 };
 
 /** `name` is relative to the artifacts directory. */
@@ -44,10 +44,16 @@ export async function restoreAcceptedOutputs(reuse: boolean): Promise<Restoratio
     writeVerdicts([], { ...manifest, runs: manifest.runs.filter((run) => !changed.includes(run)) });
     return selected.filter((run) => restoreRun(run, getPlaces).needsExecution);
   };
-  const incomplete = await withExecutionLock(async () => {
+  const { outdated, incomplete } = await withExecutionLock(async () => {
     checkArtifacts(manifest.runs, manifest.runs);
     if (!reuse) clearArtifacts(manifest.runs);
-    return restore(runs).map(({ id }) => id);
+    const names = runs.flatMap(listUnrestored).map(({ name }) => name);
+    return {
+      outdated: new Set(
+        names.filter((name) => readInside(inRoot(artifactsDirectory), name)?.length),
+      ),
+      incomplete: restore(runs).map(({ id }) => id),
+    };
   });
   const early = new Set(
     withProducers(incomplete, createRunGraph(manifest.runs)).map(({ id }) => id),
@@ -62,7 +68,7 @@ export async function restoreAcceptedOutputs(reuse: boolean): Promise<Restoratio
   }
   const unrestored = runs.flatMap(listUnrestored).map((output) => ({
     ...output,
-    hasContent: Boolean(readInside(inRoot(artifactsDirectory), output.name)?.length),
+    wasOutdated: outdated.has(output.name),
   }));
   return { executed: reuse ? undefined : executed, unrestored };
 }
@@ -77,7 +83,7 @@ export function formatLateOutputWarnings(
     ...unrestored.filter(readStored).map(getPath),
     ...comparisons.flatMap(({ refreshed = [] }) => refreshed),
   ];
-  const lacking = unrestored.filter((output) => output.hasContent && !readStored(output));
+  const lacking = unrestored.filter((output) => output.wasOutdated && !readStored(output));
   return [
     ...late.map(
       (file) =>
@@ -95,10 +101,13 @@ function restoreRun(run: Run, getPlaces: () => Places): { readonly needsExecutio
   const outputs = run.recorded ? readRecordedOutputs(run, {}).outputs : readKnownOutputs(run);
   if (outputs === undefined) return { needsExecution: false };
   const unrestored = new Map(listUnrestored(run).map(({ name, digest }) => [name, digest]));
+  // A rerun empties a recorded stream that this machine lacks. That must happen before a page can load the outdated text.
+  const isFinal = (name: string, bytes: Buffer) =>
+    unrestored.get(name) === sha256(bytes) || (run.recorded !== undefined && bytes.length === 0);
   const write = new Map(
     [...getOutputFiles(outputs)]
       .map(([file, bytes]) => [`${run.id}/${file}`, bytes] as const)
-      .filter(([name, bytes]) => unrestored.has(name) && unrestored.get(name) === sha256(bytes)),
+      .filter(([name, bytes]) => unrestored.has(name) && isFinal(name, bytes)),
   );
   if (write.size > 0) changeFiles(getArtifactsStore([run]), { write });
   const copies = findDifferingCopies(run, outputs.products, getPlaces);

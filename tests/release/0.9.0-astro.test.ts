@@ -33,6 +33,7 @@ export const collections = {
   timed: load("timed/src/posts/c.md"),
   close: load("close/stdout.txt"),
   hidden: load("hidden/stdout.txt"),
+  kept: load("kept/stdout.txt"),
 };
 `,
   "src/pages/stored.astro": `---
@@ -40,6 +41,12 @@ import { getCollection } from "astro:content";
 const collections = await Promise.all(["laps", "fetched", "timed", "close", "hidden"].map((name) => getCollection(name)));
 ---
 <p>{collections.map(([entry]) => entry?.data.text).join(", ")}</p>
+`,
+  "src/pages/kept.astro": `---
+import { getCollection } from "astro:content";
+const [entry] = await getCollection("kept");
+---
+<p>[{entry?.data.text}]</p>
 `,
   "trees.txt": `{"sizes": [{"name": "ash", "bytes": 120}, {"name": "elm", "bytes": 310}],
     "counts": {"elm": 31, "2020": -2.50, "oak": 9400, "fir": null}}`,
@@ -167,6 +174,10 @@ test("the build warns about a withheld output whose input was prepared too late 
 
 test("the build warns about an outdated withheld output that only its author has", () => {
   expect(log.match(/\S+(?= was outdated)/g)).toEqual([".receipts/artifacts/kept/stdout.txt"]);
+});
+
+test("as in release 0.9.0, a collection does not load that outdated output", () => {
+  expect(readText("kept/index.html")).toBe("[]");
 });
 
 test("the build fails if the earlier integration changes a result", async () => {
