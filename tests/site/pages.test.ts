@@ -251,6 +251,14 @@ describe("the theme", () => {
   });
 });
 
+test.for(["en", "ja"])("in %s, the header's links fit on one line of a phone", async (language) => {
+  const page = await openFreshTab({ viewport: { width: 390, height: 844 } });
+  await page.goto(site.url(`${language}/blog/`));
+  const nav = page.locator(".site-header nav");
+  const [row, link] = [await nav.boundingBox(), await nav.locator("a").first().boundingBox()];
+  expect(row?.height).toBeLessThan(1.5 * Number(link?.height));
+});
+
 describe("a figure in a post", () => {
   test("opens a dialog with its output line by keyboard, and gets the focus back on Escape", async () => {
     const page = await openFreshTab();

@@ -6,7 +6,7 @@ export const messages: OutputLineMessages = {
   wrote: (file) => `${file}への書き込み：`,
   entries: (count) => `このリストの項目は${count}件です。`,
   measuredOnce: (date) =>
-    `事前に計測した結果に基づく数字です。計測は${date === undefined ? "" : `${date}に`}1回だけ行い、ビルドでは計測し直しません。`,
+    `${date === undefined ? "事前" : date}に1回だけ計測した結果に基づく数字です。ビルドでは計測し直しません。`,
   unchangedSince: "その後、コードなどの入力は変わっていません。",
   changedSince: (count) => `その後、コードなどの入力のうち${count}件が変わっています。`,
   sentenceSeparator: "",
