@@ -175,7 +175,7 @@ test("bench.json has the checked-in and the recorded results, and is excluded fr
 
 test.for([
   ["en", "recorded", "historical result, recorded at commit"],
-  ["ja", "記録値", "過去の結果です"],
+  ["ja", "事前に計測", "過去の結果です"],
 ] as const)(
   "in %s, the benchmarks are labelled as recorded, and the article's has a receipt but no archive",
   ([language, label, origin]) => {
