@@ -1,13 +1,6 @@
 import type { BenchmarkCurve } from "@receipts/formats/site/benchmark.ts";
 import { formatMeasurement } from "@receipts/formats/site/benchmark-format.ts";
 
-/** A measured curve, or lines that the site derives from results. */
-export type LineChart = Pick<BenchmarkCurve, "id" | "title" | "along"> & {
-  /** `×` means multiples of a baseline. */
-  readonly unit: BenchmarkCurve["unit"] | "×";
-  readonly series: readonly Omit<BenchmarkCurve["series"][number], "exponent">[];
-};
-
 /** The dimensions of a chart, in the units of its view box. */
 export type GrowthFrame = {
   readonly width: number;
@@ -38,8 +31,6 @@ export type GrowthLayout = {
   readonly xTicks: readonly GrowthTick[];
   readonly yTicks: readonly GrowthTick[];
   readonly lines: readonly (readonly GrowthPoint[])[];
-  /** The y coordinate of 1×, in a chart of multiples. */
-  readonly baselineY: number | undefined;
   /** The y coordinate of each legend entry, below the plot area. */
   readonly legendYs: readonly number[];
 };
@@ -56,26 +47,22 @@ export function getAxisTitleY({ plotArea }: Pick<GrowthLayout, "plotArea">): num
 
 /** Lays out a curve on log-log axes, on which a power law is a straight line. */
 export function layOutGrowthChart(
-  { series, unit }: Pick<LineChart, "series"> & Partial<Pick<LineChart, "unit">>,
+  { series }: Pick<BenchmarkCurve, "series">,
   { width, plotHeight, gutter }: GrowthFrame,
 ): GrowthLayout {
   // In the benchmark data, a point's `at` is its input size, which is plotted on the x axis.
   const points = series.flatMap((line) => line.points);
-  const hasBaseline = unit === "×";
   const bottom = topMargin + plotHeight;
   const xScale = createLogScale(
     points.map(({ at }) => at),
     { from: gutter + margin, to: width - margin * 2 },
   );
   const yScale = createLogScale(
-    [...points.flatMap(({ value }) => [value.low, value.high]), ...(hasBaseline ? [1] : [])],
+    points.flatMap(({ value }) => [value.low, value.high]),
     { from: bottom - margin, to: topMargin + margin },
   );
-  const createTicks = (
-    { toCoordinate, low, high }: LogScale,
-    amounts = chooseTickValues(low, high),
-  ) =>
-    amounts.map((amount) => ({
+  const createTicks = ({ toCoordinate, low, high }: LogScale) =>
+    chooseTickValues(low, high).map((amount) => ({
       position: toCoordinate(amount),
       value: amount,
       text: formatMeasurement(amount),
@@ -84,7 +71,7 @@ export function layOutGrowthChart(
     width,
     height: bottom + offsetsBelowPlot.legend + series.length * offsetsBelowPlot.legendLineHeight,
     plotArea: { left: gutter, right: width, bottom },
-    xTicks: createTicks(xScale, hasBaseline ? [...new Set(points.map(({ at }) => at))] : undefined),
+    xTicks: createTicks(xScale),
     yTicks: createTicks(yScale),
     lines: series.map((line) =>
       line.points.map(({ at, value }) => ({
@@ -94,7 +81,6 @@ export function layOutGrowthChart(
         high: yScale.toCoordinate(value.high),
       })),
     ),
-    baselineY: hasBaseline ? yScale.toCoordinate(1) : undefined,
     legendYs: series.map(
       (_, index) => bottom + offsetsBelowPlot.legend + index * offsetsBelowPlot.legendLineHeight,
     ),

@@ -1,13 +1,16 @@
 import {
   type BenchmarkReport,
   type BenchmarkSubject,
-  benchmarkSubjects,
   decodeBenchmark,
 } from "@receipts/formats/site/benchmark.ts";
+import type { Language } from "@receipts/formats/site/languages.ts";
+import { getCurveLabels, getFigureLabels } from "../i18n/benchmark-titles.ts";
 import { fileLink } from "../i18n/links.ts";
 import { selectHeadlines } from "./benchmark-headlines.ts";
+import { combineReports, publishedFile, recordedFile } from "./benchmark-reports.ts";
 import { failBuild } from "./fail-build.ts";
 import { readRepositoryFile } from "./repository.ts";
+import { getRun } from "./runs.ts";
 
 /** The path under which the site publishes the results. */
 export const benchmarkPath = "bench.json";
@@ -15,28 +18,30 @@ export const benchmarkPath = "bench.json";
 /** The recorded run that measures the figures of the admission article. */
 export const throughputRunId = "admission/throughput";
 
-/**
- * Returns the figures of all three result files. The dates, the commit and the machine are those of `published.json`.
- */
+/** Returns the results of both files as one report. */
 export function loadBenchmark(): BenchmarkReport {
-  const published = readReport("bench/results/published.json");
-  const figures = [published, loadPostgresBenchmark(), loadRecordedBenchmark()].flatMap(
-    (report) => report.figures,
-  );
-  return {
-    ...published,
-    figures: benchmarkSubjects.flatMap((subject) => figures.filter((it) => it.subject === subject)),
-  };
+  // The recorded command does not see git, so its commit is in the manifest.
+  const commit = getRun(throughputRunId).run.recorded?.commit ?? null;
+  return combineReports(readReport(publishedFile), { ...readReport(recordedFile), commit });
 }
 
-/** Returns the results of admission on PostgreSQL that the recorded run does not measure. */
-export function loadPostgresBenchmark(): BenchmarkReport {
-  return readReport("bench/results/postgres.json");
-}
-
-/** Returns the recorded run's output. A rerun fails if the file differs from the accepted one. */
-export function loadRecordedBenchmark(): BenchmarkReport {
-  return readReport("bench/results/admission.json");
+/** Replaces a report's labels with those of the catalogue, where it has them. They become the default text. */
+export function translateLabels(report: BenchmarkReport, language: Language): BenchmarkReport {
+  const figures = report.figures.map((figure) => {
+    const labels = getFigureLabels(figure.id, language);
+    if (labels === undefined) return figure;
+    return { ...figure, title: { en: labels.title }, reference: { en: labels.reference } };
+  });
+  const curves = report.curves.map((curve) => {
+    const labels = getCurveLabels(curve.id, language);
+    if (labels === undefined) return curve;
+    const series = curve.series.map((line, index) => {
+      const title = labels.series[index];
+      return title === undefined ? line : { ...line, title: { en: title } };
+    });
+    return { ...curve, title: { en: labels.title }, along: { en: labels.along }, series };
+  });
+  return { ...report, figures, curves };
 }
 
 function readReport(file: string): BenchmarkReport {

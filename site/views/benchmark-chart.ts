@@ -1,8 +1,9 @@
-import { type BenchmarkFigure, getGain } from "@receipts/formats/site/benchmark.ts";
+import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
+import { compareWithBaseline, formatWithUnit } from "@receipts/formats/site/benchmark-format.ts";
 import { type Language, localize } from "@receipts/formats/site/languages.ts";
-import type { BenchmarkMessages } from "../i18n/en/benchmark.ts";
+import { type BenchmarkMessages, translateUnit } from "../i18n/en/benchmark.ts";
 import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
-import { formatGain, formatGainTick, isTie } from "./benchmark-ratio.ts";
+import { formatGainTick, formatVerdict, verdictClasses } from "./benchmark-ratio.ts";
 import { getFigureAnchor } from "./benchmark-table.ts";
 import { renderInlineCode } from "./inline-code.ts";
 
@@ -10,9 +11,6 @@ type RenderContext = {
   readonly language: Language;
   readonly messages: BenchmarkMessages;
 };
-
-/** `speedup` is how many times as fast as its baseline the program is. It is below one for a loss. */
-type ChartRow = { readonly figure: BenchmarkFigure; readonly speedup: number };
 
 /** Every chart has the same axis, on which 10× falls at the centre of an outer third. A longer bar is cut off. */
 const extent = Math.log(10 ** 1.5);
@@ -22,10 +20,6 @@ export function renderBenchmarkChart(
   figures: readonly BenchmarkFigure[],
   context: RenderContext,
 ): MarkupElement {
-  const rows = figures.flatMap((figure): readonly ChartRow[] => {
-    if (figure.outcome.status !== "measured") return [];
-    return [{ figure, speedup: getGain(figure.outcome, figure.better).median }];
-  });
   const ticks = [0.1, 1, 10].map((gain) =>
     element("span", {}, formatGainTick(gain, context.messages)),
   );
@@ -33,30 +27,37 @@ export function renderBenchmarkChart(
     "ul",
     { class: "wide benchmark-chart" },
     element("li", { class: "axis", "aria-hidden": "true" }, element("div", {}, ticks)),
-    rows.map((row) => renderRow(row, context)),
+    figures.map((figure) => renderRow(figure, context)),
   );
 }
 
-function renderRow({ figure, speedup }: ChartRow, { language, messages }: RenderContext): Markup {
-  const isWin = speedup >= 1;
-  const outcome = isWin ? "win" : "loss";
-  const length = 50 * Math.min(1, Math.abs(Math.log(speedup)) / extent);
+function renderRow(figure: BenchmarkFigure, { language, messages }: RenderContext): Markup {
+  const { outcome } = figure;
+  if (outcome.status !== "measured") return undefined;
+  const { factor, verdict } = compareWithBaseline(outcome, figure.better);
+  const length = verdict === "unclear" ? 0 : 50 * Math.min(1, Math.log(factor) / extent);
   const bar = {
-    x: (isWin ? 50 : 50 - length).toFixed(1),
+    x: (verdict === "worse" ? 50 - length : 50).toFixed(1),
     y: 2,
     width: length.toFixed(1),
     height: 6,
   };
+  const unit = translateUnit(figure.unit, language);
+  const amounts = messages.against(
+    formatWithUnit(unit, outcome.value.median),
+    formatWithUnit(unit, outcome.reference.median),
+  );
   const title = renderInlineCode(localize(figure.title, language));
   const baseline = renderInlineCode(localize(figure.reference, language));
   return element(
     "li",
-    { class: isTie(speedup) ? "tie" : outcome },
+    { class: verdictClasses[verdict] },
     element(
       "span",
       {},
       element("a", { href: `#${getFigureAnchor(figure.id)}` }, title),
       element("span", { class: "beside" }, messages.baselinePrefix, baseline),
+      element("span", { class: "beside" }, amounts),
     ),
     element(
       "svg",
@@ -65,6 +66,11 @@ function renderRow({ figure, speedup }: ChartRow, { language, messages }: Render
       element("rect", bar),
       element("path", { d: "M50 0v10" }),
     ),
-    element("b", {}, formatGain(speedup, messages, figure.unit)),
+    element(
+      "span",
+      {},
+      element("b", {}, formatVerdict(outcome, figure, messages)),
+      outcome.rounds === 1 ? element("span", { class: "range" }, messages.rounds(1)) : undefined,
+    ),
   );
 }

@@ -1,14 +1,13 @@
 import {
   type BenchmarkFigure,
   type BenchmarkMeasurement,
-  getGain,
   type UnavailableMeasurement,
 } from "@receipts/formats/site/benchmark.ts";
 import { formatWithUnit, isCountUnit } from "@receipts/formats/site/benchmark-format.ts";
 import { type Language, localize } from "@receipts/formats/site/languages.ts";
 import { type BenchmarkMessages, translateUnit } from "../i18n/en/benchmark.ts";
 import { createVerdictBadge, element, type Markup, type MarkupElement } from "../markup/markup.ts";
-import { formatGain, formatGainRange } from "./benchmark-ratio.ts";
+import { formatRoundRange, formatVerdict } from "./benchmark-ratio.ts";
 import { renderInlineCode } from "./inline-code.ts";
 import { scrollable } from "./table.ts";
 
@@ -108,13 +107,14 @@ function renderRow(
 
 function renderRatio(
   measurement: BenchmarkMeasurement,
-  { better, unit }: BenchmarkFigure,
+  figure: BenchmarkFigure,
   messages: BenchmarkMessages,
 ): Markup {
-  const gain = getGain(measurement, better);
-  const median = formatGain(gain.median, messages, unit);
-  if (measurement.rounds === 1) return median;
-  return [median, element("span", { class: "range" }, formatGainRange(gain, messages, unit))];
+  const range =
+    measurement.rounds === 1
+      ? messages.noRange
+      : messages.byRound(formatRoundRange(measurement, figure, messages));
+  return [formatVerdict(measurement, figure, messages), element("span", { class: "range" }, range)];
 }
 
 function renderAbsence(

@@ -1,3 +1,4 @@
+import type { BenchmarkCurve } from "@receipts/formats/site/benchmark.ts";
 import { formatWithUnit } from "@receipts/formats/site/benchmark-format.ts";
 import { type Language, localize } from "@receipts/formats/site/languages.ts";
 import {
@@ -6,12 +7,10 @@ import {
   type GrowthPoint,
   getAxisTitleY,
   getTickLabelY,
-  type LineChart,
   layOutGrowthChart,
 } from "../charts/growth.ts";
 import { type BenchmarkMessages, translateUnit } from "../i18n/en/benchmark.ts";
 import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
-import { formatGain, formatGainTick } from "./benchmark-ratio.ts";
 
 type ChartOptions = {
   readonly frame: GrowthFrame;
@@ -25,7 +24,7 @@ type ChartOptions = {
 const shapes = ["circle", "square", "cross", "triangle"] as const;
 
 /** Renders the chart as SVG. The style sheet supplies the colours for both themes. */
-export function renderGrowthChart(curve: LineChart, options: ChartOptions): MarkupElement {
+export function renderGrowthChart(curve: BenchmarkCurve, options: ChartOptions): MarkupElement {
   const { frame, language, name } = options;
   const layout = layOutGrowthChart(curve, frame);
   return element(
@@ -39,7 +38,6 @@ export function renderGrowthChart(curve: LineChart, options: ChartOptions): Mark
     element("title", { id: `${name}-title` }, stripBackticks(localize(curve.title, language))),
     element("desc", { id: `${name}-description` }, describeCurve(curve, options)),
     renderAxes(curve, layout, options),
-    renderBaseline(layout, options.messages.curve),
     layout.lines.map((points, seriesIndex) => renderSeries(points, seriesIndex)),
     curve.series.map(({ title }, seriesIndex) =>
       renderLegendEntry(stripBackticks(localize(title, language)), seriesIndex, layout),
@@ -47,24 +45,13 @@ export function renderGrowthChart(curve: LineChart, options: ChartOptions): Mark
   );
 }
 
-/** Formats a value with its unit, or a multiple of the baseline with its direction. */
-export function formatCurveValue(
-  value: number,
-  unit: LineChart["unit"],
-  { language, messages }: Pick<ChartOptions, "language" | "messages">,
-): string {
-  return unit === "×"
-    ? formatGain(value, messages)
-    : formatWithUnit(translateUnit(unit, language), value);
-}
-
 function describeCurve(
-  { along: xAxisLabel, unit, series }: LineChart,
+  { along: xAxisLabel, unit, series }: BenchmarkCurve,
   { language, messages }: ChartOptions,
 ): string {
   const descriptions = series.map(({ title, points }) => {
     const endpointValues = [points[0], points.at(-1)].map((point) =>
-      formatCurveValue(point?.value.median ?? 0, unit, { language, messages }),
+      formatWithUnit(translateUnit(unit, language), point?.value.median ?? 0),
     );
     return messages.curve.line(
       stripBackticks(localize(title, language)),
@@ -75,32 +62,10 @@ function describeCurve(
   return messages.curve.describe(localize(xAxisLabel, language), descriptions);
 }
 
-/** Draws the baseline of a chart of multiples, and shades the losses below it. */
-function renderBaseline(
-  { baselineY: y, plotArea }: GrowthLayout,
-  messages: BenchmarkMessages["curve"],
-): Markup {
-  if (y === undefined) return undefined;
-  const { left, right, bottom } = plotArea;
-  const label = { x: right - 6, "text-anchor": "end" };
-  return [
-    element("rect", {
-      class: "losses",
-      x: left,
-      y,
-      width: right - left,
-      height: (bottom - y).toFixed(2),
-    }),
-    element("path", { class: "baseline", d: `M${left} ${y}H${right}` }),
-    element("text", { ...label, y, dy: -7 }, messages.aboveBaseline),
-    element("text", { ...label, y, dy: 17 }, messages.belowBaseline),
-  ];
-}
-
 function renderAxes(
-  { along: xAxisLabel, unit }: LineChart,
+  { along: xAxisLabel, unit }: BenchmarkCurve,
   layout: GrowthLayout,
-  { language, messages }: ChartOptions,
+  { language }: ChartOptions,
 ): Markup {
   const { left, right, bottom } = layout.plotArea;
   return [
@@ -109,9 +74,7 @@ function renderAxes(
       element(
         "text",
         { class: "soft", x: left - 8, y: position + 4, "text-anchor": "end" },
-        unit === "×"
-          ? formatGainTick(value, messages)
-          : formatCurveValue(value, unit, { language, messages }),
+        formatWithUnit(translateUnit(unit, language), value),
       ),
     ]),
     element("line", { class: "edge", x1: left, x2: right, y1: bottom, y2: bottom }),

@@ -1,9 +1,10 @@
-import { formatMeasurement } from "@receipts/formats/site/benchmark-format.ts";
+import type { BenchmarkCurve } from "@receipts/formats/site/benchmark.ts";
+import { formatMeasurement, formatWithUnit } from "@receipts/formats/site/benchmark-format.ts";
 import { type Language, localize } from "@receipts/formats/site/languages.ts";
-import { type LineChart, narrowGrowthFrame, wideGrowthFrame } from "../charts/growth.ts";
-import type { BenchmarkMessages } from "../i18n/en/benchmark.ts";
+import { narrowGrowthFrame, wideGrowthFrame } from "../charts/growth.ts";
+import { type BenchmarkMessages, translateUnit } from "../i18n/en/benchmark.ts";
 import { element, type MarkupElement } from "../markup/markup.ts";
-import { formatCurveValue, renderGrowthChart } from "./growth-chart.ts";
+import { renderGrowthChart } from "./growth-chart.ts";
 import { renderInlineCode } from "./inline-code.ts";
 import { columnHead, numberCell, numberHead, row, rowHead, scrollable, table } from "./table.ts";
 
@@ -13,7 +14,7 @@ type RenderContext = { readonly language: Language; readonly messages: Benchmark
  * Renders a growth curve as a chart and as a table. The chart is rendered in a wide and a narrow size, and the style
  * sheet shows one of them.
  */
-export function renderGrowthFigure(curve: LineChart, context: RenderContext): MarkupElement {
+export function renderGrowthFigure(curve: BenchmarkCurve, context: RenderContext): MarkupElement {
   const { language, messages } = context;
   const name = `curve-${curve.id.replaceAll("/", "-")}`;
   const renderChart = (frame: typeof wideGrowthFrame, size: string) =>
@@ -38,7 +39,7 @@ export function renderGrowthFigure(curve: LineChart, context: RenderContext): Ma
 
 /** Renders a row for each size and a column for each series. */
 function renderGrowthTable(
-  { series, along: xAxisLabel, unit }: LineChart,
+  { series, along: xAxisLabel, unit }: BenchmarkCurve,
   context: RenderContext,
 ): MarkupElement {
   const { language } = context;
@@ -50,7 +51,7 @@ function renderGrowthTable(
     .map((size) => {
       const cells = series.map(({ points }) => {
         const point = points.find(({ at: inputSize }) => inputSize === size);
-        return point && formatCurveValue(point.value.median, unit, context);
+        return point && formatWithUnit(translateUnit(unit, language), point.value.median);
       });
       return row(rowHead(formatMeasurement(size)), cells.map(numberCell));
     });

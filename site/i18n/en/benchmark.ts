@@ -13,23 +13,16 @@ const messages = {
     "How the solver, the race checker, the ledger and this site compare with other tools.",
   lede: "The speed of each program compared with an alternative, including where it loses.",
   recorded: "recorded",
-  recordedNote:
-    "These results were measured at earlier commits. No deploy reruns them, so you have only our word for them.",
+  origin: (version: string | undefined, date: string, machine: string) =>
+    `Measured ${version === undefined ? "" : `with version ${version} `}on ${date}, on one machine: ${machine}. No deploy reruns these results, so you have only our word for them.`,
+  machineText: (processor: string, processors: string, gigabytes: string) =>
+    `${processor}, ${processors} cores, ${gigabytes} GB`,
   notAudited:
     "These results were measured before the site was built. Timings are not reproducible, so the audit does not cover them.",
   auditLink: "See what the audit covers",
   downloadResults: "Download the results",
-  downloadNote:
-    "The file has every result of this page, but its date, machine and commit do not apply to those of admission on PostgreSQL.",
-  recordedRunFacts:
-    "The results for “JSON rules with history” beside one SQL statement per transfer are those of the admission article. They were measured separately, by the same method, in the recorded run",
-  postgresFacts: "The other results of `yichus/postgres`:",
-  otherFacts: "All other results:",
+  articleRun: "The admission article takes its figures from the recorded run",
   facts: {
-    measuredOn: "Measured on",
-    machine: "Machine",
-    machineText: (processor: string, processors: string, gigabytes: string) =>
-      `${processor}, ${processors} cores, ${gigabytes} GB`,
     system: "System",
     programs: "Node and PostgreSQL",
     noServer: "no PostgreSQL",
@@ -37,36 +30,57 @@ const messages = {
     loadText: (before: string, after: string) => `${before} before, ${after} after`,
     commit: "Commit",
     commitWithChanges: (sha: string) =>
-      `${sha}, with uncommitted changes or results of earlier commits`,
+      `${sha}, with uncommitted changes or results of other commits`,
   },
-  admissionChart: {
+  workloads: {
     intro:
-      "`yichus/postgres` commits transfers in batches. The chart compares it with one hand-tuned SQL statement per transfer, in a workload that suits batching: every transfer succeeds, and only appends history rows. The bars below it show harder workloads.",
-    title:
-      "Throughput of `yichus/postgres`. A transfer is in flight from when it is sent until it commits.",
-    along: "transfers in flight",
-    lines: {
-      "history-hot": "hot account: it receives 90% of transfers",
-      "history-uniform": "uniform accounts: evenly spread",
-    },
-  },
-  admissionBars: {
-    intro:
-      "Plain SQL is faster when few transfers arrive at once, when some of them fail with a database error, or while a row stays locked. The bars include our worst throughput and latency beside it, and our worst throughput beside a hand-written batch.",
+      "The speed of `yichus/postgres` comes from batching: the transfers in flight share one commit. One baseline sends a hand-tuned SQL statement for each transfer, on up to 16 connections. The other also batches, with a hand-written PL/pgSQL loop.",
+    caption: "Transfers per second. The figures of a row come from the same rounds.",
+    inFlight: "In flight",
+    statements: "One statement each",
+    batch: "Hand-written batch",
+    verdict: (gain: string) => `yichus ${gain}`,
+    /** By the workload's part of a result's id, in the order of the table. */
+    names: {
+      "history-hot": "One account receives 90%, with history",
+      "history-uniform": "Uniform accounts, with history",
+      "funds-paying": "One account pays every transfer, with history",
+      "funds-sold-out": "One account is sold out and refuses every transfer, with history",
+      "funds-lacking-2": "2% of transfers lack funds, with history",
+      "funds-lacking-20": "20% of transfers lack funds, with history",
+      "counter-hot": "One account receives 90%, with a counter in a second table",
+      "counter-uniform": "Uniform accounts, with a counter in a second table",
+      "shared-hot": "One account receives 90%, with a shared limit",
+      "shared-uniform": "Uniform accounts, with a shared limit",
+      deferred: "A shared limit defers 2%",
+      failing: "5% fail with a database error",
+      "half-failing": "50% fail with a database error",
+      locked: "An unrelated row stays locked",
+      "rules-hot": "One account receives 90%, balances only",
+      "rules-uniform": "Uniform accounts, balances only",
+      hot: "One account receives 90%, Bosatsu handlers",
+      uniform: "Uniform accounts, Bosatsu handlers",
+    } as Readonly<Record<string, string>>,
+    losses:
+      "Plain SQL is faster when few transfers arrive at once, when some of them fail with a database error, or while a row stays locked.",
+    latency: "The bar shows our worst latency beside one statement each.",
     caveats: [
-      "The workloads with deferrals, failures or a locked row have uniform accounts. Their throughput counts every answer, including a rejection.",
+      "A transfer is in flight from when it is sent until it is answered. Throughput counts every answer, including a refusal.",
+      "Unless a row says otherwise, it uses JSON rules, and its transfers are spread uniformly over the accounts. History is a row for each debit and credit. An account that only receives never nears a limit.",
       "A shared limit reads other rows, such as the balances of a family of accounts. Its SQL baseline takes fewer locks than safety requires, so concurrent transfers could break the limit.",
-      "The hand-written batch has a single caller, stores only ids, and fails as a whole if one transfer fails.",
+      "The hand-written batch has a single caller, whose batches are as large as the number in flight. It stores only ids, and a database error fails the whole batch.",
       "One admitter uses one PostgreSQL server process, but separate statements can use every core. A server with more cores than ours therefore favours plain SQL where no row is hot.",
     ],
   },
   models: "The Promela models for SPIN:",
   rounds: (count: number) => (count === 1 ? "measured once" : `${count} rounds`),
   methodTitle: "Method",
-  methodDetails: "Rounds, ratios and the machine",
+  methodDetails: "Rounds, ratios and software",
   method: [
-    "Each result is measured in the same rounds as its baseline, so a slow machine affects both. With several rounds, the value is the median, and the range under the ratio is the interquartile range.",
-    "The ratio is computed round by round, so it can differ from the ratio of the two medians. “2× faster” means twice the throughput or half the time, and “2× slower” means the reverse.",
+    "Each result is measured in the same rounds as its baseline, so a slow machine affects both. With several rounds, the value is the median.",
+    "A ratio is the quotient of the two figures beside it. “2× faster” means twice the throughput or half the time, and “2× slower” means the reverse.",
+    "The range under a ratio is the interquartile range of the ratios of single rounds, so it need not contain the quotient. The median of those ratios is the field “ratio” of the download.",
+    "A result reads “no clear difference” if that range includes 1 or contradicts the quotient, or if the quotient rounds to 1.0. A result that was measured once has no range, so its variation is unknown.",
     "Single-threaded work is measured in CPU time, and multi-process work in wall-clock time.",
   ],
   rerunTitle: "Run the benchmarks",
@@ -120,19 +134,21 @@ const messages = {
     describe: (xAxisLabel: string, lines: readonly string[]) =>
       `Both axes are logarithmic. Horizontal axis: ${xAxisLabel}. ${lines.join(" ")}`,
     line: (name: string, from: string, to: string) => `${name}: from ${from} to ${to}.`,
-    aboveBaseline: "faster",
-    belowBaseline: "slower",
     asTable: "View as a table",
   },
   times: (factor: string) => `${factor}×`,
   faster: (ratio: string) => `${ratio} faster`,
   slower: (ratio: string) => `${ratio} slower`,
-  equal: "equal",
+  noClearDifference: "no clear difference",
+  ofBaseline: (ratio: string) => `${ratio} the baseline`,
+  byRound: (range: string) => `by round: ${range}`,
+  noRange: "one round, no range",
+  against: (amount: string, baseline: string) => `${amount} against ${baseline}`,
   smaller: (ratio: string) => `${ratio} smaller`,
   larger: (ratio: string) => `${ratio} larger`,
   allResults: (subject: string) => `${subject}: all results`,
   baselineNote:
-    "Each bar compares a program with another way to do the same work. The tables also have baselines that are not alternatives: a lower bound, such as an empty process, or the same program on a smaller input. Those ratios show overhead or growth.",
+    "Each bar compares a program with another way to do the same work. The folded tables also have baselines that are not alternatives: a lower bound, such as an empty process, or the same program with another input or other options. Those ratios show overhead or growth.",
   /** Translations of the units in the results. Other units are shown unchanged. */
   unitNames: {} as Readonly<Record<string, string>>,
 };
