@@ -6,6 +6,7 @@ import { renderBenchmarkTable } from "./benchmark-table.ts";
 
 const context = { language: "en", messages: benchmarkMessages.en } as const;
 const spread = { median: 10, low: 9, high: 12 };
+const exactly = (median: number) => ({ median, low: median, high: median });
 
 function createFigure(outcome: BenchmarkFigure["outcome"], limit?: number): BenchmarkFigure {
   return {
@@ -21,7 +22,7 @@ function createFigure(outcome: BenchmarkFigure["outcome"], limit?: number): Benc
 }
 
 const createMeasuredOutcome = (met: boolean | null, rounds = 5) =>
-  ({ status: "measured", rounds, value: spread, reference: spread, ratio: spread, met }) as const;
+  ({ status: "measured", rounds, value: spread, reference: exactly(1), ratio: spread, met }) as const;
 const unavailable = { status: "unavailable", why: "failed", detail: "it <drifts>" } as const;
 
 const cases: readonly (readonly [string, BenchmarkFigure, readonly string[], readonly string[]])[] =
@@ -35,7 +36,7 @@ const cases: readonly (readonly [string, BenchmarkFigure, readonly string[], rea
     [
       "that was measured once",
       createFigure(createMeasuredOutcome(null, 1)),
-      ["10× slower", "measured once"],
+      ["10× slower", "measured once", "no range"],
       ["12×"],
     ],
     [
@@ -69,21 +70,36 @@ test.for([
   ["per second", "more", [0.25, 0.4, 0.5], "2.5× slower", "2.0× to 4.0× slower"],
   ["ms", "less", [2.4, 2.51, 2.6], "2.5× slower", "2.4× to 2.6× slower"],
   ["ms", "less", [0.25, 0.4, 0.5], "2.5× faster", "2.0× to 4.0× faster"],
-  ["ms", "less", [0.5, 1.25, 4], "1.3× slower", "4.0× slower to 2.0× faster"],
-  ["ms", "less", [0.5, 1.001, 4], "equal", "4.0× slower to 2.0× faster"],
+  ["ms", "less", [0.5, 1.25, 4], "no clear difference", "4.0× slower to 2.0× faster"],
   ["s", "less", [1.41, 1.42, 1.43], "1.4× slower", "1.4× slower"],
   ["MB", "less", [14, 15, 16], "15× larger", "14× to 16× larger"],
   ["kB", "less", [0.25, 0.4, 0.5], "2.5× smaller", "2.0× to 4.0× smaller"],
 ] as const)(
   "a ratio of %s, where %s is better, with the quartiles %j reads %s",
   ([unit, better, [low, median, high], text, range]) => {
-    const outcome = { ...createMeasuredOutcome(null), ratio: { low, median, high } };
+    const outcome = { ...createMeasuredOutcome(null), value: exactly(median), ratio: { low, median, high } };
     const figure = { ...createFigure(outcome), unit, better };
     expect(renderHtml(renderBenchmarkTable("A table", [figure], context))).toContain(
-      `>${text}<span class="range">${range}</span>`,
+      `>${text}<span class="range">by round: ${range}</span>`,
     );
   },
 );
+
+test.for([
+  ["interleaving/race-doctors", "3.6× faster", "3.8× to 4.3× faster"],
+  ["interleaving/race-scan", "0.28× the baseline", "0.23× to 0.26×"],
+] as const)("%s prints the quotient of its two figures as %s", ([id, text, range]) => {
+  const outcome = {
+    ...createMeasuredOutcome(null),
+    value: exactly(1690),
+    reference: exactly(6015),
+    ratio: { low: 0.23, median: 0.24, high: 0.26 },
+  };
+  const figure = { ...createFigure(outcome), id };
+  expect(renderHtml(renderBenchmarkTable("A table", [figure], context))).toContain(
+    `>${text}<span class="range">by round: ${range}</span>`,
+  );
+});
 
 test("the table row of a benchmark links only to the model file that it was measured on", () => {
   const models = [

@@ -36,7 +36,7 @@ function renderRow(
 ): Markup {
   const rate = besideStatements && [
     formatMeasurement(besideStatements.value.median),
-    besideStatements.rounds === 1 ? element("small", {}, messages.rounds(1)) : undefined,
+    besideStatements.rounds === 1 ? [" ", element("small", {}, messages.rounds(1))] : undefined,
   ];
   const baselines = [besideStatements, besideBatch].map(
     (measurement) => measurement && renderBaseline(measurement, messages),

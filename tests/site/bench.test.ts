@@ -1,18 +1,24 @@
 import { readFileSync } from "node:fs";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { type BenchmarkFigure, decodeBenchmark } from "@receipts/formats/site/benchmark.ts";
-import { formatWithUnit } from "@receipts/formats/site/benchmark-format.ts";
+import { compareWithBaseline, formatFactor, formatMeasurement, formatWithUnit } from "@receipts/formats/site/benchmark-format.ts";
 import { localize } from "@receipts/formats/site/languages.ts";
 import { describe, expect, test } from "vitest";
+import { getFigureLabels } from "../../site/i18n/benchmark-titles.ts";
 import { base, listContentPages, readSiteFile } from "../support/built-site.ts";
 
 const published = decodeBenchmark(readFileSync("bench/results/published.json", "utf8"));
 const recorded = decodeBenchmark(
   readFileSync("accepted/admission/throughput/bench/results/admission.json", "utf8"),
 );
-const postgres = decodeBenchmark(readFileSync("bench/results/postgres.json", "utf8"));
-const figures = [...published.figures, ...postgres.figures, ...recorded.figures];
+const figures = [...published.figures, ...recorded.figures];
 const { curves } = published;
+const measured = figures.flatMap(({ outcome, ...figure }) =>
+  outcome.status === "measured"
+    ? [{ ...figure, outcome, ...compareWithBaseline(outcome, figure.better) }]
+    : [],
+);
+const verdictClasses = { better: "win", worse: "loss", unclear: "tie" };
 
 /** Returns the HTML of the element with this tag and id. */
 function findElementHtml(html: string, tag: string, id: string): string {
@@ -27,23 +33,21 @@ describe.each(["en", "ja"] as const)("the benchmarks page in %s", (language) => 
   test.for(figures)("shows $id", ({ id, title, unit, outcome }) => {
     const row = findElementHtml(html, "tr", id.replaceAll("/", "-"));
     expect(row.replaceAll(/<\/?code>/g, "`").replaceAll(/<\/?span.*?>/g, "")).toContain(
-      escapeHtml(localize(title, language)),
+      escapeHtml(getFigureLabels(id, language)?.title ?? localize(title, language)),
     );
     expect(row).not.toMatch(/\de\+|>0(\.0000\d+)?×/);
     if (outcome.status === "unavailable") expect(row).toContain("mark unavailable");
     else if (language === "en") expect(row).toContain(formatWithUnit(unit, outcome.value.median));
   });
 
-  test("gives the recorded run's own commit and server, apart from those of the other results", () => {
-    const { runs } = decodeManifest(readFileSync("deploy-manifest.json", "utf8"));
-    const commit = runs.find(({ id }) => id === "admission/throughput")?.recorded?.commit;
-    const [ofRun, ofPostgres, ofOthers] =
-      html.match(/<dl class="receipts-facts">.*?<\/dl>/gs) ?? [];
-    expect(html).toContain(`${base}${language}/runs/admission/throughput/`);
-    expect(ofRun).toContain(commit?.sha);
-    expect(ofRun).toContain(recorded.machine.postgres);
-    expect(ofPostgres).toContain(postgres.commit?.sha);
-    expect(ofOthers).toContain(published.commit?.sha);
+  test("states the version and the machine once, before its results", () => {
+    const main = html.slice(html.indexOf("<main"), html.indexOf("</main>"));
+    for (const fact of [published.version ?? "no version", published.machine.processor]) {
+      expect(main.split(fact), fact).toHaveLength(2);
+      expect(main.split("<h2")[0]).toContain(fact);
+    }
+    expect(main).toContain(published.commit?.sha);
+    expect(main).toContain(`${base}${language}/runs/admission/throughput/`);
   });
 
   test("shows no internal target and no growth exponent", () => {
@@ -51,78 +55,86 @@ describe.each(["en", "ja"] as const)("the benchmarks page in %s", (language) => 
     expect(results.match(/[≤≥]|mark (good|bad)|<tfoot/g)).toBeNull();
   });
 
-  test("draws no bar for a result whose baseline is a smaller input", () => {
-    const bars = html.match(/<li class="(?:win|loss)".*?<\/li>/gs) ?? [];
-    expect(bars.length).toBeGreaterThan(0);
-    expect(bars.filter((bar) => /such requests|race-scan-twenty/.test(bar))).toEqual([]);
-  });
-
-  const visibleBars = removeFolds(html).match(/<li class="(?:win|loss|tie)".*?<\/li>/gs) ?? [];
+  const unfolded = removeFolds(html);
+  const visibleBars = unfolded.match(/<li class="(?:win|loss|tie)".*?<\/li>/gs) ?? [];
   const findBar = (id: string) =>
     visibleBars.find((bar) => bar.includes(`href="#${id.replaceAll("/", "-")}"`));
+  const findVerdict = (id: string) =>
+    /.*<td[^>]*>([^<]*)/s.exec(findElementHtml(html, "tr", id.replaceAll("/", "-")))?.[1];
 
-  test.for([
-    ["throughput", "one hand-tuned SQL statement", "per second"],
-    ["latency", "one hand-tuned SQL statement", "ms"],
-    ["throughput", "a hand-written PL/pgSQL loop", "per second"],
-  ] as const)("has a visible bar for the worst admission %s beside %s", ([, baseline, unit]) => {
-    const [worst] = figures
-      .filter((figure) => figure.reference.en.startsWith(baseline) && figure.unit === unit)
-      .toSorted((left, right) => getSpeedup(left) - getSpeedup(right));
+  test("opens with a table of every admission throughput, beside both baselines and outside the folds", () => {
+    const [table = ""] = /<table.*?<\/table>/s.exec(unfolded) ?? [];
+    const rows = (table.match(/<tr><th scope="row">.*?<\/tr>/gs) ?? []).map((row) =>
+      [...row.matchAll(/<t[hd].*?>(.*?)<\/t[hd]>/gs)].map(([, cell]) => cell),
+    );
+    const rates = measured.filter(({ id }) => /^admission\/postgres-(?!.*-(own|p99)-)/.test(id));
+    expect(rows).toHaveLength(rates.filter(({ id }) => !id.includes("-loop-")).length);
+    expect(rows.length).toBeGreaterThan(0);
+    for (const { id, outcome, verdict } of rates) {
+      const inFlight = formatMeasurement(Number(id.split("-").at(-1)));
+      const cells = rows
+        .filter((row) => row[0] === inFlight)
+        .filter((row) => row[1]?.split(" ")[0] === formatMeasurement(outcome.value.median))
+        .map((row) => row[id.includes("-loop-") ? 3 : 2]?.replace(/yichus[ が]/, ""));
+      const baseline = formatMeasurement(outcome.reference.median);
+      expect(cells, id).toContain(
+        `${baseline} <small class="${verdictClasses[verdict]}">${findVerdict(id)}</small>`,
+      );
+    }
+  });
+
+  test("has a visible bar for the worst admission latency", () => {
+    const [worst] = measured
+      .filter(({ id }) => id.includes("-p99-sql-"))
+      .map(({ id, outcome }) => ({ id, loss: outcome.value.median / outcome.reference.median }))
+      .toSorted((left, right) => right.loss - left.loss);
     expect(findBar(worst?.id ?? "")).toBeDefined();
   });
 
-  test.for(["shared", "deferred", "failing", "half-failing", "locked", "loop"])(
-    "has a visible bar for the admission workload postgres-%s",
-    (workload) => {
-      expect(visibleBars.join()).toContain(`href="#admission-postgres-${workload}-`);
-    },
-  );
+  test("calls --scan neither faster nor slower, and draws no bar for it", () => {
+    for (const id of ["interleaving/race-scan", "interleaving/race-scan-twenty"]) {
+      expect(findVerdict(id)).not.toMatch(/faster|slower|速い|遅い/);
+      expect(findBar(id)).toBeUndefined();
+    }
+  });
 
-  test("gives each ratio its direction, in the same words in its row and its bar", () => {
-    const [better, worse] =
-      language === "en"
-        ? ["× (faster|smaller)", "× (slower|larger)"]
-        : ["倍(速い|小さい)", "倍(遅い|大きい)"];
-    const measured = figures.filter(({ outcome }) => outcome.status === "measured");
+  test("prints each ratio as the quotient of its two figures, in the same words in its row and its bar", () => {
+    const words = {
+      better: /^[\d.,]+(× (faster|smaller)|倍(速い|小さい))$/,
+      worse: /^[\d.,]+(× (slower|larger)|倍(遅い|大きい))$/,
+      unclear: /^(no clear difference|明確な差なし)$/,
+    };
     expect(measured.length).toBeGreaterThan(0);
-    for (const figure of measured) {
-      const row = findElementHtml(html, "tr", figure.id.replaceAll("/", "-"));
-      const text = /.*<td[^>]*>([^<]*)/s.exec(row)?.[1];
-      const speedup = getSpeedup(figure);
-      const directed = new RegExp(`^[\\d.,]+${speedup >= 1 ? better : worse}$`);
-      const isTie = Math.max(speedup, 1 / speedup) < 1.005;
-      expect(text, figure.id).toMatch(isTie ? /^(equal|差なし)$/ : directed);
-      const bar = findBar(figure.id);
-      if (bar !== undefined) expect(bar).toContain(`<b>${text}</b>`);
+    for (const { id, outcome, verdict } of measured) {
+      const text = findVerdict(id) ?? "";
+      const amounts = [outcome.value, outcome.reference].map((it) => formatMeasurement(it.median));
+      const [value = 0, baseline = 0] = amounts.map((it) => Number(it.replaceAll(",", "")));
+      const factor = formatFactor(Math.max(value, baseline) / Math.min(value, baseline));
+      if (verdict !== "unclear" && /the baseline|基準の/.test(text)) {
+        const multiple = Number(text.replaceAll(/[^\d.]/g, ""));
+        expect(Math.abs(multiple / (value / baseline) - 1), id).toBeLessThan(0.06);
+        continue;
+      }
+      expect(text, id).toMatch(words[verdict]);
+      if (verdict !== "unclear") expect(text.split(/[×倍]/)[0], id).toBe(factor);
+      const bar = findBar(id);
+      if (bar === undefined) continue;
+      for (const part of [`<b>${text}</b>`, ...amounts]) expect(bar, id).toContain(part);
     }
   });
 
-  test("shows each program's wins and losses under its name", () => {
-    for (const [program, id, kind] of [
-      ["yichus", "interleaving-race-doctors", "win"],
-      ["yichus", "interleaving-outbox-six", "loss"],
-      ["evenly", "ledger-append-transfer-1", "(win|loss)"],
-      ["receipts", "manifest-no-change", "win"],
-    ]) {
-      const section = removeFolds(html)
-        .split("<h2")
-        .find((it) => it.startsWith(` id="${program}"`));
-      const row = section?.split("<li").find((it) => it.includes(`#${id}"`));
-      expect(row).toMatch(new RegExp(`^ class="${kind}".*?<a [^>]*>[^/]*${program}`));
-    }
-  });
-
-  test("draws the article's two admission workloads, with exactly the losses below the baseline", () => {
-    const chart = /<div class="wide in-flight">.*?<\/svg>/s.exec(html)?.[0] ?? "";
-    const baselineY = Number(/class="baseline" d="M\S+ ([\d.]+)/.exec(chart)?.[1]);
-    const drawnYs = [...chart.matchAll(/<polyline class="line" points="(.*?)"/g)].flatMap(
-      ([, points = ""]) => points.split(" ").filter((_, index) => index % 2 === 1),
+  test.for([
+    ["yichus", "interleaving/race-doctors"],
+    ["yichus", "interleaving/outbox-six"],
+    ["evenly", "ledger/append-transfer-1"],
+    ["receipts", "manifest/no-change"],
+  ] as const)("shows a bar under the name of %s for %s", ([program, id]) => {
+    const { verdict } = measured.find((figure) => figure.id === id) ?? expect.unreachable(id);
+    const section = unfolded.split("<h2").find((it) => it.startsWith(` id="${program}"`));
+    expect(section).toContain(findBar(id));
+    expect(findBar(id)).toMatch(
+      new RegExp(`^<li class="${verdictClasses[verdict]}".*?<a [^>]*>[^/]*${program}`),
     );
-    const ratios = recorded.figures.map(getSpeedup);
-    const isLoss = drawnYs.map((y) => Number(y) > baselineY).sort();
-    expect(isLoss).toEqual(ratios.map((ratio) => ratio < 1).sort());
-    expect(isLoss).toContain(true);
   });
 
   test.for(curves)(
@@ -159,10 +171,15 @@ describe.each(["en", "ja"] as const)("the benchmarks page in %s", (language) => 
 
 test("bench.json has the checked-in and the recorded results, and is excluded from the checksums and run inputs", () => {
   const served = decodeBenchmark(readSiteFile("bench.json").toString());
-  expect({ ...served, figures: new Set(served.figures) }).toEqual({
-    ...published,
-    figures: new Set(figures),
+  expect(new Set(served.figures)).toEqual(new Set(figures));
+  expect(served).toMatchObject({
+    version: published.version,
+    machine: published.machine,
+    curves,
+    startedOn: [published.startedOn, recorded.startedOn].sort()[0],
+    finishedOn: [published.finishedOn, recorded.finishedOn].sort()[1],
   });
+  expect(served.machine.processor).toBe(recorded.machine.processor);
   expect(readSiteFile("SHA256SUMS").toString()).not.toMatch(/ bench/);
   const manifest = decodeManifest(readSiteFile("deploy-manifest.json").toString());
   const inputNames = manifest.runs.flatMap((run) =>
