@@ -57,7 +57,10 @@ describe("a curve on logarithmic axes", () => {
   test("has error bars from the lower to the upper quartile", () => {
     const spread = { median: 10, low: 1, high: 100 };
     const [title, points] = [{ en: "a", ja: "あ" }, [1, 2].map((at) => ({ at, value: spread }))];
-    const [[point] = []] = layOutGrowthChart({ series: [{ title, points, exponent: 0 }] }, frame).lines;
+    const [[point] = []] = layOutGrowthChart(
+      { series: [{ title, points, exponent: 0 }] },
+      frame,
+    ).lines;
     expect(point).toMatchObject({ low: 126, y: 76, high: 26 });
   });
 

@@ -39,15 +39,18 @@ const later: BenchmarkReport = {
 test.for([
   ["first", earlier, later],
   ["last", later, earlier],
-] as const)("the combined report covers both files if the published one was measured %s", ([, a, b]) => {
-  expect(combineReports(a, b)).toMatchObject({
-    startedOn: earlier.startedOn,
-    finishedOn: later.finishedOn,
-    load: { before: 1, after: 4 },
-    commit: { sha: "abc", clean: true },
-    figures: [...a.figures, ...b.figures],
-  });
-});
+] as const)(
+  "the combined report covers both files if the published one was measured %s",
+  ([, a, b]) => {
+    expect(combineReports(a, b)).toMatchObject({
+      startedOn: earlier.startedOn,
+      finishedOn: later.finishedOn,
+      load: { before: 1, after: 4 },
+      commit: { sha: "abc", clean: true },
+      figures: [...a.figures, ...b.figures],
+    });
+  },
+);
 
 test.for([{ sha: "def", clean: true }, { sha: "abc", clean: false }, null])(
   "the combined commit is not clean if the recorded one is %j",

@@ -11,7 +11,8 @@ export type WorkloadRow = {
 export type Workload = { readonly name: string; readonly rows: readonly WorkloadRow[] };
 
 /** Matches a throughput beside one statement per transfer, and captures its workload and its number in flight. */
-const throughputPattern = /^admission\/postgres-(?!loop-|.*-(?:own|p99)-)(.+?)(?:-rate-sql)?-(\d+)$/;
+const throughputPattern =
+  /^admission\/postgres-(?!loop-|.*-(?:own|p99)-)(.+?)(?:-rate-sql)?-(\d+)$/;
 
 /** Groups the throughput of admission on PostgreSQL by workload. Workloads that `order` omits come last. */
 export function groupWorkloads(

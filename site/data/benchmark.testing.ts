@@ -1,7 +1,12 @@
 import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
 
 /** Creates a throughput that was the same in each of its rounds. */
-export function createRate(id: string, value: number, baseline: number, rounds = 3): BenchmarkFigure {
+export function createRate(
+  id: string,
+  value: number,
+  baseline: number,
+  rounds = 3,
+): BenchmarkFigure {
   const exactly = (median: number) => ({ median, low: median, high: median });
   return {
     id,

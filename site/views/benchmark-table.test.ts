@@ -22,7 +22,14 @@ function createFigure(outcome: BenchmarkFigure["outcome"], limit?: number): Benc
 }
 
 const createMeasuredOutcome = (met: boolean | null, rounds = 5) =>
-  ({ status: "measured", rounds, value: spread, reference: exactly(1), ratio: spread, met }) as const;
+  ({
+    status: "measured",
+    rounds,
+    value: spread,
+    reference: exactly(1),
+    ratio: spread,
+    met,
+  }) as const;
 const unavailable = { status: "unavailable", why: "failed", detail: "it <drifts>" } as const;
 
 const cases: readonly (readonly [string, BenchmarkFigure, readonly string[], readonly string[]])[] =
@@ -77,7 +84,11 @@ test.for([
 ] as const)(
   "a ratio of %s, where %s is better, with the quartiles %j reads %s",
   ([unit, better, [low, median, high], text, range]) => {
-    const outcome = { ...createMeasuredOutcome(null), value: exactly(median), ratio: { low, median, high } };
+    const outcome = {
+      ...createMeasuredOutcome(null),
+      value: exactly(median),
+      ratio: { low, median, high },
+    };
     const figure = { ...createFigure(outcome), unit, better };
     expect(renderHtml(renderBenchmarkTable("A table", [figure], context))).toContain(
       `>${text}<span class="range">by round: ${range}</span>`,

@@ -1,7 +1,7 @@
-import {
-  type BenchmarkFigure,
-  type BenchmarkMeasurement,
-  type UnavailableMeasurement,
+import type {
+  BenchmarkFigure,
+  BenchmarkMeasurement,
+  UnavailableMeasurement,
 } from "@receipts/formats/site/benchmark.ts";
 import { formatWithUnit, isCountUnit } from "@receipts/formats/site/benchmark-format.ts";
 import { type Language, localize } from "@receipts/formats/site/languages.ts";

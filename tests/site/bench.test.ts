@@ -1,7 +1,12 @@
 import { readFileSync } from "node:fs";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { type BenchmarkFigure, decodeBenchmark } from "@receipts/formats/site/benchmark.ts";
-import { compareWithBaseline, formatFactor, formatMeasurement, formatWithUnit } from "@receipts/formats/site/benchmark-format.ts";
+import {
+  compareWithBaseline,
+  formatFactor,
+  formatMeasurement,
+  formatWithUnit,
+} from "@receipts/formats/site/benchmark-format.ts";
 import { localize } from "@receipts/formats/site/languages.ts";
 import { describe, expect, test } from "vitest";
 import { getFigureLabels } from "../../site/i18n/benchmark-titles.ts";

@@ -22,8 +22,7 @@ export const messages: BenchmarkMessages = {
     loadText: (before, after) =>
       `計測前${before}、計測後${after}（実行を待つプロセスの1分間の平均）`,
     commit: "コミット",
-    commitWithChanges: (sha) =>
-      `${sha}（未コミットの変更、または別のコミットでの結果を含みます）`,
+    commitWithChanges: (sha) => `${sha}（未コミットの変更、または別のコミットでの結果を含みます）`,
   },
   workloads: {
     intro:
