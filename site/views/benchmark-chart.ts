@@ -56,8 +56,8 @@ function renderRow(figure: BenchmarkFigure, { language, messages }: RenderContex
       "span",
       {},
       element("a", { href: `#${getFigureAnchor(figure.id)}` }, title),
-      element("span", { class: "beside" }, messages.baselinePrefix, baseline),
       element("span", { class: "beside" }, amounts),
+      element("span", { class: "beside" }, messages.baselinePrefix, baseline),
     ),
     element(
       "svg",

@@ -103,7 +103,7 @@ describe.each(["en", "ja"] as const)("the benchmarks page in %s", (language) => 
     }
   });
 
-  test("prints each ratio as the quotient of its two figures, in the same words in its row and its bar", () => {
+  test("prints each ratio as the quotient of its two figures", () => {
     const words = {
       better: /^[\d.,]+(× (faster|smaller)|倍(速い|小さい))$/,
       worse: /^[\d.,]+(× (slower|larger)|倍(遅い|大きい))$/,
@@ -122,9 +122,16 @@ describe.each(["en", "ja"] as const)("the benchmarks page in %s", (language) => 
       }
       expect(text, id).toMatch(words[verdict]);
       if (verdict !== "unclear") expect(text.split(/[×倍]/)[0], id).toBe(factor);
-      const bar = findBar(id);
-      if (bar === undefined) continue;
-      for (const part of [`<b>${text}</b>`, ...amounts]) expect(bar, id).toContain(part);
+    }
+  });
+
+  test("gives each bar the two figures and the verdict of its row", () => {
+    const drawn = measured.filter(({ id }) => findBar(id) !== undefined);
+    expect(drawn).toHaveLength(visibleBars.length);
+    for (const { id, outcome } of drawn) {
+      expect(findBar(id)).toContain(`<b>${findVerdict(id)}</b>`);
+      for (const { median } of [outcome.value, outcome.reference])
+        expect(findBar(id)).toContain(formatMeasurement(median));
     }
   });
 
