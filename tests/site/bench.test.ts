@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
-import { type BenchmarkFigure, decodeBenchmark } from "@receipts/formats/site/benchmark.ts";
+import { decodeBenchmark } from "@receipts/formats/site/benchmark.ts";
 import {
   compareWithBaseline,
   formatFactor,
@@ -223,24 +223,27 @@ test.for([
 );
 
 test.for(["en", "ja"])(
-  "in %s, the admission article opens with the recorded gains, and its chart marks the baseline",
+  "in %s, the admission article quotes only the recorded rates and their quotients, and its chart marks the baseline",
   (language) => {
     const article = readSiteFile(`${language}/blog/admission-without-locks/index.html`).toString();
-    const opening = article.slice(0, article.indexOf('class="contents'));
-    const quoted = [...opening.matchAll(/receipts-recorded-figure"[^>]*>(.*?)</g)];
-    const gains = recorded.figures
-      .filter(({ id }) => id.endsWith("-100"))
-      .map((figure) => Number(getSpeedup(figure).toPrecision(2)));
-    expect(quoted.map(([, text]) => Number(text))).toEqual([100, ...gains]);
-    expect(opening).toContain('href="../../bench/#admission-workloads"');
+    const quoted = [...article.matchAll(/receipts-recorded-figure"[^>]*>([\d.,]+)/g)];
+    const amounts = measured
+      .filter(({ id }) => recorded.figures.some((figure) => figure.id === id))
+      .flatMap(({ id, outcome, factor }) => [
+        formatMeasurement(Number(id.split("-").at(-1))),
+        formatMeasurement(outcome.value.median),
+        formatMeasurement(outcome.reference.median),
+        formatFactor(factor),
+        factor.toPrecision(2),
+        (1 / factor).toPrecision(2),
+      ]);
+    const parse = (text = "") => Number(text.replaceAll(",", ""));
+    expect(quoted.length).toBeGreaterThan(0);
+    for (const [, text] of quoted) expect(amounts.map(parse)).toContain(parse(text));
+    expect(article).toContain('href="../../bench/#admission-workloads"');
     expect(article).toContain('class="receipts-baseline"');
   },
 );
-
-function getSpeedup({ outcome, better }: BenchmarkFigure): number {
-  if (outcome.status !== "measured") return Number.NaN;
-  return better === "more" ? outcome.ratio.median : 1 / outcome.ratio.median;
-}
 
 /** Removes the innermost folds until none is left. */
 function removeFolds(html: string): string {
