@@ -1,19 +1,21 @@
 import { readFileSync } from "node:fs";
-import { decodeBenchmark, getGain } from "@receipts/formats/site/benchmark.ts";
-import { formatFactor } from "@receipts/formats/site/benchmark-format.ts";
+import { decodeBenchmark } from "@receipts/formats/site/benchmark.ts";
+import { compareWithBaseline, formatFactor, formatMeasurement } from "@receipts/formats/site/benchmark-format.ts";
 import { expect, test } from "vitest";
 
 // Compares what the pages say about speed with the published results. If new results fail a test, rewrite the sentence.
 
 const readReport = (name: string) =>
   decodeBenchmark(readFileSync(`bench/results/${name}.json`, "utf8"));
-const results = ["published", "postgres", "admission"]
+const results = ["published", "admission"]
   .flatMap((name) => readReport(name).figures)
-  .flatMap(({ id, unit, better, reference, outcome }) =>
-    outcome.status === "measured"
-      ? [{ id, unit, baseline: reference.en, gain: getGain(outcome, better).median }]
-      : [],
-  );
+  .flatMap(({ id, unit, better, reference, outcome }) => {
+    if (outcome.status !== "measured") return [];
+    const { factor, verdict } = compareWithBaseline(outcome, better);
+    const isAhead = outcome.value.median > outcome.reference.median === (better === "more");
+    const gain = isAhead ? factor : 1 / factor;
+    return [{ id, unit, baseline: reference.en, outcome, gain, verdict }];
+  });
 const besideSql = results.filter(({ baseline }) => baseline.includes("SQL statement per transfer"));
 const throughputs = besideSql.filter(({ unit }) => unit === "per second");
 const latencies = besideSql.filter(({ unit }) => unit === "ms");
@@ -45,7 +47,8 @@ test.for([
 });
 
 test.for(Object.entries(lossPatterns))("plain SQL is faster when %s", ([, pattern]) => {
-  expect(Math.max(...selectGains(throughputs, pattern))).toBeLessThan(1);
+  const verdicts = throughputs.filter(({ id }) => pattern.test(id)).map(({ verdict }) => verdict);
+  expect(new Set(verdicts)).toEqual(new Set(["worse"]));
 });
 
 test("plain SQL is faster in no workload that the pages omit", () => {
@@ -53,7 +56,7 @@ test("plain SQL is faster in no workload that the pages omit", () => {
   const named = [...Object.values(lossPatterns), /-16$/, tiePattern];
   const others = besideSql.filter(({ id }) => !named.some((pattern) => pattern.test(id)));
   expect(others.length).toBeGreaterThan(0);
-  expect(others.filter(({ gain }) => gain < 1)).toEqual([]);
+  expect(others.filter(({ verdict }) => verdict === "worse")).toEqual([]);
 });
 
 test("plain SQL is about as fast when a few transfers are deferred, as the limitations say", () => {
@@ -64,9 +67,33 @@ test("plain SQL is about as fast when a few transfers are deferred, as the limit
   expect(gains.filter((gain) => Math.max(gain, 1 / gain) > 1.2)).toEqual([]);
 });
 
-test("a hand-written batch loop can be faster, as the limitations say", () => {
-  expect(readProse("docs/admit/limitations.md")).toContain("in PL/pgSQL can also be faster");
-  expect(Math.min(...selectGains(results, /postgres-loop-/))).toBeLessThan(1);
+test("a hand-written batch wins most comparisons, as the manuals say", () => {
+  expect(readProse("docs/admit/limitations.md")).toContain("in PL/pgSQL is usually faster");
+  expect(readProse("docs/why.md")).toContain("It is usually faster.");
+  const comparisons = results.filter(({ id }) => id.includes("postgres-loop-"));
+  const losses = comparisons.filter(({ verdict }) => verdict === "worse");
+  expect(losses.length).toBeGreaterThan(comparisons.length / 2);
+});
+
+test("the lead over plain SQL shrinks when the hot account is empty, as the article says", () => {
+  const paying = selectGains(throughputs, /funds-paying-/);
+  expect(Math.min(...paying)).toBeGreaterThan(Math.max(...selectGains(throughputs, /funds-sold-out-/)));
+});
+
+test("refused transfers favour the hand-written batch, and plain SQL with 16 callers, as the article and the limitations say", () => {
+  expect(readProse("docs/admit/limitations.md")).toContain(
+    "Even 16 at once can be too few, if some lack funds or you use Bosatsu handlers",
+  );
+  const losing = [/loop-funds-(sold-out|lacking)-/, /funds-lacking-\d+-16$/, /postgres-uniform-16$/];
+  for (const pattern of losing) expect(Math.max(...selectGains(results, pattern))).toBeLessThan(1);
+});
+
+test("the README gives both times of the comparison with isolationtester", () => {
+  const outcome = results.find(({ id }) => id.endsWith("/race-doctors"))?.outcome;
+  const [ours, theirs] = [outcome?.value, outcome?.reference].map((time) =>
+    formatMeasurement(time?.median ?? Number.NaN),
+  );
+  expect(readProse("README.md")).toContain(`in ${ours} ms against ${theirs} ms`);
 });
 
 test("the recorded run gains with many callers, most on the hot account, and had the two cores that the pages name", () => {
@@ -74,12 +101,11 @@ test("the recorded run gains with many callers, most on the hot account, and had
   const hot = selectGains(results, /postgres-history-hot-1000?$/);
   expect(Math.min(...uniform)).toBeGreaterThan(1);
   expect(Math.min(...hot)).toBeGreaterThan(Math.max(...uniform));
-  for (const name of ["admission", "postgres"]) expect(readReport(name).machine.processors).toBe(2);
+  expect(readReport("admission").machine.processors).toBe(2);
 });
 
 test.for([
-  ["commits FACTOR times as many transfers", results, /history-uniform-100$/, "gain"],
-  ["FACTOR times as many if 90% of them go to one account", results, /history-hot-100$/, "gain"],
+  ["FACTOR times as fast as one statement each", throughputs, /funds-paying-100$/, "gain"],
   ["up to FACTOR times the throughput", throughputs, /./, "loss"],
   ["up to FACTOR times lower p99 latency", latencies, /./, "loss"],
   ["FACTOR times as fast as PostgreSQL's `isolationtester`", results, /race-doctors$/, "gain"],
@@ -87,6 +113,19 @@ test.for([
   const worst = Math.min(...selectGains(candidates, pattern));
   expect(worst < 1 ? "loss" : "gain").toBe(direction);
   expect(readProse("README.md")).toContain(phrase.replace("FACTOR", formatFactor(worst)));
+});
+
+test.for([
+  ["One account pays every transfer", "funds-paying-100", "loop-funds-paying-100"],
+  ["That account is empty", "funds-sold-out-100", "loop-funds-sold-out-100"],
+  ["No account is hot", "history-uniform-100", "loop-history-100"],
+])("the README's table has the recorded rates for: %s", ([label, ...names]) => {
+  const [statement, loop] = names.map(
+    (name) => results.find(({ id }) => id === `admission/postgres-${name}`)?.outcome,
+  );
+  const rates = [statement?.value, statement?.reference, loop?.reference];
+  const cells = rates.map((rate) => formatMeasurement(rate?.median ?? Number.NaN));
+  expect(readProse("README.md")).toContain(`| ${label} | ${cells.join(" | ")} |`);
 });
 
 function selectGains(candidates: typeof results, pattern: RegExp): readonly number[] {

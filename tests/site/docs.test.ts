@@ -244,7 +244,7 @@ describe("the documentation in a browser", () => {
 
   test("the copy button of a transcript copies the command without its output", async () => {
     const page = await openFreshTab();
-    await page.goto(site.url("en/blog/admission-without-locks/"));
+    await page.goto(site.url("en/notes/how-admission-decides/"));
     const transcript = page.locator(".receipts-transcript:visible").first();
     await transcript.getByRole("button", { name: "Copy" }).press("Enter");
     await transcript.getByText("Copied").waitFor();

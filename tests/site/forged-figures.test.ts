@@ -66,10 +66,10 @@ test.for(["en", "ja"])(
 const pagesWithAmounts = [...pages, "en/blog/admission-without-locks/index.html"];
 
 test.each(pagesWithAmounts)("every amount in the tables and charts of %s has a mark", (page) => {
-  // A table's footer has totals that the page computes, and a line chart's data has one mark for the whole table.
+  // A table's footer has totals that the page computes, and a `Chart` or a `Table` has one mark for all its data.
   const html = readSiteFile(page)
     .toString()
-    .replaceAll(/<tfoot.*?<\/tfoot>|<figure class="receipts-chart.*?<\/figure>/gs, "");
+    .replaceAll(/<tfoot.*?<\/tfoot>|<figure class="receipts-(?:chart|table).*?<\/figure>/gs, "");
   const amounts =
     html.match(
       /<(?:td|dd|b|s|tspan|text class="(?:value|end)")(?: [^>]*)?>[-+\u2212]?\d[\d,.]* ?</g,

@@ -126,7 +126,7 @@ const messages = {
     interleaving:
       "Models are compared with SPIN on an equivalent Promela model, and races with PostgreSQL's isolationtester. SPIN runs without partial-order reduction and with its default hash table; a smaller table makes it faster on small models.",
     ledger:
-      "Each append is one function call to a PostgreSQL server with durable commits. evenly and pgledger write to the same number of groups of accounts, and two writes wait for each other only if they choose the same group.",
+      "Each append is one function call to a PostgreSQL server with durable commits. evenly and pgledger write to the same number of groups of accounts, and two writes wait for each other only if they choose the same group. The curve’s “verify” is the four main checks alone; a full verification takes much longer.",
     manifest: "Each run starts in an empty directory, and its outputs are compared byte for byte.",
     site: "Measured in a fresh clone.",
   } satisfies SubjectLabels,
