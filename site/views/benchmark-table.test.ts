@@ -41,9 +41,9 @@ const cases: readonly (readonly [string, BenchmarkFigure, readonly string[], rea
       ['class="mark', "≤", "Target"],
     ],
     [
-      "that was measured once",
+      "of one round",
       createFigure(createMeasuredOutcome(null, 1)),
-      ["10× slower", "measured once", "no range"],
+      ["10× slower", "one round", "no range"],
       ["12×"],
     ],
     [

@@ -44,6 +44,6 @@ test("a workload's rows are its throughputs beside SQL, by number in flight", ()
     "100|20|10 yichus 2.0× faster|not measured|",
     "1,000|30|10 yichus 3.0× faster|not measured|",
     "unnamed|",
-    "1|10 measured once|20 yichus 2.0× slower|not measured|",
+    "1|10 one round|20 yichus 2.0× slower|not measured|",
   ]);
 });

@@ -61,7 +61,7 @@ const messages: ExplorerMessages = {
   positionAnnouncement: (index, all, isBroken) =>
     `interleaving ${index} of ${all}: ${isBroken ? "fails" : "passes"}`,
   scenarios:
-    "Each count is of failing interleavings. The first pair races two independent writers, and the second an expense and its correction.",
+    "Each count is of failing interleavings. The first pair races two independent writers, and the second an expense and its correction. A statement that waits for a lock counts when it completes. The runs also count each moment at which it can be sent, so their totals can be higher.",
   provenance: "PostgreSQL ran every one of these interleavings when this site was built.",
   runsLink: "Runs",
   labelsByRace: {

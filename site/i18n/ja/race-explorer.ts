@@ -22,7 +22,7 @@ export const messages: ExplorerMessages = {
   positionAnnouncement: (index, all, isBroken) =>
     `${all}通りの${index}番目：${isBroken ? "失敗" : "正常"}`,
   scenarios:
-    "数字は、失敗する実行順序の数です。左の組は互いに無関係な2件の書き込み、右の組は支出とその訂正を競合させています。",
+    "数字は、失敗する実行順序の数です。左の組は互いに無関係な2件の書き込み、右の組は支出とその訂正を競合させています。ロックを待つSQL文は、完了した時点で数えます。リンク先の結果は送信した時点も区別するため、総数が多くなることがあります。",
   provenance: "どの順序も、サイトのビルド時にPostgreSQLで実行しました。",
   runsLink: "実行",
   labelsByRace: {

@@ -4,8 +4,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 const { figures } = JSON.parse(readFileSync("../../../../bench/results/admission.json", "utf8"));
 
 const fundsLabels = {
-  paying: { en: "One account pays", ja: "1つの口座から出金" },
-  "sold-out": { en: "That account is empty", ja: "その口座の残高がない" },
+  paying: { en: "One account pays", ja: "1口座から出金" },
+  "sold-out": { en: "That account is empty", ja: "その口座が空" },
   "lacking-2": { en: "2% lack funds", ja: "2%が残高不足" },
   "lacking-20": { en: "20% lack funds", ja: "20%が残高不足" },
 };
@@ -43,7 +43,7 @@ function listLoads(family) {
 function compareRates(id) {
   const { value, reference } = getFigure(id).outcome;
   const [service, sql] = [Math.round(value.median), Math.round(reference.median)];
-  return { ratio: Number((service / sql).toPrecision(4)), service, sql };
+  return { ratio: Number((service / sql).toFixed(2)), service, sql };
 }
 
 function getFigure(id) {
