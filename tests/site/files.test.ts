@@ -91,7 +91,7 @@ describe("the built pages", () => {
 
   test("estimate a similar reading time in both languages", () => {
     const getReadingMinutes = ({ html }: BuiltPage) =>
-      Number(/(?:約 )?(\d+) (?:min read|分)<\/span>/.exec(html)?.[1]);
+      Number(/(\d+)(?: min read|分)<\/span>/.exec(html)?.[1]);
     const posts = pages.filter(({ url }) => /\/en\/blog\/[^/]+\//.test(url));
     expect(posts.length).toBeGreaterThan(0);
     for (const post of posts) {

@@ -210,9 +210,9 @@ describe("the widget that demonstrates ledger tampering", () => {
       "−15,867 +133 −17,867 −17,867 −867 0 +17,000 +17,000",
     );
     expect(await readVisible(".orders .mark")).toEqual(["Correct."]);
-    // The evidence for the three layers, the idempotency keys and parking.
+    // The evidence for the safeguards, the idempotency keys and parking.
     expect(await readVisible(".attempt .mark")).toEqual([
-      ...["rejected", "rejected at COMMIT", "rejected", "rejected", "rejected"],
+      ...["rejected", "rejected", "rejected", "rejected", "rejected at COMMIT"],
       ...["done", "done", "waiting", "parked"],
     ]);
     expect(await readVisible(".verification .has-reason")).toHaveLength(5);
