@@ -259,6 +259,17 @@ test.for(["en", "ja"])("in %s, the header's links fit on one line of a phone", a
   expect(row?.height).toBeLessThan(1.5 * Number(link?.height));
 });
 
+test.for(["en", "ja"])(
+  "in %s, the whole header fits on one line of a desktop",
+  async (language) => {
+    const page = await openFreshTab({ viewport: { width: 1280, height: 800 } });
+    await page.goto(site.url(`${language}/blog/`));
+    const tally = await page.locator(".site-header .tally").boundingBox();
+    const nav = await page.locator(".site-header nav").boundingBox();
+    expect(nav?.y).toBeLessThan(Number(tally?.y) + Number(tally?.height) / 2);
+  },
+);
+
 describe("a figure in a post", () => {
   test("opens a dialog with its output line by keyboard, and gets the focus back on Escape", async () => {
     const page = await openFreshTab();
