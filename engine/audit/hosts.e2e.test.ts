@@ -17,6 +17,7 @@ import {
   write,
 } from "../runs/discovery/project.testing.ts";
 import { waitForExecution } from "./live.ts";
+import { openWithShortPauses } from "./pauses.testing.ts";
 import { addressPlace, audit, folderPlace } from "./standalone/index.ts";
 
 let rerun: Rerun;
@@ -221,3 +222,84 @@ test.for([
     expect(requests).toEqual([...paths, ...paths]);
   },
 );
+
+describe("after HTTP 429", () => {
+  const sum = (pauses: readonly number[]) => pauses.reduce((total, each) => total + each, 0);
+
+  test.for([1, 5])("an audit passes on a host that allows %i requests a minute", async (quota) => {
+    await publish(quota === 1 ? {} : files);
+    const used = new Map<number, number>();
+    const url = await listen((request, response) => {
+      const minute = Math.floor(sum(pauses) / 60);
+      used.set(minute, (used.get(minute) ?? 0) + 1);
+      if (Number(used.get(minute)) > quota) return void response.writeHead(429).end();
+      const file = inRoot(
+        `site${decodeURIComponent(String(request.url)).replace(/\/$/, "/index.html")}`,
+      );
+      if (fs.existsSync(file)) response.end(fs.readFileSync(file));
+      else response.writeHead(404).end();
+    });
+    const { copy, pauses } = openWithShortPauses(url);
+    expect(await audit(copy)).toMatchObject({ status: 0, problems: [] });
+    expect(used.size).toBeGreaterThan(2);
+  });
+
+  test.for([
+    [{}, [1, 2, 4, 8, 16, 32, 60]],
+    [{ "retry-after": "0" }, [1, 2, 4, 8, 16, 32, 60]],
+    [{ "retry-after": "3600" }, [60, 60]],
+  ] as const)(
+    "a host that always refuses with %j gets the pauses %j, and the audit is incomplete",
+    async ([headers, expected]) => {
+      const url = await listen((_, response) => response.writeHead(429, headers).end());
+      const { copy, pauses } = openWithShortPauses(url);
+      expect((await audit(copy)).status).toBe(2);
+      expect(pauses).toEqual(expected);
+    },
+  );
+
+  test("a request for another file waits too, also in the directory above", async () => {
+    const requests: string[] = [];
+    const url = await listen((request, response) => {
+      requests.push(String(request.url));
+      response.writeHead(requests.length === 1 ? 429 : 200).end();
+    });
+    const end = Promise.withResolvers<void>();
+    const { copy, pauses } = openWithShortPauses(`${url}receipts/`, () => end.promise);
+    const first = copy.read("a.txt");
+    await expect.poll(() => pauses).toEqual([1]);
+    const second = copy.openAbove?.("receipts")?.read("b.txt");
+    await fetch(`${url}unrelated`);
+    await fetch(`${url}unrelated`);
+    expect(requests).not.toContain("/b.txt");
+    end.resolve();
+    await Promise.all([first, second]);
+    expect(requests).toContain("/b.txt");
+  });
+
+  test("the second request for a compressed file backs off too", async () => {
+    let requests = 0;
+    const url = await listen((_, response) => {
+      requests += 1;
+      response
+        .writeHead(requests === 2 ? 429 : 200, { "content-encoding": "gzip" })
+        .end(files["trips.csv.gz"]);
+    });
+    const { copy, pauses } = openWithShortPauses(url);
+    expect(await copy.read("a.gz")).toEqual(new Uint8Array(files["trips.csv.gz"]));
+    expect(pauses).toEqual([1]);
+  });
+
+  test("an audit says that it is waiting, and can be stopped meanwhile", async () => {
+    const url = await listen((_, response) =>
+      response.writeHead(429, { "retry-after": "45" }).end(),
+    );
+    const stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+    vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+    onTestFinished(() => void vi.useRealTimers().restoreAllMocks());
+    const controller = new AbortController();
+    stderr.mockImplementation(() => Boolean(setImmediate(() => controller.abort())));
+    await expect(addressPlace(url, controller.signal).read("a.txt")).rejects.toThrow("aborted");
+    expect(stderr).toHaveBeenCalledWith("The host limits requests (HTTP 429). Waiting 45 s\n");
+  });
+});

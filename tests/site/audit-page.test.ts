@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import {
@@ -7,9 +7,11 @@ import {
   type Manifest,
 } from "@receipts/formats/engine/manifest.ts";
 import type { Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { isFormerDownload } from "@receipts/formats/site/former-downloads.ts";
+import { addressPlace, audit } from "receipts/audit/standalone/index.ts";
 import { listViolations, runAxe } from "../../scripts/pages/axe.ts";
-import { base, dist, listSiteFiles, readSiteFile } from "../support/built-site.ts";
+import { base, readSiteFile } from "../support/built-site.ts";
 import { includesNightly, nightly } from "../support/nightly.ts";
 import { createReducedSite, type ReducedSite } from "./support/reduced-site.ts";
 import { createSharedTab, openIsolatedTab } from "./support/shared-tab.ts";
@@ -151,7 +153,7 @@ test("an audit that is started by keyboard passes, and its report can be copied 
     if (/Content Security Policy|Failed to load/i.test(message.text()))
       consoleErrors.push(`${message.text()} ${message.location().url}`);
   });
-  expect(await openAndAudit({ origin })).toContain("Result: passed.");
+  expect(await openAndAudit({ origin })).toMatch(/^\W*passed (?!Result)/);
   expect(await findRowsWithMark("bad")).toEqual([]);
   expect(await findRowsWithMark("unknown")).toEqual([]);
   const goodRows = await findRowsWithMark("good");
@@ -182,12 +184,37 @@ test("an audit that is started by keyboard passes, and its report can be copied 
 
 test("the page states the size of the download before the audit starts", async () => {
   await page.goto(`${fullSite.origin}${base}en/audit/`);
-  const bytes = listSiteFiles()
-    .filter((name) => !/^programs\/.*-\d/.test(name))
-    .reduce((sum, name) => sum + statSync(path.join(dist, name)).size, 0);
-  await expect
-    .poll(() => page.locator("audit-here .notice").textContent())
-    .toContain(`(${(bytes / 1e6).toFixed(1)} MB before compression)`);
+  const notice = await page.getByText("MB before compression").innerText();
+  const announced = Number(/([\d.]+)\sMB before compression/.exec(notice)?.[1]) * 1e6;
+  const { fetch: realFetch } = globalThis;
+  let downloaded = 0;
+  const spy = vi.spyOn(globalThis, "fetch").mockImplementation(async (...args) => {
+    const response = await realFetch(...args);
+    const { byteLength } = await response.clone().arrayBuffer();
+    downloaded += byteLength;
+    return response;
+  });
+  onTestFinished(() => spy.mockRestore());
+  await audit(addressPlace(fullSite.origin + base), { skip: isFormerDownload });
+  expect(downloaded / announced).toBeCloseTo(1, 1);
+});
+
+test("the audit waits after HTTP 429, says so, and passes", async () => {
+  const resume = Promise.withResolvers<void>();
+  let requests = 0;
+  await openAuditPage();
+  await page.route("**/sources/**/admission/batch-sample.json", async (route) => {
+    requests += 1;
+    // The first request is that of the file check, and the third that of a rerun.
+    if (requests === 1 || requests === 3) return route.fulfill({ status: 429 });
+    await resume.promise;
+    return route.continue();
+  });
+  const status = runAudit();
+  await getStatus().getByText("the audit is waiting").waitFor();
+  resume.resolve();
+  expect(await status).toMatch(/^\W*passed /);
+  expect(requests).toBeGreaterThan(3);
 });
 
 test("the audit reads a package only under its current name, and says so", async () => {
@@ -213,7 +240,7 @@ if (includesNightly) {
     );
     await openAuditPage({ language: "ja" });
     await toggleOption("ページ、スクリプト、スタイルを含める");
-    expect(await runAudit()).toContain("結果：不合格。");
+    expect(await runAudit()).toContain("不合格 ");
     // The rerun is a separate check, and its output still matches the manifest.
     expect(await findRowsWithMark("bad")).toEqual(["admission/escrow bad/good"]);
     expect(await findRowsWithMark("unknown")).toEqual([]);
@@ -297,7 +324,7 @@ test("an altered program marks the runs whose outputs change as bad", async () =
     }).observe(status, { childList: true });
     return texts;
   });
-  expect(await runAudit()).toContain("Result: failed.");
+  expect(await runAudit()).toMatch(/^\W*failed (?!Result)/);
   const texts = await announcements.jsonValue();
   expect(texts).toContainEqual(
     expect.stringMatching(/^failed .* 1 run produced different output\. Rerunning programs/),
@@ -336,7 +363,7 @@ test("each mismatch is reported as bad on its own row, and anything that cannot 
   await openAuditPage();
   await toggleOption("Include pages");
   await page.locator("audit-here input[type=text]").first().fill("0".repeat(64));
-  expect(await runAudit()).toContain("Result: failed.");
+  expect(await runAudit()).toMatch(/^\W*failed (?!Result)/);
   // A wrong digest that the reader entered, and an input that the host has changed.
   expect(await findRowsWithMark("bad")).toEqual(["lists bad/none", "sources bad/none"]);
   expect(await getRowText("lists")).toContain("the digest you gave");
@@ -373,7 +400,7 @@ test("editing an input marks the runs that read it as edited, not bad", async ()
   // Selecting the file again fetches it a second time, which must not overwrite the edit.
   await page.locator("audit-here .edit select").selectOption(input);
   await toggleOption("Include pages");
-  expect(await runAudit()).toContain("Result: edited.");
+  expect(await runAudit()).toMatch(/^\W*edited (?!Result)/);
   expect(await field.inputValue()).toBe(edited);
   expect(await findRowsWithMark("bad")).toEqual([]);
   const dependentRuns = rerunnableRuns.filter(({ materials: inputs }) =>

@@ -1,3 +1,4 @@
+import { type Backoff, createBackoff, printPause } from "./backoff.ts";
 import { type Bytes, sha256Of } from "./bytes.ts";
 import { type Download, download } from "./download.ts";
 import { isGeneratorDotfile, isHostConfiguration } from "./names.ts";
@@ -66,18 +67,29 @@ function openDirectory(
 }
 
 /**
- * Opens a copy at a URL, bypassing the browser's cache. `stopped` aborts all further reads, and `query` is
- * appended to the URL of each file.
+ * Opens a copy at a URL, bypassing the browser's cache. `abortSignal` aborts all further reads, and `query` is
+ * appended to the URL of each file. `onPause` is called whenever all reads pause after HTTP 429.
  */
 export function addressPlace(
   address: string,
   abortSignal?: AbortSignal,
   query = "",
+  onPause = printPause,
+): PublishedCopy {
+  return openAddress(address, abortSignal, query, createBackoff(onPause, abortSignal));
+}
+
+function openAddress(
+  address: string,
+  abortSignal: AbortSignal | undefined,
+  query: string,
+  backoff: Backoff,
 ): PublishedCopy {
   const base = address.endsWith("/") ? address : `${address}/`;
   const request = (path: string, search = "") =>
     download(
       new URL(`./${path}${search}${search ? query.replace("?", "&") : query}`, base),
+      backoff,
       abortSignal,
     );
   /** Some hosts refuse a file that they do not serve, and others answer with the home page. */
@@ -90,7 +102,7 @@ export function addressPlace(
     openAbove(path) {
       const top = new URL(path.replaceAll(/[^/]+/g, ".."), base).href;
       return new URL(base).pathname.endsWith(`/${path}/`)
-        ? addressPlace(top, abortSignal, query)
+        ? openAddress(top, abortSignal, query, backoff)
         : undefined;
     },
     async read(name) {

@@ -26,6 +26,7 @@ const messages = {
       : `${count} runs used an input that you edited.`,
   starting: "Fetching the audit program and the manifest…",
   readingFiles: "Downloading files and comparing digests…",
+  rateLimited: "The host limits requests (HTTP 429), so the audit is waiting between downloads…",
   running: "Rerunning programs in this browser…",
   runningUndecided: "Rerunning programs in this browser. The audit can still fail.",
   unfinished: "not finished",
@@ -86,7 +87,6 @@ const messages = {
   inputsDiffer: (names: string) =>
     `This host serves a version of ${names} that differs from the manifest, so the rerun has no verdict.`,
   sentenceSeparator: " ",
-  done: (mark: AuditMark): string => `Result: ${messages.results[mark]}.`,
   allFilesMatch: (count: number) => `All ${count} files checked match their digests.`,
   fileProblems: (count: number) =>
     count === 1 ? "1 file problem was found." : `${count} file problems were found.`,
@@ -132,7 +132,7 @@ const messages = {
   copied: "Copied.",
   clipboardBlocked: "The browser blocked clipboard access. The report is selected below:",
   downloadNotice: (siteSize: string | undefined, databaseSize: string) =>
-    `The audit downloads the published files (${siteSize === undefined ? "size not available" : `${siteSize} before compression`}), and PostgreSQL for the ledger runs (${databaseSize}). It skips the copies of packages under old names. It reruns programs in this tab, which can take several minutes. You can stop it at any time, or leave parts out under “Audit options”.`,
+    `The audit downloads the published files (${siteSize === undefined ? "size not available" : `${siteSize} before compression`}), and PostgreSQL for the ledger runs (${databaseSize}). It reads each page at both of its addresses, and skips the copies of packages under old names. It reruns programs in this tab, which can take several minutes. You can stop it at any time, or leave parts out under “Audit options”.`,
   skipped: "skipped",
   runsSkipped: (count: number) =>
     `${count === 1 ? "1 ledger run was" : `${count} ledger runs were`} skipped, as you chose.`,

@@ -21,6 +21,8 @@ export const messages: AuditMessages = {
   runsEdited: (count) => `${count} 件は、編集した入力を使いました。`,
   starting: "監査プログラムとマニフェストを取得しています…",
   readingFiles: "ファイルを読み、ダイジェストを比べています…",
+  rateLimited:
+    "ホストがリクエストを制限しているため（HTTP 429）、待機しながらダウンロードしています…",
   running: "このブラウザーで再実行しています…",
   runningUndecided: "このブラウザーで再実行しています。結果によっては不合格になります。",
   unfinished: "未完了",
@@ -76,7 +78,6 @@ export const messages: AuditMessages = {
   inputsDiffer: (names) =>
     `このサーバーが配信する ${names} はマニフェストのものと違うので、プログラムについては判定できません。`,
   sentenceSeparator: "",
-  done: (mark) => `結果：${messages.results[mark]}。`,
   allFilesMatch: (count) => `検証した${count}ファイルは、すべてダイジェストと一致しました。`,
   fileProblems: (count) => `ファイルに ${count} 件の問題があります。`,
   figuresCompared: (count) => `ページ上の数値${count}件を出力と照合しました。`,
@@ -115,7 +116,7 @@ export const messages: AuditMessages = {
   copied: "コピーしました。",
   clipboardBlocked: "ブラウザーがコピーを許可しませんでした。下の報告を選択しました。",
   downloadNotice: (siteSize, databaseSize) =>
-    `公開中のファイル（${siteSize === undefined ? "サイズは取得できていません" : `圧縮前で${siteSize}`}）と、台帳の実行に使うPostgreSQL（${databaseSize}）をダウンロードします。古い名前で残しているパッケージのコピーは除きます。このタブでプログラムを再実行するため、数分かかることがあります。いつでも中止でき、「検証する範囲を選ぶ」で対象を減らすこともできます。`,
+    `公開中のファイル（${siteSize === undefined ? "サイズは取得できていません" : `圧縮前で${siteSize}`}）と、台帳の実行に使うPostgreSQL（${databaseSize}）をダウンロードします。各ページは2つのアドレスの両方で読み、古い名前で残しているパッケージのコピーは除きます。このタブでプログラムを再実行するため、数分かかることがあります。いつでも中止でき、「検証する範囲を選ぶ」で対象を減らすこともできます。`,
   skipped: "スキップ",
   runsSkipped: (count) => `台帳の実行${count}件は、指定どおりスキップしました。`,
 };

@@ -107,6 +107,7 @@ async function runAudit(
         showStatus(status, messages.readingFiles);
       },
       onProgress: (kind, done, total) => meter.show(done, total, messages[kind](done, total)),
+      onPause: () => showStatus(status, messages.rateLimited),
       onFiles: results.showFiles,
       onRun: results.showRun,
       onPartialResult: (result) => showPartialResult(status, result),
@@ -116,7 +117,7 @@ async function runAudit(
     const tamperNotes = tampered
       ? [tamperMessages[pageLanguage].changedByReader(tampered.name)]
       : [];
-    const text = [messages.done(mark), ...reasons, ...tamperNotes].join(messages.sentenceSeparator);
+    const text = [...reasons, ...tamperNotes].join(messages.sentenceSeparator);
     setContent(status, verdictLine(mark, messages.results[mark], text));
     resultsArea.append(...createReportFooter(auditResult, module));
   } catch (error) {

@@ -52,6 +52,8 @@ export type BrowserAuditContext = {
   readonly run: typeof runInWorker;
   readonly onManifest: (manifestRuns: readonly AuditedRun[], groups: readonly FileGroup[]) => void;
   readonly onProgress: (kind: "fileProgress" | "runProgress", done: number, total: number) => void;
+  /** Is called when all downloads pause after HTTP 429. */
+  readonly onPause: () => void;
   readonly onFiles: (files: ReadonlyMap<string, ServedFilesResult>) => void;
   readonly onRun: (manifestRun: AuditedRun, verdict: RerunVerdict) => void;
   /** Receives the result so far before each run, so all files have been checked and at least one run has not. */
@@ -75,7 +77,8 @@ export async function runBrowserAudit(
 ): Promise<BrowserAuditResult> {
   const { module, base, signal } = context;
   // `addressPlace` opens the published site at a URL, and `manifestRows` parses the runs of a manifest.
-  const site = withTamperedFile(module.addressPlace(base, signal), options.tampered);
+  const served = module.addressPlace(base, signal, "", context.onPause);
+  const site = withTamperedFile(served, options.tampered);
   const manifest = await site.read("deploy-manifest.json").catch(() => undefined);
   const manifestRuns = manifest === undefined ? [] : module.manifestRows(manifest);
   const groups = fileGroups.filter((group) => options.withPages || group !== "pages");
@@ -113,7 +116,7 @@ export async function runBrowserAudit(
     context.onProgress("runProgress", runs.size, manifestRuns.length);
     const verdict =
       getUnavailableVerdict(manifestRun, options.withDatabase) ??
-      (await rerunAndCompare(manifestRun, options.edit, context));
+      (await rerunAndCompare(manifestRun, options.edit, served, context));
     runs.set(manifestRun.id, verdict);
     context.onRun(manifestRun, verdict);
   }
@@ -138,6 +141,7 @@ function getUnreportedFiles(report: AuditReport, filesRead: readonly string[]): 
 async function rerunAndCompare(
   manifestRun: AuditedRun,
   edit: InputEdit | undefined,
+  served: PublishedCopy,
   context: BrowserAuditContext,
 ): Promise<RerunVerdict> {
   const plan = createRerunPlan(manifestRun, context.base);
@@ -148,6 +152,11 @@ async function rerunAndCompare(
     limitMilliseconds: context.limitMilliseconds,
     onStage: () => {},
     run: context.run,
+    async download(url) {
+      const bytes = await served.read(url.slice(context.base.length));
+      if (bytes === undefined) throw new Error(`${url}: 404`);
+      return bytes;
+    },
     signal: context.signal,
     ...(editedName === undefined || edit === undefined
       ? {}

@@ -2,7 +2,7 @@ import type { ExecutionReport } from "@receipts/formats/engine/execution.ts";
 import { fetchBytes } from "../widget/load.ts";
 
 /**
- * Returns the total size of the files that the site at `base` publishes, or undefined if `execution.json` does not
+ * Returns the number of bytes that an audit of the site at `base` downloads, or undefined if `execution.json` does not
  * state it. A page cannot contain this size, because the pages are among the files.
  */
 export async function fetchSiteSize(base: string): Promise<number | undefined> {
@@ -12,7 +12,12 @@ export async function fetchSiteSize(base: string): Promise<number | undefined> {
       new TextDecoder().decode(report),
     );
     if (checksummedBytes === undefined) return undefined;
-    return files.reduce((sum, { bytes }) => sum + bytes, checksummedBytes + report.length);
+    // The audit reads a page as `a/index.html`, and again as `a/`.
+    const pages = files.filter(({ name }) => name.endsWith(".html"));
+    return [...files, ...pages].reduce(
+      (sum, { bytes }) => sum + bytes,
+      checksummedBytes + report.length,
+    );
   } catch {
     return undefined;
   }

@@ -34,6 +34,8 @@ export type RerunOptions = {
   readonly inputOverrides?: ReadonlyMap<string, string>;
   /** The function that runs the command. By default it runs in a new worker. */
   readonly run?: typeof runInWorker;
+  /** The function that downloads a file. By default it makes one request. */
+  readonly download?: typeof fetchBytes;
 };
 
 /**
@@ -43,7 +45,7 @@ export type RerunOptions = {
 export async function rerun(plan: RerunPlan, options: RerunOptions): Promise<RerunResult> {
   if (!globalThis.isSecureContext) return failure({ tag: "insecure" });
   options.onStage("fetching");
-  const fetched = await fetchAll([...plan.inputs, ...plan.outputs], options.signal);
+  const fetched = await fetchAll([...plan.inputs, ...plan.outputs], options);
   if (!fetched.ok) return fetched;
   const inputs = fetched.value.slice(0, plan.inputs.length);
   const outputs = fetched.value.slice(plan.inputs.length);
@@ -68,18 +70,18 @@ type FetchedFile = { readonly file: PlannedFile; readonly bytes: Uint8Array<Arra
 
 async function fetchAll(
   files: readonly PlannedFile[],
-  signal: AbortSignal,
+  { signal, download = fetchBytes }: RerunOptions,
 ): Promise<Result<readonly FetchedFile[], RerunFailure>> {
+  const fetchOne = async (file: PlannedFile) => ({
+    file,
+    bytes: await download(file.url, { signal, cache: "no-cache" }),
+  });
   try {
-    return success(await Promise.all(files.map((file) => fetchOne(file, signal))));
+    return success(await Promise.all(files.map(fetchOne)));
   } catch (error) {
     if (signal.aborted) return failure({ tag: "stopped" });
     return failure({ tag: "unreachable", message: getErrorMessage(error) });
   }
-}
-
-async function fetchOne(file: PlannedFile, signal: AbortSignal): Promise<FetchedFile> {
-  return { file, bytes: await fetchBytes(file.url, { signal, cache: "no-cache" }) };
 }
 
 async function buildReport(
