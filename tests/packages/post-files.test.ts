@@ -21,7 +21,7 @@ seq 60000 >long.csv
   "towns.csv": "Towns;\nOrt;Einwohner\nAlbach;12.400\nBornau;950\n",
   "private.csv": "a\nconfidential\n",
   "src/pages/index.mdx": `${imports}
-It took <Figure run="work" file="stdout" row="1" column="heap" format={{ scale: 3 }} /> ms.
+It took <Figure run="work" file="stdout" row={{ size: 1, merge: 0.207 }} column="heap" format={{ scale: 3 }} /> ms.
 
 There are <Figure run="work" file="copy.csv" kind="count" headerLine={2} /> towns,
 not <Figure run="work" file="copy.csv" kind="count" />.

@@ -232,6 +232,9 @@ test.for([
   ["log", "a,0.03 b,0.08", ["0.03", "0.04", "0.05", "0.06", "0.07", "0.08"]],
   ["log", "a,0.91 b,1.3", ["0.9", "1", "1.1", "1.2", "1.3"]],
   ["linear", "a,7 b,7", ["7"]],
+  ["log", "a,9e-26 b,0.02", ["1e−26", "1e−22", "1e−18", "1e−14", "1e−10", "1e−6", "1e−2"]],
+  ["log", "a,1e24 b,1e26", ["1e24", "1e25", "1e26"]],
+  ["linear", "a,0 b,2e-9", ["0", "5e−10", "1e−9", "1.5e−9", "2e−9"]],
 ] as const)("the %s axis of a line through %s has the labels %j", ([yScale, rows, labels]) => {
   const svg = drawChart(parse(rows), { ...options, type: "line", yScale });
   expect(listLabels(svg).filter((label) => /^\d/.test(label ?? ""))).toEqual(labels);

@@ -1,7 +1,14 @@
 import * as Plot from "@observablehq/plot";
 import { parseHTML } from "linkedom";
 import { failBuild } from "receipts/presentation/fail-build.ts";
-import { formatDates, formatTick, getLabelStep, measure, spaceLogTicks } from "./axis-labels.ts";
+import {
+  formatDates,
+  formatLogTick,
+  formatTick,
+  getLabelStep,
+  measure,
+  spaceLogTicks,
+} from "./axis-labels.ts";
 import type { ChartData, ChartType } from "./chart-data.ts";
 import type { XScale, yScales } from "./x-values.ts";
 
@@ -105,7 +112,10 @@ function labelEveryTick(
   format: Intl.NumberFormatOptions | undefined,
 ): Plot.AxisXOptions & Plot.AxisYOptions {
   const scale = { ticks, label, labelAnchor, labelArrow };
-  return { ...(scale as Plot.AxisOptions), text: (tick: number) => formatTick(tick, format) };
+  return {
+    ...(scale as Plot.AxisOptions),
+    text: (tick: number) => formatLogTick(tick, format, ticks as number[]),
+  };
 }
 
 function getHeight(width: number): number {
@@ -137,7 +147,11 @@ function getPositionAxis(
     formatTick(value, xFormat, ticks);
   if (xScale === "log") {
     if (values.length > 2 * count) return { axis: { type: "log", ...getLogTicks(values, count) } };
-    const ticks = spaceLogTicks(values, (value) => formatTick(value, xFormat), room - 16);
+    const ticks = spaceLogTicks(
+      values,
+      (value) => formatLogTick(value, xFormat, values),
+      room - 16,
+    );
     return { axis: { type: "log", ticks } };
   }
   const tickFormat = labelTicks((ticks: readonly number[]) => ticks.map(format), room);

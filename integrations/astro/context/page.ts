@@ -1,6 +1,7 @@
 import { settings } from "virtual:receipts/settings";
 import { getRunTitle, type Run } from "@receipts/formats/engine/manifest.ts";
 import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
+import { formatLiteral } from "receipts/presentation/format-literal.ts";
 import type { Messages } from "receipts/presentation/language/english.ts";
 import { builtInMessages } from "receipts/presentation/language/messages.ts";
 import { getLocation, type RunProps } from "./props.ts";
@@ -69,9 +70,11 @@ export function describeUsage(
   { url, props: { where, ...props } }: CurrentPage & { readonly props: RunProps },
   component: string,
 ): string {
-  const attributes = Object.entries(props)
-    .filter(([, value]) => ["string", "number"].includes(typeof value))
-    .map(([name, value]) => ` ${name}=${JSON.stringify(String(value))}`);
+  const attributes = Object.entries<unknown>(props).map(([name, value]) => {
+    if (["string", "number"].includes(typeof value))
+      return ` ${name}=${JSON.stringify(String(value))}`;
+    return name === "row" && value !== undefined ? ` row={${formatLiteral(value)}}` : "";
+  });
   return `${getLocation(url, where)}: <${component}${attributes.join("")}>`;
 }
 

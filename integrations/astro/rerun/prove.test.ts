@@ -88,6 +88,17 @@ test.for<readonly [string, Files]>([
       console.log(new Map([[1n, new Set(rows)]]), rows[0]!.n!.toLocaleString());
       console.log(new Date(2020, 1, 29, 23).toLocaleString(), new Date("2020-01-01 10:00").getHours());`,
   }],
+  ["the module type of the nearest package", {
+    "src/main.js": `await (null);
+      console.log((function () { return typeof this; })());`,
+    "package.json": '\uFEFF{ "type": "module" }',
+  }],
+  ["CommonJS files inside a package of modules", {
+    "main.cjs": 'total = require("./old/start.js"); console.log(total);',
+    "package.json": '{ "type": "module" }',
+    "old/package.json": "{}",
+    "old/start.js": "start = 100; module.exports = start;",
+  }],
   ["exact and rounded Math results", {
     "main.mjs": `const { pow, log10, log, cbrt, hypot, cos, exp } = Math;
       console.log(pow(2, 10), pow(3, 30), pow(10, 22), pow(2, -200), pow(1.1, 2), log10(1000), cbrt(27));

@@ -41,7 +41,10 @@ export function executeModule(
   };
   const load = (file: string) => {
     const text = disk.read(file).toString();
-    const wrapper = compile(file, text.replace(/^\uFEFF?(#!.*)?/, ""), file === entry);
+    const wrapper = compile(file, text.replace(/^\uFEFF?(#!.*)?/, ""), {
+      isEntry: file === entry,
+      isModule: isDeclaredModule(file, disk),
+    });
     const module = { exports: {} };
     modules.set(file, module);
     const require = Object.assign(createRequire(file), { main: modules.get(entry) });
@@ -60,7 +63,29 @@ export function describeError(error: unknown): string {
   return file === undefined ? message : `${decodeURIComponent(file)}:${line}: ${message}`;
 }
 
-function compile(file: string, text: string, isEntry: boolean): Wrapper {
+/** Returns whether a file's extension, or else the nearest `package.json`, makes it an ES module. */
+function isDeclaredModule(file: string, disk: Disk): boolean {
+  if (!/\.[jt]s$/.test(file)) return /\.m[jt]s$/.test(file);
+  for (let directory = path.dirname(file); directory !== "/"; directory = path.dirname(directory)) {
+    const packageFile = path.join(directory, "package.json");
+    if (disk.isFile(packageFile))
+      return (
+        JSON.parse(
+          disk
+            .read(packageFile)
+            .toString()
+            .replace(/^\uFEFF/, ""),
+        ).type === "module"
+      );
+  }
+  return false;
+}
+
+function compile(
+  file: string,
+  text: string,
+  { isEntry, isModule }: { readonly isEntry: boolean; readonly isModule: boolean },
+): Wrapper {
   const name = path.relative("/project", file);
   const convert = (source: string, step: Transform) =>
     transform(source, { transforms: [step], disableESTransforms: true, keepUnusedImports: true })
@@ -69,7 +94,7 @@ function compile(file: string, text: string, isEntry: boolean): Wrapper {
     if (file.endsWith(".json"))
       return wrap(name, `module.exports = JSON.parse(${JSON.stringify(text)})`);
     const source = /\.[cm]?ts$/.test(file) ? convert(text, "typescript") : text;
-    const commonJs = /\.m[jt]s$/.test(file) ? undefined : wrapIfCommonJs(name, source);
+    const commonJs = isModule ? undefined : wrapIfCommonJs(name, source);
     if (commonJs !== undefined) return commonJs;
     const code = convert(source, "imports").replaceAll(/\bimport\.meta\b/g, "__importMeta");
     return wrap(name, code, isEntry ? "async function" : "function");
