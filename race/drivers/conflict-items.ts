@@ -1,6 +1,7 @@
 // The items of the option `conflicts`, which describe the results with which a function reports that it has lost.
 
 import { inspect, isDeepStrictEqual, types } from "node:util";
+import { getSqlState } from "../database/sql-state.ts";
 import type { CallOutcome } from "../scheduler/participant.ts";
 
 export type DeclaredConflicts = {
@@ -8,6 +9,9 @@ export type DeclaredConflicts = {
   /** Returns whether a call has returned or thrown one of the items, or has thrown one of `expectedErrors`. */
   readonly isConflict: (outcome: CallOutcome | undefined) => boolean;
 };
+
+/** The SQLSTATE class "integrity constraint violation". */
+const constraintViolationClass = "23";
 
 /** Returns whether an item describes what a call has returned or thrown. */
 export function matchesOutcome(item: unknown, outcome: CallOutcome): boolean {
@@ -17,6 +21,23 @@ export function matchesOutcome(item: unknown, outcome: CallOutcome): boolean {
   const text: unknown = hasMessage ? (Object(result).message ?? result) : result;
   if (typeof text !== "string") return false;
   return typeof item === "string" ? text.includes(item) : matchesValue(item, text);
+}
+
+/**
+ * Returns whether an item describes the error into which a function has translated a constraint violation. For
+ * `new SlotTaken("taken", { cause })`, the item `SlotTaken` does. `Error`, `{ code: "23505" }` and `"taken"` do not, because
+ * such items can also match a library's wrapper around a violation that nobody has handled.
+ */
+export function matchesTranslatedViolation(item: unknown, error: unknown): boolean {
+  if (typeof item !== "function" && !isPlainObject(item)) return false;
+  if (typeof error !== "object" || error === null || !Object.hasOwn(error, "cause")) return false;
+  const cause: unknown = Reflect.get(error, "cause");
+  return (
+    [error, cause].every((each) => getSqlState(each)?.startsWith(constraintViolationClass)) &&
+    matchesValue(item, error) &&
+    !matchesValue(item, cause) &&
+    !matchesBareError(item)
+  );
 }
 
 export function getResult(outcome: CallOutcome): unknown {
@@ -45,6 +66,12 @@ export function isPlainObject(value: unknown): value is Readonly<Record<string, 
   if (typeof value !== "object" || value === null) return false;
   // Jest runs a test with an `Object` of its own.
   return Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) === null;
+}
+
+function matchesBareError(item: unknown): boolean {
+  // Jest runs a test with an `Error` and an `Object` of its own.
+  const isBaseClass = typeof item === "function" && ["Error", "Object"].includes(item.name);
+  return isBaseClass || matchesValue(item, new Error());
 }
 
 /** Matches as `toMatchObject` does. A class, a pattern or a matcher such as `expect.any` can stand for any part. */

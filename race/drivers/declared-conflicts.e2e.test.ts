@@ -163,6 +163,53 @@ test("a stale read of a call that never writes gets no line to paste", async () 
   expect(await judge(pages, returnNothing, { calls })).toMatch(/^fails(?!.*conflicts: )/s);
 });
 
+class SlotTaken extends Error {}
+
+const bookings = `${pages}; create table bookings (slot int primary key)`;
+
+const insertBooking = (pool: pg.Pool, onTaken?: () => Promise<unknown>) =>
+  pool.query("insert into bookings values (9)").then(
+    () => "booked",
+    async (cause) => {
+      await onTaken?.();
+      throw new SlotTaken("the slot was just taken", { cause });
+    },
+  );
+
+const book =
+  (onTaken = returnNothing): Call =>
+  async (pool, name) =>
+    (await pool.query("table bookings")).rowCount
+      ? "unavailable"
+      : insertBooking(pool, () => onTaken(pool, name));
+
+test.for<[string, Call, RegExp, Partial<RaceOptions>?]>([
+  ["passes if it is declared", book(), quiet],
+  ["passes a strict race if it is declared", book(), quiet, { strict: true }],
+  ["passes a strict race with a rule", book(), /^passes/, { strict: true, rule: () => true }],
+  ["is still counted under a rule", book(), /^passes.*23505/s, { rule: () => true }],
+  ["fails after a write", book(log), /^fails.*must leave no trace/s],
+  ["fails after a step", book(() => step("charge")), /^fails.*after "step: charge"/s],
+  [
+    "fails without a line to paste if it is not declared",
+    book(),
+    /^fails.*23505(?!.*conflicts: )/s,
+    { conflicts: [TypeError] },
+  ],
+])("an error whose cause is a unique violation %s", async ([, call, expected, options]) => {
+  expect(await judge(bookings, call, { conflicts: [SlotTaken], ...options })).toMatch(expected);
+});
+
+test("a loser passes although its call ends in a declared constraint violation in every serial order", async () => {
+  const call = edit(sayStale, (pool) => insertBooking(pool));
+  const calls: RaceOptions["calls"] = {
+    ana: (pool) => call(pool, "ana"),
+    ben: (pool) => edit(sayStale)(pool, "ben"),
+  };
+  const schema = `${bookings}; insert into bookings values (9)`;
+  expect(await judge(schema, call, { calls, conflicts: ["stale", SlotTaken] })).toMatch(/^passes/);
+});
+
 const users = "create table users (id serial, email text unique)";
 
 /** Returns a call that throws `early` if its check finds the address, and `late` if its insert does. */

@@ -1,6 +1,8 @@
 // Finds the calls that report a declared conflict, and the effects of such a call that no table shows.
 
 import type { Difference } from "../common/violation.ts";
+import { getSqlState } from "../database/sql-state.ts";
+import type { CallOutcome } from "../scheduler/participant.ts";
 import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
 import { listCalledNames } from "../sql/hazards.ts";
 import { formatExplicitStep, isExplicitStep } from "../sql/step-text.ts";
@@ -15,13 +17,15 @@ export async function listReporters(
   { ended }: ExecutedInterleaving,
   included: readonly number[],
   { conflicts, baseline }: Comparison,
+  { includesViolations }: { readonly includesViolations: boolean },
 ): Promise<readonly number[]> {
   if (conflicts === undefined) return [];
   const serialRuns = await baseline.run(included);
+  const reports = (outcome: CallOutcome | undefined) =>
+    conflicts.isConflict(outcome) && (includesViolations || !hasDatabaseError(outcome));
   return included.filter(
     (call) =>
-      conflicts.isConflict(ended[call]) &&
-      !serialRuns.every(({ executed }) => conflicts.isConflict(executed.ended[call])),
+      reports(ended[call]) && !serialRuns.every(({ executed }) => reports(executed.ended[call])),
   );
 }
 
@@ -43,4 +47,8 @@ export function listOutsideEffects(
   if (step === undefined && !notifies) return [];
   const effect = step ? `"${formatExplicitStep(step.statement.text)}"` : "a notification";
   return [{ subject: toResponseSubject(name), text: `${name} reports a conflict after ${effect}` }];
+}
+
+function hasDatabaseError(outcome: CallOutcome | undefined): boolean {
+  return outcome?.ok === false && getSqlState(outcome.error) !== undefined;
 }

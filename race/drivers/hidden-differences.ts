@@ -25,7 +25,10 @@ export async function listDoubtfulTables(
   const tables = await listTablesOfStaleCalls(finished, included, comparison);
   if (tables.length === 0) return tables;
   // The stale read of a declared loser is harmless if it has kept no row.
-  const losers = (await listReporters(executed, included, comparison)).filter((call) =>
+  const reporters = await listReporters(executed, included, comparison, {
+    includesViolations: true,
+  });
+  const losers = reporters.filter((call) =>
     readCallWrites(executed.steps, call, comparison.dbState)?.kept.every(
       ({ response }) => !getRowCount(response),
     ),

@@ -13,6 +13,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import pg from "pg";
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
+import { expectNoRace } from "../../race/expect-no-race.ts";
 import { installOnDemand } from "../../scripts/dependencies/install-on-demand.ts";
 import {
   accountsTableSql,
@@ -274,5 +275,39 @@ describe("the manual's declaration of the ids table", () => {
     expect(await prisma.appliedId.findMany()).toEqual(
       rows.map(({ applied_at: _, ...row }) => ({ ...row, appliedAt: expect.any(Date) })),
     );
+  });
+});
+
+// These races are here because this file has generated Prisma's client.
+describe("a race in which Prisma reports a unique violation", () => {
+  class OrderExists extends Error {}
+
+  function raceOrders(toThrown: (error: unknown) => unknown, conflicts: readonly unknown[]) {
+    const { PrismaPg } = load("@prisma/adapter-pg");
+    const { PrismaClient } = load("./generated/client.ts");
+    const place = async (pool: pg.Pool) => {
+      const { order } = new PrismaClient({ adapter: new PrismaPg(pool) });
+      if ((await order.count()) > 0) return "exists";
+      return order.create({ data: { id: "a" } }).catch((error: unknown) => {
+        throw toThrown(error);
+      });
+    };
+    // The race takes `pg` from the working directory, and Prisma recognizes only a pool of its own `pg`.
+    const directory = process.cwd();
+    process.chdir(project);
+    onTestFinished(() => process.chdir(directory));
+    const schema = "create table orders (id text primary key)";
+    return expectNoRace({ schema, calls: { ana: place, ben: place }, conflicts, first: true });
+  }
+
+  test("fails although Prisma's error class is declared for a missing row", async () => {
+    const { PrismaClientKnownRequestError } = load("./generated/client.ts").Prisma;
+    const race = raceOrders((error) => error, [PrismaClientKnownRequestError]);
+    await expect(race).rejects.toThrow(/23505(?!.*conflicts: )/s);
+  });
+
+  test("passes if Prisma's error is the cause of a declared error", async () => {
+    const race = raceOrders((cause) => new OrderExists("too late", { cause }), [OrderExists]);
+    await expect(race).resolves.toMatchObject({ errors: [{ code: "23505" }] });
   });
 });

@@ -2,14 +2,18 @@ import { inspect, types } from "node:util";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import { getSqlState } from "../../database/sql-state.ts";
-import { isPlainObject, matchesOutcome } from "../../drivers/conflict-items.ts";
+import {
+  isPlainObject,
+  matchesOutcome,
+  matchesTranslatedViolation,
+} from "../../drivers/conflict-items.ts";
 import type { SerialOptions } from "../../drivers/serial-options.ts";
 import type { CallOutcome } from "../../scheduler/participant.ts";
 import type { RaceOptions } from "./types.ts";
 
 type ErrorMatcher = (error: unknown) => boolean;
 
-/** Reads the options `conflicts` and `expectedErrors`. A database error matches neither. */
+/** Reads the options `conflicts` and `expectedErrors`. A database error matches only as the cause of a declared conflict. */
 export function readConflictOptions({
   conflicts: items,
   expectedErrors,
@@ -17,7 +21,8 @@ export function readConflictOptions({
   const isExpectedError = createExpectedErrorMatcher(expectedErrors);
   if (items === undefined) return { isExpectedError };
   const matches = (outcome: CallOutcome) => {
-    if (!outcome.ok && getSqlState(outcome.error) !== undefined) return false;
+    if (!outcome.ok && getSqlState(outcome.error) !== undefined)
+      return items.some((item) => matchesTranslatedViolation(item, outcome.error));
     if (!outcome.ok && isExpectedError?.(outcome.error)) return true;
     return items.some((item) => matchesOutcome(item, outcome));
   };
