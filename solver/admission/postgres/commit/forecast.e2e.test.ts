@@ -2,6 +2,7 @@ import { streamCompactJson } from "@receipts/formats/solver/compact.ts";
 import { expect, test } from "vitest";
 import { verifyAdmission } from "../../../certificate/certificate.ts";
 import { accountsTableSql, createRulesFile, transfer, useTestServer } from "../database.testing.ts";
+import { openObservedTarget, settle } from "./paths.testing.ts";
 
 const { createDatabase } = await useTestServer();
 
@@ -72,3 +73,60 @@ test("a compact result keeps a deferral whose admitted amounts are unknown", asy
   // `yichus explain` would compute a range for the verdict 0.
   expect(compact.operations[0][1]).toMatchObject({ verdict: "deferred" });
 });
+
+const accountCount = 10_000;
+const overdrafts =
+  "-500 - (select coalesce(sum(balance), 0) from accounts o where o.balance < 0 and o.account <> accounts.account)";
+const family = `-(select sum(o.balance) from members me join members m using (family) join accounts o on o.account = m.account
+  where me.account = accounts.account and m.account <> me.account)`;
+
+test.for([
+  ["an index on the balance", overdrafts, "numeric(12, 0)", ["account"]],
+  ["an index on a balance of a domain", overdrafts, "cents", ["account"]],
+  ["an index on the balance, with a composite key", overdrafts, "bigint", ["account", "unit"]],
+  ["a join", family, "bigint", ["account"]],
+  ["a join, with a composite key", family, "bigint", ["account", "unit"]],
+] as const)(
+  "a deferral reads few rows if a shared limit uses %s",
+  async ([, sql, type, keyColumn]) => {
+    const db = await createDatabase(`create domain cents as bigint;
+    create table accounts (account int, unit int, balance ${type});
+    insert into accounts select generate_series(1, ${accountCount}), 1, 10;
+    alter table accounts add primary key (${keyColumn}); create index on accounts (balance) where balance < 0;
+    create table members as select account, account / 4 as family from accounts;
+    create index on members (account); create index on members (family); analyze accounts, members`);
+    const key = keyColumn.length === 1 ? "account" : "account/'1'";
+    const rules = {
+      operations: { spend: { takes: [key], amount: "amount" } },
+      limits: { floor: { atLeast: -100 }, shared: { atLeast: { sql }, check: "after" } },
+    };
+    const { target, commits } = await openObservedTarget(db.url, { rules, keyColumn });
+    const flush = "select pg_stat_force_next_flush()";
+    await db.sql(flush);
+    const countRowsRead = async () => {
+      const text =
+        "select seq_tup_read + idx_tup_fetch from pg_stat_user_tables where relid = 'accounts'::regclass";
+      const session = await target.connection.getSession();
+      return Number((await session({ text: flush }, { text })).at(-1));
+    };
+    for (const [path, guardedWriter] of [
+      ["transaction", undefined],
+      ["loop", target.guardedWriter],
+    ] as const) {
+      const before = await countRowsRead();
+      const batch = [9000, 1].map((amount) => ({
+        id: `${path} ${amount}`,
+        operation: "spend",
+        input: { account: "9", amount },
+      }));
+      expect(await settle({ ...target, guardedWriter }, batch)).toEqual([
+        expect.stringMatching(/^deferred.*floor.*shared/s),
+        "admitted",
+      ]);
+      expect(commits.splice(0)).toEqual([path]);
+      const rowsRead = (await countRowsRead()) - before;
+      expect(rowsRead).toBeGreaterThan(0);
+      expect.soft(rowsRead, path).toBeLessThan(accountCount / 10);
+    }
+  },
+);
