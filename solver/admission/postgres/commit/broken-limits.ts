@@ -8,7 +8,7 @@ import { formatUnits, parseUnits } from "../table/column-types.ts";
 import type { Outlook } from "../table/forecast.ts";
 import type { RowSnapshot } from "./decide-rows.ts";
 import { listRowBounds } from "./row-bounds.ts";
-import { getLimitColumn, isBoundBy, refuseOnRow } from "./row-rules.ts";
+import { getLimit, type RowLimit, refuseOnRow, setLimit } from "./row-rules.ts";
 import type { CommitTarget } from "./target.ts";
 
 /** Says that a verdict would differ with the other value of a limit's `check`, which the rules leave out. */
@@ -22,7 +22,7 @@ type Judgment = Pick<RowSnapshot, "selectedRows" | "blockedBy"> & {
 /** `rows` is the result of `readForecast`. It is null if no bound has a forecast, or if the query has failed. */
 export type Forecast = { readonly outlooks: readonly Outlook[]; readonly rows: QueryRows | null };
 
-/** One limit on one row that the operation names. A limit is undefined if it is not a number. */
+/** One limit on one row that the operation names. */
 type Comparison = {
   readonly bound: RuleBound;
   readonly key: string;
@@ -30,16 +30,18 @@ type Comparison = {
   readonly delta: Int;
   /** Whether the operation creates the row. */
   readonly isNew: boolean;
-  readonly before: Int | "exempt" | undefined;
-  readonly after: Int | "exempt" | undefined;
+  readonly before: RowLimit;
+  readonly after: RowLimit;
 };
 
 /** Returns the rows, exempt from the limits that are checked only after the writes. */
 export function waiveLaterLimits(target: CommitTarget, rows: QueryRows): QueryRows {
-  const columns = listRowBounds(target).flatMap(({ index, isAfter }) =>
-    isAfter ? [getLimitColumn(index) + 1] : [],
-  );
-  return rows.map((row) => row.map((value, column) => (columns.includes(column) ? "true" : value)));
+  const laterBounds = listRowBounds(target).filter(({ isAfter }) => isAfter);
+  return rows.map((row) => {
+    const waived = [...row];
+    for (const { index } of laterBounds) setLimit(waived, index, "exempt");
+    return waived;
+  });
 }
 
 /** Returns a limit that a row would break as soon as it is created, unless the limit is only checked before. */
@@ -50,9 +52,9 @@ export function findLimitBrokenByNewRow(
   const newRows = selectedRows.filter(([key]) => !rows.has(key ?? ""));
   const isBeyond = (row: QueryRows[number], bound: RuleBound, index: number): boolean => {
     const initial = parseUnits(row[1] ?? "NULL", target.table.scale);
-    const limit = parseUnits(row[getLimitColumn(index)] ?? "NULL", 0);
-    if (initial === undefined || limit === undefined) return false;
-    return isBoundBy(row, bound, index) && getLimitHeadroom(initial, { ...bound, limit }) < 0;
+    const limit = getLimit(row, bound, index);
+    if (initial === undefined || limit === undefined || limit === "exempt") return false;
+    return getLimitHeadroom(initial, { ...bound, limit }) < 0;
   };
   return listRowBounds(target).find(
     ({ bound, index }) =>
@@ -67,12 +69,13 @@ export function judgeLimits(
   before: RowSnapshot,
   after: QueryRows,
 ): Judgment {
-  const rows = new Map(before.selectedRows.map((row) => [row[0], [...row]]));
+  const rows = copyRowsByKey(before);
   const warnings: LimitWarning[] = [];
   const blocking: Comparison[] = [];
   for (const { bound, index, isAfter } of listRowBounds(target)) {
     const comparisons = compareRows(problem, { bound, index }, before, after);
-    // If several rows move towards a limit, its column could be a total that they share.
+    // If several rows move towards a limit, its column could be a total that they share. With 3 seats left in
+    // a venue, a cart of 2 adult and 2 child seats fits the earlier bound of each tier, but oversells the venue.
     const mayBeTotal = bound.check === undefined && comparisons.filter(isApproaching).length > 1;
     const broken = comparisons.filter((each) => !holdsAfter(each));
     const isEnforced =
@@ -81,8 +84,7 @@ export function judgeLimits(
     const unexpected = bound.check === undefined && comparisons.every(fitsBefore) ? broken : [];
     warnings.push(...unexpected.map((each) => createWarning(each, isEnforced, target.table.scale)));
     if (!isEnforced) continue;
-    for (const each of comparisons)
-      rows.get(each.key)?.splice(getLimitColumn(index), 2, ...toColumns(each));
+    replaceLimits(rows, index, comparisons, getFinalLimit);
     blocking.push(...broken.filter((each) => !isApproaching(each)));
   }
   const [first] = blocking;
@@ -103,22 +105,38 @@ export function forecastLimits(
   before: RowSnapshot,
   { outlooks, rows: forecast }: Forecast,
 ): Pick<RowSnapshot, "selectedRows"> & { readonly mayMove: boolean } {
-  const rows = new Map(before.selectedRows.map((row) => [row[0], [...row]]));
+  const rows = copyRowsByKey(before);
   // A forecast lacks the rows that the operation would create.
   const isComplete = forecast !== null && rows.size === before.rows.size;
-  const moving = listRowBounds(target).flatMap(({ bound, index }) => {
-    if (outlooks[index] === "fixed") return [];
-    const isKnown = isComplete && outlooks[index] === "forecast";
-    return compareRows(problem, { bound, index }, before, forecast ?? [])
-      .filter(({ key }) => (bound.key ?? key) === key)
-      .filter((each) => !isKnown || each.after !== each.before)
-      .map((each) => ({ index, each, isKnown: isKnown && each.after !== undefined }));
-  });
-  for (const { index, each, isKnown } of moving) {
-    const columns = isKnown ? toColumns(each) : [null, "true"];
-    rows.get(each.key)?.splice(getLimitColumn(index), 2, ...columns);
+  let mayMove = false;
+  for (const { bound, index } of listRowBounds(target)) {
+    if (outlooks[index] === "fixed") continue;
+    const hasForecast = isComplete && outlooks[index] === "forecast";
+    const moving = compareRows(problem, { bound, index }, before, forecast ?? [])
+      .filter(({ key }) => bound.key === undefined || bound.key === key)
+      .filter((each) => !hasForecast || each.after !== each.before);
+    replaceLimits(rows, index, moving, (each) =>
+      hasForecast && each.after !== undefined ? getFinalLimit(each) : "exempt",
+    );
+    mayMove ||= moving.length > 0;
   }
-  return { selectedRows: [...rows.values()], mayMove: moving.length > 0 };
+  return { selectedRows: [...rows.values()], mayMove };
+}
+
+function copyRowsByKey({ selectedRows }: RowSnapshot) {
+  return new Map(selectedRows.map((row) => [row[0], [...row]]));
+}
+
+function replaceLimits(
+  rows: ReturnType<typeof copyRowsByKey>,
+  index: number,
+  comparisons: readonly Comparison[],
+  chooseLimit: (comparison: Comparison) => RowLimit,
+): void {
+  for (const comparison of comparisons) {
+    const row = rows.get(comparison.key);
+    if (row !== undefined) setLimit(row, index, chooseLimit(comparison));
+  }
 }
 
 function compareRows(
@@ -127,12 +145,8 @@ function compareRows(
   snapshot: RowSnapshot,
   rowsAfter: QueryRows,
 ): readonly Comparison[] {
-  const readLimit = (row: QueryRows[number]) =>
-    isBoundBy(row, bound, index)
-      ? parseUnits(row[getLimitColumn(index)] ?? "NULL", 0)
-      : ("exempt" as const);
   const indexLimits = (rows: QueryRows) =>
-    new Map(rows.map((row) => [row[0], readLimit(row)] as const));
+    new Map(rows.map((row) => [row[0], getLimit(row, bound, index)] as const));
   const [before, after] = [indexLimits(snapshot.selectedRows), indexLimits(rowsAfter)];
   const deltas = new Map(operation?.effects.map(({ key, delta }) => [key, delta]));
   return (operation?.touches ?? []).map((position) => {
@@ -149,6 +163,7 @@ function compareRows(
   });
 }
 
+/** Matches a debit under a floor, and a credit under a cap. */
 function isApproaching({ bound, delta }: Comparison): boolean {
   return delta !== 0 && getSide(delta) === getLimitedSide(bound);
 }
@@ -158,13 +173,16 @@ function fitsBefore(comparison: Comparison): boolean {
 }
 
 /** Returns whether the change of the balance fits a limit that stays as it is. */
-function fitsLimit(comparison: Comparison, limit: Comparison["before"]): boolean {
+function fitsLimit(comparison: Comparison, limit: RowLimit): boolean {
   const { bound, initial, delta } = comparison;
   if (limit === "exempt" || !isApproaching(comparison)) return true;
   return limit !== undefined && !breaksLimit({ ...bound, limit }, delta, add(initial, delta));
 }
 
-/** An existing row that was beyond its limit may come closer, or keep its distance without a change in that direction. */
+/**
+ * Allows an existing row that already broke its limit to improve. With a floor of 0, -50 may stay or become -20, but not -60.
+ * A debit must gain on the limit: -60 is allowed if the writes lower the floor to -11, but not to -10.
+ */
 function holdsAfter(comparison: Comparison): boolean {
   const { bound, initial, delta, isNew, before, after } = comparison;
   if (after === "exempt") return true;
@@ -176,11 +194,13 @@ function holdsAfter(comparison: Comparison): boolean {
   return isApproaching(comparison) ? headroom > earlier : headroom >= earlier;
 }
 
-/** Returns the limit and the exemption. A row whose limit has come closer, but is still false, counts as exempt. */
-function toColumns(comparison: Comparison): readonly (string | null)[] {
+/**
+ * Returns the limit on which the solver decides. Suppose that a debit takes -50 to -60, and its writes lower the floor from 0
+ * to -40. The row has improved, but the solver would still defer the debit, so the row counts as exempt.
+ */
+function getFinalLimit(comparison: Comparison): RowLimit {
   const { after } = comparison;
-  const isExempt = after === "exempt" || (holdsAfter(comparison) && !fitsLimit(comparison, after));
-  return [isExempt || after === undefined ? null : String(after), String(isExempt)];
+  return holdsAfter(comparison) && !fitsLimit(comparison, after) ? "exempt" : after;
 }
 
 function toBlockingReason({

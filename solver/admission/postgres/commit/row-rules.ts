@@ -1,3 +1,4 @@
+import type { Int } from "../../../bosatsu/evaluate/int.ts";
 import type {
   AdmissionProblem,
   BlockingReason,
@@ -92,17 +93,34 @@ function findFailure(outcome: RowOutcome | undefined, leg: Leg): RowFailure | un
   );
 }
 
-/** Returns the column with the limit of the row bound at `index`. The next column has its exemption. */
-export function getLimitColumn(index: number): number {
-  return leadingColumnCount + 2 * index;
+/** A row's limit in minor units. It is undefined if the SQL gives no number. */
+export type RowLimit = Int | "exempt" | undefined;
+
+/** Returns the limit that the row bound at `index` sets for a row of `readRows`. */
+export function getLimit(row: QueryRows[number], bound: RuleBound, index: number): RowLimit {
+  if (!isBoundBy(row, bound, index)) return "exempt";
+  return parseUnits(row[getBoundColumns(index).limit] ?? "NULL", 0);
+}
+
+/** Replaces the limit of the row bound at `index`, in a copy of a row of `readRows`. */
+export function setLimit(row: (string | null)[], index: number, limit: RowLimit): void {
+  const columns = getBoundColumns(index);
+  row[columns.limit] = limit === "exempt" || limit === undefined ? null : String(limit);
+  row[columns.isExempt] = String(limit === "exempt");
+}
+
+function getBoundColumns(index: number): Record<"limit" | "isExempt", number> {
+  const limit = leadingColumnCount + 2 * index;
+  return { limit, isExempt: limit + 1 };
 }
 
 /** Returns whether the row bound at `index` applies to the row. */
-export function isBoundBy(row: QueryRows[number], bound: RuleBound, index: number): boolean {
+function isBoundBy(row: QueryRows[number], bound: RuleBound, index: number): boolean {
   const key = row[0] ?? "";
   const { key: boundedKey = key, except } = bound;
   const isExempt =
-    row[getLimitColumn(index) + 1] === "true" || (Array.isArray(except) && except.includes(key));
+    row[getBoundColumns(index).isExempt] === "true" ||
+    (Array.isArray(except) && except.includes(key));
   return !isExempt && boundedKey === key;
 }
 
@@ -117,9 +135,9 @@ function evaluateRow(
   for (const [index, { name, on }] of conditions.entries())
     if (values[2 * bounds.length + index] !== "true") failures.push({ name, on, index });
   for (const [index, bound] of bounds.entries()) {
-    if (!isBoundBy(row, bound, index)) continue;
+    const limit = getLimit(row, bound, index);
+    if (limit === "exempt") continue;
     const { name, kind } = bound;
-    const limit = parseUnits(row[getLimitColumn(index)] ?? "NULL", 0);
     // A missing limit could mean "none" or "zero", so nothing may move the balance in its direction.
     if (limit === undefined) failures.push({ name, on: kind === "at_least" ? "takes" : "adds" });
     else limits.push({ name, kind, limit });
