@@ -3,6 +3,7 @@ import { encodeDeferred } from "@receipts/formats/solver/deferred.ts";
 import type { LazyAdmission } from "@receipts/formats/solver/encode-admission.ts";
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
+import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import {
   type AdmitFlags,
   type AdmitInputs,
@@ -97,7 +98,7 @@ function requireTableOptions(flags: DatabaseFlags) {
 }
 
 function reportFailures(
-  { failures }: IsolatedOutcome,
+  { failures, steps }: IsolatedOutcome,
   { queued }: BatchFiles,
   context: CommandContext,
 ): void {
@@ -106,6 +107,10 @@ function reportFailures(
       ? " It stays in the queue; delete it there to give up on it."
       : "";
     context.error(`${message}${note}\n`);
+  }
+  for (const { newEntries, writeFailure } of steps) {
+    const id = newEntries[0]?.request.id ?? "";
+    if (writeFailure !== undefined) context.error(`Operation ${quoteInput(id)}: ${writeFailure}\n`);
   }
 }
 

@@ -178,6 +178,71 @@ test.for(["on_hold", ...nightly("available")])(
   },
 );
 
+test("the metered recipe admits every concurrent settlement once, and no reservation that overdraws", async () => {
+  const cwd = createProject();
+  const blocks = readCodeBlocks("recipes", "## Metered").map(({ text }) => text);
+  const [schema, reserveRules = "", settleRules = "", service = "", output] = blocks;
+  const db = await createDatabase(schema);
+  writeFileSync(join(cwd, "reserve.json"), reserveRules);
+  writeFileSync(join(cwd, "settle.json"), settleRules);
+  writeFileSync(join(cwd, "metered.mjs"), service);
+  const env = { ...process.env, DATABASE_URL: db.url };
+  expect(
+    spawnSync(process.execPath, ["metered.mjs"], { cwd, env, encoding: "utf8" }),
+  ).toMatchObject({
+    status: 0,
+    stdout: output,
+    stderr: expect.stringMatching(/^yichus: Created the table .*\n$/),
+  });
+
+  await db.sql("insert into credits values ('bo', 1000)");
+  const open = (text: string) =>
+    db.open({
+      table: "credits",
+      balanceColumn: "available",
+      details: true,
+      sources: [{ path: "rules.json", text }],
+    });
+  const [reserver, settler, otherSettler] = await Promise.all([
+    open(reserveRules),
+    open(settleRules),
+    open(settleRules),
+  ]);
+  let totalUsed = 0;
+  const workUntilDeferred = async (caller: number) => {
+    for (let round = 0; ; round += 1) {
+      const input = { account: "bo", job: `${caller}-${round}`, reserved: 10 };
+      const { verdict, balances } = await reserver.submit({
+        id: `reserve-${input.job}`,
+        operation: "reserve",
+        input,
+      });
+      if (verdict === "deferred") return;
+      expect(Number(balances?.["bo"])).toBeGreaterThanOrEqual(0);
+      // No sum of these is between 990 and 1,000, so the account must end overdrawn.
+      const used = 30 * (1 + (caller % 2));
+      const settlement = {
+        id: `settle-${input.job}`,
+        operation: "settle",
+        input: { ...input, used },
+      };
+      const outcomes = await collectOutcomes([
+        settler.submit(settlement),
+        otherSettler.submit(settlement),
+      ]);
+      expect(outcomes.toSorted()).toEqual(["admitted", "already applied"]);
+      totalUsed += used;
+    }
+  };
+  await Promise.all([0, 1, 2, 3, 4, 5].map(workUntilDeferred));
+  const input = { account: "bo", job: "unreserved", reserved: 10, used: 0 };
+  expect(await submitGroups(settler, [[["stray", "settle", input]]])).toBe("operation");
+  expect(totalUsed).toBeGreaterThan(1000);
+  expect(await db.sql("select available::int from credits where account = 'bo'")).toEqual([
+    [1000 - totalUsed],
+  ]);
+});
+
 const createCart = (quantities: Record<string, number>) => ({
   items: Object.entries(quantities).map(([sku, quantity]) => ({ sku, quantity })),
 });

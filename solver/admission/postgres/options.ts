@@ -1,6 +1,7 @@
 import type { OptionTable, ValueCheck } from "@receipts/formats/options.ts";
 import type { Operation } from "../../index.ts";
 import { searchBoundMax } from "../../limits.ts";
+import { lockWaitMsMax } from "./commit/lock-wait.ts";
 import type { AdmitterOptions } from "./types.ts";
 
 export const admitterOptions: OptionTable<AdmitterOptions> = {
@@ -20,6 +21,7 @@ export const admitterOptions: OptionTable<AdmitterOptions> = {
   scale: createRangeCheck(0, 18),
   batchMax: createRangeCheck(1, 1_000_000),
   queueMax: createRangeCheck(1, 10_000_000),
+  lockWaitMs: createRangeCheck(1, lockWaitMsMax),
   searchBound: createRangeCheck(0, searchBoundMax),
   amountField: true,
   idsTable: true,

@@ -9,6 +9,7 @@ import { computeScope } from "../commit/scope.ts";
 import { isAdmitted, isDeferredUntried, toStep, toUntriedStep } from "../commit/serial-steps.ts";
 import { type DecidedStep, parseBalances } from "../commit/steps.ts";
 import type { CommitTarget } from "../commit/target.ts";
+import { formatWriteFailure } from "../commit/write-failure.ts";
 import type { QueryRows } from "../session.ts";
 import type { UndoneOperation } from "./loop-data.ts";
 import { loopStates } from "./plpgsql.ts";
@@ -46,7 +47,7 @@ function judgeOnRows(
   { serialCause, outlooks }: Dependencies,
   entry: BatchEntry,
   {
-    failure: { sqlState = "" },
+    failure,
     rows,
     newRows,
     rowsAfter,
@@ -54,7 +55,7 @@ function judgeOnRows(
     forecast,
   }: UndoneOperation & { rows: QueryRows },
 ): Fate {
-  const isMisfit = sqlState === loopStates.misfit;
+  const isMisfit = failure.sqlState === loopStates.misfit;
   const inputFailures = indexInputFailures(failedLegs ?? []);
   const snapshot = { ...toSnapshot(target, entry, rows, newRows ?? []), inputFailures };
   const decideOn = (amended: Partial<RowSnapshot>) =>
@@ -70,6 +71,9 @@ function judgeOnRows(
   if (serialCause === undefined && decided.decision.reasons[0] === undefined) return "afterwards";
   if (judgment) return toStep(entry, decided, judgment.warnings);
   const hoped = hope();
+  // The operation could fit only after its writes, and they have failed.
+  if (serialCause !== undefined && isAdmitted(hoped))
+    return { ...toStep(entry, decided), writeFailure: formatWriteFailure(failure) };
   return isDeferredUntried(decided, hoped)
     ? toUntriedStep(target, entry, { snapshot, hoped }, { outlooks, rows: forecast })
     : toStep(entry, decided);

@@ -37,7 +37,7 @@ export function createVerdictLookup(
   step: DecidedStep,
   target: CommitTarget,
 ): (index: number) => Verdict {
-  const { batchDecision, warnings } = step;
+  const { batchDecision, warnings, writeFailure } = step;
   const balances = target.options.details ? computeStepBalances(target, step) : undefined;
   const { requests, decision, replay } = batchDecision;
   let explain: ((index: number) => Verdict) | undefined;
@@ -46,6 +46,7 @@ export function createVerdictLookup(
     if (replay.drift === undefined && decision.admitted[index] === true) {
       return createAdmittedVerdict(requests[index]?.id ?? "", balances, reasons);
     }
+    if (writeFailure !== undefined) reasons.push(writeFailure);
     explain ??= createExplainer(batchDecision, target);
     const verdict = explain(index);
     return { ...verdict, reasons: [...verdict.reasons, ...reasons] };
