@@ -78,17 +78,48 @@ function parseStatement(statement: ts.Statement, module: Module): readonly Decla
     .replace(/^(export )?declare /, "$1")
     .replaceAll("\t", "  ");
   const references = listReferences(statement);
-  return [{ name, isType, code, comment, references, ...findOptions(parameters, module) }];
+  return [
+    {
+      name,
+      isType,
+      code,
+      comment,
+      references,
+      ...findOptions(listParameters(declaration ?? statement, module), module),
+    },
+  ];
+}
+
+type TypedParameter = { readonly parameter: ts.ParameterDeclaration; readonly type: ts.Type };
+
+/** Lists the parameters of a function, or those of the first overload of a constant that has a method's type. */
+function listParameters(node: ts.Node, { checker }: Module): readonly TypedParameter[] {
+  if (ts.isFunctionDeclaration(node))
+    return node.parameters.map((parameter) => ({
+      parameter,
+      type: checker.getTypeAtLocation(parameter),
+    }));
+  if (!ts.isVariableDeclaration(node)) return [];
+  const [signature] = checker.getTypeAtLocation(node).getCallSignatures();
+  if (signature?.declaration === undefined || !ts.isMethodSignature(signature.declaration))
+    return [];
+  return signature.declaration.parameters.map((parameter, index) => ({
+    parameter,
+    type: signature.getTypeParameterAtPosition(index),
+  }));
 }
 
 function findOptions(
-  parameters: readonly ts.ParameterDeclaration[],
+  parameters: readonly TypedParameter[],
   module: Module,
 ): Pick<Declaration, "options" | "optionTypes"> {
   const objects = parameters
-    .filter(({ type }) => !module.returnedTypes.has(type?.getText().replace(/<.*/s, "") ?? ""))
-    .map((parameter) => {
-      const type = module.checker.getTypeAtLocation(parameter).getNonNullableType();
+    .filter(
+      ({ parameter }) =>
+        !module.returnedTypes.has(parameter.type?.getText().replace(/<.*/s, "") ?? ""),
+    )
+    .map(({ parameter, type: declared }) => {
+      const type = declared.getNonNullableType();
       return { parameter, type, fields: listFields(type, module) };
     })
     .filter(({ fields }) => fields.length > 0);

@@ -110,6 +110,15 @@ export declare function run(${parameters}): void;`,
   },
 );
 
+test("the API reference lists the options of a constant that has a method's type", () => {
+  const page = renderApiReference(
+    "tool",
+    `type Write<Input> = { write(input: Input): void }["write"];
+export declare const add: Write<{ title: string }>;`,
+  );
+  expect(page).toContain("| `title` | `string` |  |");
+});
+
 test("the API reference folds deprecated exports and options, and does not repeat the type of a table", () => {
   const page = renderApiReference(
     "tool",

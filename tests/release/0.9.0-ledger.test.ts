@@ -203,6 +203,7 @@ test("programs whose types are inferred from the library's functions compile, as
   const program = `
     import { add, addPeople, edit, log, orThrow, settle } from "evenly";
     import type { DetailedEntry, Entry, Ledger, Log, Result, WriteOptions } from "evenly";
+    import type { AddInput, AddPeopleInput, EditInput, SettleInput, WriteResult } from "evenly";
     declare const ledger: Ledger;
     declare const options: WriteOptions;
     declare const stored: Result<readonly Log[]>;
@@ -221,7 +222,18 @@ test("programs whose types are inferred from the library's functions compile, as
     export const wrappers: (typeof add)[] = [
       (ledger, input, options) => add(ledger, input, options),
       (...args) => add(...args),
+      (...args: Parameters<typeof add>) => add(...args),
     ];
+    declare const done: Result<WriteResult>;
+    const createApp = (functions = { add, addPeople, edit, settle }) => functions;
+    createApp({
+      add: async (ledger: Ledger, input: AddInput) => done,
+      addPeople: async (ledger: Ledger, input: AddPeopleInput) => done,
+      edit: async (ledger: Ledger, input: EditInput) => done,
+      settle: async (ledger: Ledger, input: SettleInput) => done,
+    });
+    // @ts-expect-error The input is another function's.
+    export const wrong: typeof add = async (ledger: Ledger, input: EditInput) => done;
     await add(ledger, { title: "Tea", amount: "3 EUR", paid: [{ name: "Lee, Jr." }, "Ann"] }, options);`;
   expect(checkTypes(installed, "evenly", program)).toMatchObject({ stdout: "", status: 0 });
 });
