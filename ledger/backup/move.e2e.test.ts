@@ -120,6 +120,39 @@ describe("EVENLY_DATABASE", () => {
     expect(readdirSync(home)).toEqual([]);
   });
 
+  test("is named by apply with its server, and without the password of any form of URL", async () => {
+    await createDatabase("applied");
+    const { host, port } = superuser;
+    const address = `host=${host}&port=${port}`;
+    const serviceFile = path.join(createDirectory(), "services");
+    writeFileSync(serviceFile, `[flat]\nhost=${host}\ndbname=applied\npassword=secret\n`);
+    vi.stubEnv("PGSERVICEFILE", serviceFile);
+    vi.stubEnv("PGUSER", "postgres");
+    vi.stubEnv("PGPORT", `${port}`);
+    vi.stubEnv("PGPASSWORD", "secret");
+    for (const url of [
+      `postgres://postgres:secret@${encodeURIComponent(host)}:${port}/applied`,
+      `postgresql+psycopg://postgres:se@c:r%et#@/applied?${address}`,
+      `postgres:///applied?${address}&password=secret&sslpassword=secret`,
+      `postgres:///applied?pass%77ord=secret&${address}`,
+      `postgres://postgres:secret@/applied?host=${createDirectory()},${host}`,
+      `socket://postgres:secret@${host}?db=applied`,
+      `${host} applied`,
+      "postgres://?service=flat",
+    ]) {
+      vi.stubEnv("EVENLY_DATABASE", url);
+      expect(await run("apply events.json"), url).toMatchObject({
+        status: 0,
+        err: `writing to the ledger in the database "applied" at ${host}, port ${port} (from EVENLY_DATABASE)\n`,
+      });
+    }
+    vi.stubEnv("EVENLY_DATABASE", `host=${host} password=secret`);
+    expect(await run("apply events.json")).toMatchObject({
+      status: 2,
+      err: expect.not.stringContaining("secret"),
+    });
+  });
+
   test("changes nothing for a command that names a ledger or needs none, and is named if it is wrong", async () => {
     const url = await createDatabase("other");
     orThrow(await migrate({ server: url }));

@@ -136,7 +136,7 @@ test("rebuild-balances repairs a tampered ledger, so that its snapshot equals th
 
 test("apply reports the outcome of each event, and exits with 1 if one is rejected", async () => {
   const accepted = await evenly("apply", "events.json");
-  expect(accepted.status).toBe(0);
+  expect(accepted).toMatchObject({ status: 0, err: expect.stringContaining("in memory") });
   expect(accepted.out).toContain("5 applied, 0 parked, 0 refused");
   const rejected = await evenly("apply", "refused.json", "--format", "json");
   expect(rejected.status).toBe(1);
@@ -293,13 +293,13 @@ describe("evenly as a child process", () => {
       });
     }
     const first = await applyInProcess("--data", dataDirectory);
-    expect(first).toMatchObject({ status: 0, err: "" });
+    expect(first).toMatchObject({ status: 0, err: `writing to the ledger in ${dataDirectory}\n` });
     const args = ["--data", "ledger", "--book", "two.json", "--result", "v.json"];
     const { status, stdout, stderr } = spawnEvenlyWithFlags(
       ["--trace-wasm-compilation-times"],
       ["apply", "events.json", ...args],
     );
-    expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
+    expect({ status, stderr }).toEqual({ status: 0, stderr: "writing to the ledger in ledger\n" });
     expect(stdout).toContain("0 applied, 5 known, 0 parked, 0 refused");
     expect(readFileSync(join(directory, "two.json"), "utf8")).toBe(first.written.get("one.json"));
     expect(readdirSync(directory).sort()).toEqual(["events.json", "ledger", "two.json", "v.json"]);
@@ -322,7 +322,7 @@ describe("evenly as a child process", () => {
       const inMemory = await applyInProcess();
       expect(inMemory.status).toBe(0);
       const args = ["--database", server.url(), "--book", "two.json"];
-      expect(spawnEvenly("apply", "events.json", ...args).stderr).toBe("");
+      expect(spawnEvenly("apply", "events.json", ...args).stderr).toMatch(/^writing to .*\n$/);
       expect(readFileSync(join(directory, "two.json"), "utf8")).toBe(
         inMemory.written.get("one.json"),
       );

@@ -11,6 +11,7 @@ const MAX_ATTEMPTS = 10;
  */
 export function withRetries(database: Database): Database {
   return {
+    ...database,
     transaction: async (mode, work, hints) => {
       for (let attemptNumber = 1; ; attemptNumber += 1) {
         try {

@@ -24,6 +24,9 @@ export const apply = command({
   name: "apply",
   description: "record events and append their journals",
   examples: ["events.json --database postgres:///ledger"],
+  details: `
+Without --database or --data, the events go to the server in EVENLY_DATABASE if that is set, and otherwise to a
+ledger in memory. The command names the ledger on standard error.`,
   operands: { events: { description: "an evenly.events/1 or evenly.events/2 file", reads: true } },
   flags: { ...locationFlags, ...outputFlags, ...snapshotFlag },
   run: async ({ events: file, ...args }, context: LedgerCommandContext) =>
