@@ -14,6 +14,7 @@ import {
   hasSheetColumns,
   isSheetHeader,
   lacksOneSheetColumn,
+  lacksOnlyDate,
 } from "./sheets/sheet-columns.ts";
 
 /** The formats that have headers of their own. Any other file is read in Splitwise's layout. */
@@ -29,14 +30,37 @@ export function readExport(
   text: string,
   hints: ImportHints = {},
 ): Result<ParsedExport, ImportProblem> {
-  const file = hints.columns?.size
-    ? readDeclaredSheet(text, hints.columns, hints)
-    : readAnyFormat(text, hints);
+  const file =
+    hints.commonDay === undefined ? readFile(text, hints) : readUndatedSheet(text, hints);
   const { currency } = hints;
   if (!file.ok || currency === undefined) return file;
   const { sums } = file.value;
   const isUsed = sums.length === 0 || sums.some((each) => each.currency === currency);
   return isUsed ? file : failure({ code: "other_currency", currency });
+}
+
+function readFile(text: string, hints: ImportHints): Result<ParsedExport, ImportProblem> {
+  return hints.columns?.size
+    ? readDeclaredSheet(text, hints.columns, hints)
+    : readAnyFormat(text, hints);
+}
+
+/** Reads a plain sheet that has no date column, and rejects any other file. */
+function readUndatedSheet(text: string, hints: ImportHints): Result<ParsedExport, ImportProblem> {
+  // Tricount's export has the other columns of a sheet, and a header for the date that sheets do not use.
+  const isExport = (cells: readonly string[]) =>
+    !hints.columns?.size && findReader(cells) !== undefined;
+  const table = findTable(text, (cells) => lacksOnlyDate(cells, hints.columns) && !isExport(cells));
+  if (table.ok) return readSheet(table.value, hints);
+  if (table.error.code !== "heading") return table;
+  const file = readFile(text, hints);
+  const hasUnknownHeader =
+    !file.ok && ["heading", "missing_role", "no_such_column"].includes(file.error.code);
+  return hasUnknownHeader ? file : failure({ code: "has_dates" });
+}
+
+function findReader(cells: readonly string[]) {
+  return readers.find(({ isHeader }) => isHeader(cells));
 }
 
 /** Reads a file as a sheet. If no row is a complete header, the likeliest one is read, so that the error says what it lacks. */
@@ -54,7 +78,6 @@ function readDeclaredSheet(
 }
 
 function readAnyFormat(text: string, hints: ImportHints): Result<ParsedExport, ImportProblem> {
-  const findReader = (cells: readonly string[]) => readers.find(({ isHeader }) => isHeader(cells));
   const table = findTable(text, (cells) => findReader(cells) !== undefined);
   const reader = table.ok ? findReader(table.value.heading) : undefined;
   if (table.ok && reader !== undefined)

@@ -9,6 +9,7 @@ import {
 } from "@receipts/formats/text/align-text.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import type { ApplyResult } from "../delivery/apply.ts";
+import type { BalanceChange } from "../import-export/balance-changes.ts";
 import type { NameLookup } from "../reads/names.ts";
 import { formatLedgerProblem, formatMoney } from "./problem-messages.ts";
 
@@ -108,6 +109,24 @@ export async function formatBalances({
     ...(recordedUntil === null ? [] : [`as recorded at ${recordedUntil}`]),
   ];
   return [...heading, ...(lines.length === 0 ? ["no balances"] : lines), ""].join("\n");
+}
+
+/** Lists the balances that a dry run predicts, as in `Ann  0.00 EUR -> 417.00 EUR`. */
+export async function formatBalanceChanges(
+  changes: readonly BalanceChange[],
+): Promise<readonly string[]> {
+  if (changes.length === 0) return [];
+  const afterWidth = Math.max(
+    ...changes.map(({ after, currency }) => formatMoney(after, currency).length),
+  );
+  const lines = alignColumns(
+    changes.map(({ name, currency, before, after }) => [
+      name,
+      `${formatMoney(before, currency)} -> ${formatMoney(after, currency).padStart(afterWidth)}`,
+    ]),
+    await loadWidthMeasure(changes.map(({ name }) => name)),
+  );
+  return ["balances before and after the import:", ...lines.map((line) => `  ${line}`)];
 }
 
 export function formatFeed({ groups }: Feed): string {

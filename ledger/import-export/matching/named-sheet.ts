@@ -20,7 +20,7 @@ import {
   type RowChange,
   resolveChanges,
 } from "./row-resolution.ts";
-import type { StoredEntry } from "./stored-entries.ts";
+import { getFileDay, type StoredEntry } from "./stored-entries.ts";
 
 /** Compares a file with the sheet that `--sheet` names. Only that sheet's entries, and those added by hand, can change. */
 export function resolveNamedSheet(
@@ -44,7 +44,8 @@ export function resolveNamedSheet(
   const matching = matchUnchangedRows(unnamed, own);
   const getCandidates = () =>
     getUnmatched(matching).filter((it) => isMissing(it) || !(it.isImported || foreign.has(it)));
-  const coverage = { isExpected: isMissing, isCovered: isMissing };
+  const hasCommonDay = unnamed.file.sheet?.hasDateColumn === false;
+  const coverage = { isExpected: isMissing, isCovered: isMissing, hasCommonDay };
   addMatches(matching, matchNamesakes(getNewRows(matching), getCandidates()));
   addMatches(matching, matchSimilarRows(getNewRows(matching), getCandidates(), coverage));
   const corrected = resolveChanges(matching, isMissing);
@@ -74,7 +75,13 @@ export function resolveNamedSheet(
     outcomes: new Map(unmatched.map((entry) => [entry, getOutcome(entry)])),
     notes: [],
     buildListing: (hasEvents) => (hasEvents || !isRecorded ? listing : undefined),
-    sheet: { name, origin, otherFiles: others, gained },
+    sheet: {
+      name,
+      origin,
+      otherFiles: others,
+      gained,
+      isReplaced: isReplaced(matching, own, rows.missing),
+    },
   });
 }
 
@@ -86,6 +93,20 @@ function matchUnchangedRows(unnamed: Matching, own: ReadonlySet<StoredEntry>): M
     addMatches(matching, matchKnownRows(getNewRows(matching), entries, new Map()));
   }
   return matching;
+}
+
+/** Detects a reused name: the rows are from January 2026, and they correct or reverse a sheet from January 2025. */
+function isReplaced(
+  { rows, matches, dropMissing }: Matching,
+  own: ReadonlySet<StoredEntry>,
+  missing: ReadonlySet<StoredEntry>,
+): boolean {
+  const sheetDays = new Set([...own].map(getFileDay));
+  if (rows.length === 0 || rows.some(({ content }) => sheetDays.has(content.day))) return false;
+  const corrects = [...matches.values()].some(
+    ({ kind, stored }) => kind === "changed" && own.has(stored),
+  );
+  return corrects || (dropMissing && missing.size > 0);
 }
 
 function getIds(files: readonly ImportedFile[]): string[] {

@@ -15,6 +15,8 @@ export type FileCoverage = {
    * it.
    */
   readonly isCovered: (stored: StoredEntry) => boolean;
+  /** Whether all rows have the date of `--date`. Ann's "Boat, 80" then does not resemble her "Hotel, 100". */
+  readonly hasCommonDay?: boolean;
 };
 
 /** Finds the unmatched entry that resembles a row and is nearest to it in date. */
@@ -25,7 +27,7 @@ type Resemblance = {
   /** `subjects` has keys for the subject. Two contents share one of them if one subject contains the other. */
   readonly getKeys: (content: EntryContent, subjects: readonly string[]) => readonly string[];
   /** Restricts the entries to which the resemblance applies. */
-  readonly only?: keyof FileCoverage;
+  readonly only?: "isExpected" | "isCovered";
   readonly daysApart?: number;
 };
 
@@ -49,13 +51,11 @@ const closeResemblances: readonly Resemblance[] = [
   { getKeys: getCostAndSubjectKeys, daysApart: correctionDaysMax },
 ];
 
-/** For an imported entry that has disappeared from the file, the same payers and one of the three are enough. */
+/** For an imported entry that has disappeared from the file, the same payers and the title or the cost are enough. */
 const looseResemblances: readonly Resemblance[] = [
   {
     getKeys: (content, subjects) =>
-      [content.day, formatCost(content), ...subjects].map(
-        (key) => `${content.kind} ${content.payers} ${key}`,
-      ),
+      [formatCost(content), ...subjects].map((key) => `${content.kind} ${content.payers} ${key}`),
     only: "isExpected",
   },
   // An expense has been marked as a repayment, or the reverse.
@@ -64,6 +64,12 @@ const looseResemblances: readonly Resemblance[] = [
     only: "isExpected",
   },
 ];
+
+/** The same payers and date are a loose resemblance too, if the rows have dates of their own. */
+const samePayersAndDay: Resemblance = {
+  getKeys: ({ kind, payers, day }) => [`${kind} ${payers} ${day}`],
+  only: "isExpected",
+};
 
 /** Returns a finder for close resemblances, and then one for loose resemblances. */
 export function createSimilarEntryFinders(
@@ -97,7 +103,10 @@ export function createSimilarEntryFinders(
         .flatMap((key) => findNearest(key, toDayNumber(row)))
         .filter(({ days }) => days <= daysApart);
   };
-  return [closeResemblances, looseResemblances].map((resemblances) => {
+  const loose = coverage.hasCommonDay
+    ? looseResemblances
+    : [...looseResemblances, samePayersAndDay];
+  return [closeResemblances, loose].map((resemblances) => {
     const lookups = resemblances.map(createLookup);
     return (row) => {
       const subjects = [

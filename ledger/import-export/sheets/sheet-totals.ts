@@ -85,5 +85,9 @@ function listSumKeys({ receiver, payerKey, currency }: SummedRow): readonly stri
 }
 
 function isMarked({ day, title }: SummedRow): boolean {
-  return day === "" || /total|\bsum|gesamt|[合小]計/.test(normalizeLabel(title));
+  return day === "" || hasTotalWord(title);
+}
+
+export function hasTotalWord(title: string): boolean {
+  return /total|\bsum|gesamt|[合小]計/.test(normalizeLabel(title));
 }
