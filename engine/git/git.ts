@@ -1,16 +1,27 @@
-import { execFileSync } from "node:child_process";
+import { type ExecFileSyncOptions, execFileSync } from "node:child_process";
 import path from "node:path";
 import { root } from "../project.ts";
 
 /** A file larger than this is compared by its digest alone. */
-const fileBytesMax = 2 ** 26;
+export const fileBytesMax = 2 ** 26;
 
 /** Runs git in the project. Throws an error with git's standard error. */
 export function git(...args: readonly string[]): Buffer {
+  return runGit(args, { stdio: ["ignore", "pipe", "pipe"], maxBuffer: fileBytesMax });
+}
+
+/** Does the same with lines on standard input. The caller must limit the size of the output. */
+export function gitWithInput(args: readonly string[], lines: readonly string[]): Buffer {
+  return runGit(args, { input: `${lines.join("\n")}\n`, stdio: "pipe", maxBuffer: Infinity });
+}
+
+function runGit(
+  args: readonly string[],
+  options: Pick<ExecFileSyncOptions, "input" | "stdio" | "maxBuffer">,
+): Buffer {
   return execFileSync("git", args, {
+    ...options,
     cwd: root,
-    stdio: ["ignore", "pipe", "pipe"],
-    maxBuffer: fileBytesMax,
     env: { ...process.env, LC_ALL: "C", GIT_TERMINAL_PROMPT: "0" },
   });
 }

@@ -16,7 +16,12 @@ import { showsContent } from "./shown-content.ts";
 const shownMax = 60;
 
 /** The reason why a marker cannot be filled. It is an error, unless accepting the run can remove it. */
-type Refusal = { readonly reason: string; readonly isStale?: true };
+type Refusal = {
+  readonly reason: string;
+  readonly isStale?: true;
+  /** The markers of a file that cannot be parsed share one error, which a page reports once. */
+  readonly cause?: UnreadableResultError;
+};
 
 /** Looks up an output of a run, or else an input. */
 type RunFiles = {
@@ -110,8 +115,12 @@ async function fillPage<Found extends CommentPair>(
   const lineEnding = /\r\n?|\n/.exec(text)?.[0] ?? "\n";
   const stale: StaleFigure[] = [];
   const warnings: MarkerProblem[] = [];
-  const report = (line: number, { reason, isStale }: Refusal) =>
+  const causes = new Set<Refusal["cause"]>();
+  const report = (line: number, { reason, isStale, cause }: Refusal) => {
+    if (cause !== undefined && causes.has(cause)) return;
+    causes.add(cause);
     (isStale ? stale : errors).push({ line, message: reason });
+  };
   const changed = new Map<Found, ContentKind>();
   let [filled, copied] = ["", 0];
   for (const marker of found.markers) {
@@ -194,7 +203,7 @@ function readFile(marker: CommentPair, outputs: RunFiles | "unknown run"): ReadR
     return selectCheckedContent({ ...marker, file, csv }, bytes);
   } catch (error) {
     if (!(error instanceof UnreadableResultError)) throw error;
-    return { ok: false, reason: error.message };
+    return { ok: false, reason: error.message, cause: error };
   }
 }
 

@@ -8,7 +8,7 @@ import {
   type ResolvedFigure,
 } from "./figure.ts";
 import { isText } from "./media.ts";
-import type { ProjectReader } from "./project-reader.ts";
+import { type ProjectReader, smallFileBytesMax } from "./project-reader.ts";
 
 type ShownFigure = ResolvedFigure & { readonly output: string; readonly kind: FigureKind };
 
@@ -40,8 +40,11 @@ function listOtherOutputs(
   output: string,
   { at = "" }: FigureSelector,
 ): readonly string[] {
-  const files = products.filter(({ mediaType }) => isText(mediaType)).map(({ name }) => name);
-  // Only JSON has a pointer such as `/total`, so large tables need not be parsed for it.
+  // Large files would displace each other from the cache, and be parsed again for every figure.
+  const files = products
+    .filter(({ mediaType, bytes = 0 }) => isText(mediaType) && bytes <= smallFileBytesMax)
+    .map(({ name }) => name);
+  // Only JSON has a pointer such as `/total`, so tables need not be parsed for it.
   const needsJson = /^\/\D/.test(at);
   return ["stdout.txt", ...files].filter(
     (name) => name !== output && (!needsJson || isReadAsJson(name, at)),

@@ -1,4 +1,5 @@
 import { getAtPointer, splitPointer } from "@receipts/formats/json/json-pointer.ts";
+import { readOnce } from "./read-once.ts";
 import { decodeResultText, stripColors } from "./result-text.ts";
 import { parseJsonResult } from "./result-value.ts";
 
@@ -9,16 +10,13 @@ type JsonRecord = Readonly<Record<string, unknown>>;
 /** Starts each parsed JSON string, to distinguish it from a number, which is parsed to its text. */
 export const stringPrefix = '"';
 
-const parsed = new WeakMap<Uint8Array, unknown>();
+const parseOnce = readOnce((name, bytes) =>
+  parseJsonResult(name, bytes, (text) => stringPrefix + text),
+);
 
 /** Returns the value at a pointer, in which each string has `stringPrefix`. Throws `UnreadableResultError`. */
 export function readJsonAt(name: string, bytes: Uint8Array, pointer: string): unknown {
-  if (!parsed.has(bytes))
-    parsed.set(
-      bytes,
-      parseJsonResult(name, bytes, (text) => stringPrefix + text),
-    );
-  return getAtPointer(parsed.get(bytes), pointer);
+  return getAtPointer(parseOnce(name, bytes), pointer);
 }
 
 /** Returns the text of a single value from `readJsonAt`. A null has none. */

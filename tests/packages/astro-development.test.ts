@@ -23,6 +23,10 @@ export default { integrations: [receipts()], devToolbar: { enabled: false } };
   "total.sh": "echo 41 >total.txt\n",
   "time.sh": "echo 7\n",
   "sum.mjs": "console.log(1 + 2);\n",
+  "towns.csv": "people\n40\n",
+  "src/pages/towns.astro": createPage(
+    '<p><Figure run="sum" file="towns.csv" at="/0/people" /> people</p>',
+  ),
   "days/1.txt": "rain\n",
   "notes/1.txt": "rain\n",
   "notes.sh": "find notes -type f -exec cat {} + | wc -l\nfind notes -mindepth 1 -type d | wc -l\n",
@@ -71,7 +75,7 @@ beforeAll(async () => {
     project,
     `exec 2>&1 </dev/null; PATH=$PWD/node_modules/.bin:$PATH; git init --quiet; receipts init
     receipts add total -- sh -e total.sh; receipts accept
-    receipts add sum -- node sum.mjs
+    receipts add sum --reads towns.csv -- node sum.mjs
     receipts add copy -- cat total.txt
     receipts add time --recorded -- sh time.sh
     receipts add days --reads 'days/*.txt' -- sh -c 'cat days/*.txt | wc -l'
@@ -144,6 +148,13 @@ test("a page follows a new helper file, although the first version of that file 
   write("settings.sh", "n=43\n");
   await expectPage("total", /^43 trees$/);
   expect(await read("copy")).toBe("43 trees");
+});
+
+test("a page follows an edit that keeps the size of a large input", async () => {
+  for (const people of ["41", "42"]) {
+    write("towns.csv", `people,note\n${people},${"x".repeat(4_000_000)}\n`);
+    await expectPage("towns", new RegExp(`^${people} people$`));
+  }
 });
 
 test("a page follows a new file that matches a run's glob", async () => {

@@ -1,7 +1,8 @@
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
-import { isWithin } from "../../paths/globs.ts";
+import { memoizeByName } from "../../memoize-by-name.ts";
+import { isWithin, listParents } from "../../paths/globs.ts";
 import { acceptedDirectory } from "../../project.ts";
 
 // A command that searches the project must not find the copies in `accepted/`, or accepting would change its result.
@@ -23,16 +24,18 @@ export function formatHiddenCopyError({ directory }: Run, name: string): string 
 }
 
 /**
- * Returns whether a path exists only for accepted copies. The user may keep other files in `accepted/`. `list` returns
- * the paths in a directory, or undefined for a file.
+ * Returns a function that tells whether a path exists only for accepted copies. The user may keep other files in
+ * `accepted/`. `list` returns the paths in a directory, or undefined for a file, and is called once for each path.
  */
-export function isAcceptedCopy(
-  name: string,
+export function createAcceptedCopyCheck(
   runs: readonly Run[],
   list: (name: string) => readonly string[] | undefined,
-): boolean {
-  if (!isWithin(name, acceptedDirectory)) return false;
-  const own = [".gitignore", ".gitattributes", ...runs.map(({ id }) => id)];
-  if (own.some((each) => isWithin(name, `${acceptedDirectory}/${each}`))) return true;
-  return list(name)?.every((entry) => isAcceptedCopy(entry, runs, list)) ?? false;
+): (name: string) => boolean {
+  const names = [".gitignore", ".gitattributes", ...runs.map(({ id }) => id)];
+  const own = new Set(names.map((name) => `${acceptedDirectory}/${name}`));
+  const isCopy = memoizeByName((name): boolean => {
+    if ([...listParents(name), name].some((each) => own.has(each))) return true;
+    return list(name)?.every(isCopy) ?? false;
+  });
+  return (name) => isWithin(name, acceptedDirectory) && isCopy(name);
 }
