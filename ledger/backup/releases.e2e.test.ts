@@ -30,6 +30,8 @@ afterAll(async () => {
 
 const releases = "tests/release/fixtures";
 const fixtureDirectories = readdirSync(releases)
+  // This release stored only backups, which tests/release restores.
+  .filter((release) => release !== "0.10.0")
   .sort()
   .map((release) =>
     release === "0.1.0" ? "ledger/testing/stored" : `${releases}/${release}/ledger`,

@@ -3,7 +3,7 @@ import path from "node:path";
 import { describe, expect, test } from "vitest";
 import { fixtureLines, fixturePath, readTree, scratchDirectory } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
-import { deployProject, forgePage, listResults, upgradeProject } from "./project-site.ts";
+import { buildProject, deployProject, forgePage, listResults } from "./project-site.ts";
 import { readRecordings, restoreProject } from "./restored-project.ts";
 import { runScript } from "./support.ts";
 
@@ -100,8 +100,7 @@ describe("a project created by release 0.8.0", () => {
     );
     receipts("add days --reads days/*.txt -- echo done");
     receipts("accept");
-    await upgradeProject(inProject("."));
-    await runScript(inProject("."), "npm ci; npm run build -- --site https://example.org");
+    await buildProject(inProject("."), "/");
     expect(readFileSync(inProject("dist/receipts/runs/days/index.html"), "utf8")).toContain(
       ">See the list.<",
     );

@@ -106,6 +106,10 @@ const evenlyLines = [
   // Since 0.9.0.
   `backup ledger.backup --overwrite ${storageFlags}`,
   `restore ledger.backup ${storageFlags}`,
+  // Since 0.10.0.
+  "import table.csv --group Flat --sheet January --dry-run",
+  "backup -",
+  "restore -",
 ];
 
 const digest = "0".repeat(64);
@@ -158,7 +162,7 @@ function readFlags(release: string) {
   });
 }
 
-const programCommands = ["0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.9.0"]
+const programCommands = ["0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.9.0", "0.10.0"]
   .flatMap(readFlags)
   .filter(({ command }) => !command.startsWith("npm "));
 const commands = [

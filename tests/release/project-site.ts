@@ -5,17 +5,17 @@ import { expect, onTestFinished } from "vitest";
 import { scratchDirectory } from "./fixture-files.ts";
 import { getPackage, runScript, runWorkflow, serveSite } from "./support.ts";
 
-/** Replaces the archives that a release's project depends on with the current packages, and commits all changes. */
-export async function upgradeProject(project: string, archiveVersion?: string): Promise<void> {
-  const suffix = archiveVersion === undefined ? "" : `-${archiveVersion}`;
-  const getArchive = (name: string) => path.join(project, `${name}${suffix}.tgz`);
-  writeFileSync(getArchive("receipts"), (await getPackage("receipts")).bytes);
-  writeFileSync(getArchive("receipts-astro"), (await getPackage("@receipts/astro")).bytes);
+const commitAll =
+  "git add --all; git -c user.name=Ann -c user.email=ann@example.com commit --quiet --message Upgrade";
+
+/** Upgrades a release's project to the current packages, builds it in place, and returns the site's directory. */
+export async function buildProject(project: string, base: string): Promise<string> {
+  await writeArchives(project);
   await runScript(
     project,
-    `npm install --package-lock-only
-    git add --all; git -c user.name=Ann -c user.email=ann@example.com commit --quiet --message Upgrade`,
+    `npm install; ${commitAll}; npm run build -- --site https://example.org --base ${base}`,
   );
+  return path.join(project, "dist");
 }
 
 /**
@@ -27,7 +27,8 @@ export async function deployProject(
   archiveVersion: string | undefined,
   base: string,
 ): Promise<string> {
-  await upgradeProject(project, archiveVersion);
+  await writeArchives(project, archiveVersion);
+  await runScript(project, `npm install --package-lock-only; ${commitAll}`);
   const served = scratchDirectory();
   const errorPage = path.join(served, "404.html");
   writeFileSync(errorPage, "Not found");
@@ -43,9 +44,9 @@ export async function deployProject(
   return served;
 }
 
-/** Lists the text of each figure, table cell and listing of the post that uses components. */
-export function listResults(site: string): readonly string[] {
-  const page = readFileSync(path.join(site, "posts/components/index.html"), "utf8");
+/** Lists the text of each figure, table cell and listing of a post that uses components. */
+export function listResults(site: string, post = "components"): readonly string[] {
+  const page = readFileSync(path.join(site, "posts", post, "index.html"), "utf8");
   const marked = page.matchAll(/<(\w+)\b[^>]* data-receipts-mark="[^"]*"[^>]*>(.*?)<\/\1>/gs);
   return [...marked].map(([, , html = ""]) =>
     html.replace(/<\/t[dh]>/g, "|").replace(/<[^>]*>/g, ""),
@@ -56,6 +57,14 @@ export function listResults(site: string): readonly string[] {
 export function forgePage(site: string, page: string, from: string, to: string): void {
   const pageDigests = replaceIn(path.join(site, page), from, to);
   replaceIn(path.join(site, "receipts/execution.json"), ...pageDigests);
+}
+
+/** Replaces the archives that a release's project depends on with the current packages. */
+async function writeArchives(project: string, archiveVersion?: string): Promise<void> {
+  const suffix = archiveVersion === undefined ? "" : `-${archiveVersion}`;
+  const getArchive = (name: string) => path.join(project, `${name}${suffix}.tgz`);
+  writeFileSync(getArchive("receipts"), (await getPackage("receipts")).bytes);
+  writeFileSync(getArchive("receipts-astro"), (await getPackage("@receipts/astro")).bytes);
 }
 
 /** Replaces text in a file, and returns the file's digests before and after. */
