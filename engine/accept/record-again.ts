@@ -1,3 +1,6 @@
+import { withPostLines } from "../blocks/post-lines.ts";
+import type { JoinedBlock } from "../blocks/project-blocks.ts";
+import type { Execution } from "../runs/execution/execution.ts";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
@@ -21,7 +24,7 @@ import { isSealed } from "../runs/recorded/seal.ts";
 import { formatAddAgain } from "../runs/report/add-command.ts";
 import { formatMoveAdvice } from "../runs/report/move-advice.ts";
 import { formatFinding } from "../runs/report/report.ts";
-import { rerunAll } from "../runs/rerun-all.ts";
+import { type RerunOptions, rerunAll } from "../runs/rerun-all.ts";
 import { checkRebuilt } from "./stale-build.ts";
 
 /** Executes recorded runs one at a time, each after those that it reads from, and stores the results for `accept`. Throws `CannotRunError`. */
@@ -29,31 +32,35 @@ export async function recordAgain(
   named: readonly Run[],
   runs: readonly Run[],
   provider: RunProvider,
-): Promise<void> {
+  { unsaved, blocks = [] }: Pick<RerunOptions, "unsaved"> & { readonly blocks?: readonly JoinedBlock[] } = {},
+): Promise<ReadonlyMap<string, Execution>> {
   const other = named.find(({ recorded }) => !recorded);
   if (other !== undefined) {
     throw new CannotRunError(
       `accept: ${other.id} is not a recorded run. Leave out --record, or add it again with --recorded.`,
     );
   }
-  const graph = createRunGraph(runs);
+  const graph = createRunGraph(runs, unsaved);
+  const executions = new Map<string, Execution>();
   const ids = named.map(({ id }) => id);
   const listUpstream = (id: string) =>
     withProducers(graph.getProducers(id), graph).map((run) => run.id);
   const record = async (entry: Run) => {
-    await checkUpstream(entry, listUpstream(entry.id), ids, provider);
+    await checkUpstream(entry, listUpstream(entry.id), ids, { provider, unsaved });
     printLine(`recording ${entry.id}`);
     const recording = withRecordingLock(() => execute(entry, graph, provider));
     const { run: executed, execution } = await recording.catch((error: unknown) => {
       throw new CannotRunError(
-        `accept: ${explainFailure(entry, error, runs)}\nNothing was accepted.`,
+        `accept: ${withPostLines(explainFailure(entry, error, runs), entry.id, blocks)}\nNothing was accepted.`,
       );
     });
     const run = withNewFilesWithheld(executed, entry, runs);
     saveRecording(entry, describeRecording(run, execution), execution);
     graph.setOutputs(run, execution.products);
+    executions.set(run.id, execution);
   };
   await runInDependencyOrder(named, { getProducers: listUpstream }, record, 1);
+  return executions;
 }
 
 /** The errors of an execution are written for `add`, and name its flags. */
@@ -71,11 +78,11 @@ async function checkUpstream(
   { id }: Run,
   upstream: readonly string[],
   named: readonly string[],
-  provider: RunProvider,
+  options: RerunOptions,
 ): Promise<void> {
   if (upstream.every((each) => named.includes(each))) return;
   const only = (each: string) => upstream.includes(each);
-  const { comparisons } = await rerunAll({ provider, only, named, reuse: true });
+  const { comparisons } = await rerunAll({ ...options, only, named, reuse: true });
   const changed = comparisons
     .filter(({ verdict }) => verdict === "bad" || verdict === "fail" || verdict === "unknown")
     .map(({ run }) => run);

@@ -1,5 +1,11 @@
+import { existsSync, readdirSync } from "node:fs";
+import path from "node:path";
+import { isPost, listPostDirectories } from "../blocks/posts.ts";
+import { rerunForPreview } from "../preview.ts";
+import type { Preview } from "../public-rerun.ts";
+import { isNeverInput, isSearchable } from "../runs/inputs/project-view.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
-import { manifestPath } from "../project.ts";
+import { inRoot, manifestPath } from "../project.ts";
 import type { RunComparison } from "../runs/comparison/compare.ts";
 import { readManifest, readProjectManifest } from "../runs/manifest/manifest-file.ts";
 import { loadProjectProvider } from "../runs/programs/provider.ts";
@@ -10,6 +16,12 @@ import { watchFiles } from "../watch/watch-files.ts";
 
 /** Executes runs whenever one of their inputs changes, until the process is stopped. */
 export async function dev(): Promise<number> {
+  const directories = await listPostDirectories();
+  await (directories.length === 0 ? watchRuns() : watchRunsAndPosts(directories));
+  return new Promise(() => undefined);
+}
+
+async function watchRuns(): Promise<void> {
   const provider = await loadProjectProvider();
   const printComparison = (comparison: RunComparison) => {
     printLine(
@@ -41,5 +53,42 @@ export async function dev(): Promise<number> {
   printLine(
     `${manifest.runs.length} runs are up to date. Watching for changes. Press Ctrl+C to stop.`,
   );
-  return new Promise(() => undefined);
+}
+
+/** Previews the code blocks too, as a site's development server does. */
+async function watchRunsAndPosts(directories: readonly string[]): Promise<void> {
+  await readProjectManifest();
+  let last: Preview | undefined;
+  const rerun = async () => {
+    try {
+      last = await rerunForPreview({ reuse: true });
+      for (const line of [...last.report, ...(last.warnings ?? [])]) printLine(line);
+      if (last.error !== undefined) printLine(last.error);
+    } catch (error) {
+      printError(getErrorMessage(error));
+    }
+  };
+  await rerun();
+  const listWatched = () => directories.flatMap(listDirectories);
+  // The directory of each listed path is watched.
+  const files = async () => [
+    ...(last?.inputs ?? [manifestPath]),
+    ...listWatched().map((directory) => path.posix.join(directory, "*")),
+  ];
+  const isRelevant = (file: string) =>
+    isPost(file, directories) || (last?.isInput(file) ?? true) || listWatched().includes(file);
+  const onChange = async (changed: ReadonlySet<string>) => {
+    if ([...changed].some(isRelevant)) await rerun();
+  };
+  await watchFiles(files, onChange, isRelevant);
+  printLine("Watching the posts and inputs for changes. Press Ctrl+C to stop.");
+}
+
+function listDirectories(directory: string): readonly string[] {
+  if (!existsSync(inRoot(directory))) return [];
+  const children = readdirSync(inRoot(directory), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => path.posix.join(directory, name))
+    .filter((name) => isSearchable(name) && !isNeverInput(name));
+  return [directory, ...children.flatMap(listDirectories)];
 }

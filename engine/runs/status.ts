@@ -33,7 +33,7 @@ import { UnavailableError } from "./requirements.ts";
  */
 export const runStates = ["current", "stale", "unverified", "recorded"] as const;
 
-type RunStatus = {
+export type RunStatus = {
   readonly id: string;
   readonly state: (typeof runStates)[number];
   readonly reasons: readonly string[];

@@ -12,8 +12,7 @@ import { publishesEveryFile } from "../inputs/assumed-inputs.ts";
 import { isLogIndex } from "../inputs/databases.ts";
 import { homeLibraries, isDependencyDirectory } from "../inputs/dependencies.ts";
 import { resolveLinks } from "../inputs/links.ts";
-import type { ProjectView } from "../inputs/project-view.ts";
-import type { OutputReader } from "../inputs/read-inputs.ts";
+import type { Executor } from "../execution/executor.ts";
 
 export type ProjectCopy = WorkspaceLayout & {
   /** The directories of libraries among the read-only ones. */
@@ -29,7 +28,7 @@ export type ProjectCopy = WorkspaceLayout & {
  */
 export function planProjectCopy(
   run: Run,
-  { view, readOutput }: { readonly view: ProjectView; readonly readOutput: OutputReader },
+  { view, readOutput, unsaved }: Pick<Executor, "view" | "readOutput" | "unsaved">,
   omitted: readonly string[],
 ): ProjectCopy {
   const files = new Map<string, Buffer | { file: string; length: number }>();
@@ -46,8 +45,8 @@ export function planProjectCopy(
     const from = producer ?? view.getProducers(name)[0];
     const file = inRoot(name);
     try {
-      if (from === undefined) accessSync(file, constants.R_OK);
-      const content = from === undefined ? undefined : readOutput(from, name);
+      const content = from === undefined ? unsaved.get(name) : readOutput(from, name);
+      if (content === undefined) accessSync(file, constants.R_OK);
       files.set(name, content ?? { file, length: statSync(file).size });
     } catch {
       // The command could not read it either.

@@ -4,7 +4,7 @@ import path from "node:path";
 import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import { decodeManifest, encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { onTestFinished, vi } from "vitest";
-import type { AddOptions } from "../../add/requested-run.ts";
+import { type AddOptions, defaultAddOptions } from "../../add/requested-run.ts";
 import { accept } from "../../commands/accept.ts";
 import { add } from "../../commands/add.ts";
 import { inRoot, manifestPath, openProject, root } from "../../project.ts";
@@ -13,24 +13,6 @@ import { formatExplanation } from "../report/report.ts";
 import { rerunAll } from "../rerun-all.ts";
 
 // A temporary project whose commands run in the test's own process.
-
-const defaults: AddOptions = {
-  title: undefined,
-  exit: 0,
-  reads: [],
-  writes: [],
-  temporary: [],
-  dependency: [],
-  needs: [],
-  env: [],
-  "secret-env": [],
-  stderr: false,
-  normalize: [],
-  tolerance: undefined,
-  timeout: undefined,
-  publish: [],
-  withhold: [],
-};
 
 /** Creates a project with these files, and makes it the current one until the test ends. */
 export function newProject(files: Readonly<Record<string, string>>): void {
@@ -107,7 +89,7 @@ export async function addOutput(
   options: Partial<AddOptions> = {},
 ): Promise<string> {
   const words = typeof command === "string" ? ["sh", "-c", command] : command;
-  return (await printed(() => add(id, words, { ...defaults, ...options }))).output;
+  return (await printed(() => add(id, words, { ...defaultAddOptions, ...options }))).output;
 }
 
 /** Accepts every run. Throws with the command's output if that fails. */

@@ -27,6 +27,8 @@ export type Execution = RunOutputs &
     readonly software?: Software | undefined;
     /** The declared outputs before normalization. A cached execution does not have them. */
     readonly rawProducts?: ReadonlyMap<string, Buffer>;
+    /** The standard error of a successful run that does not keep it. A cached execution does not have it. */
+    readonly discardedStderr?: Buffer;
     readonly traced?: TracedAccesses;
     /** Whether the command failed under the tracer, and this execution is the one without it. */
     readonly failsWhenTraced?: boolean;

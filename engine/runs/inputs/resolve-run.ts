@@ -19,7 +19,7 @@ export type ResolvedRun = {
 export function resolveRun(entry: Run, graph: RunGraph): ResolvedRun {
   const run = graph.getCurrent(entry);
   const read = (materials: Run["materials"]) =>
-    readInputs({ ...run, materials }, root, graph.readOutput);
+    readInputs({ ...run, materials }, root, graph.readOutput, graph.unsaved);
   const isMissingWithheld = (input: Run["materials"][number]) => {
     try {
       read([input]);
