@@ -1,14 +1,14 @@
-import { withPostLines } from "../blocks/post-lines.ts";
-import type { JoinedBlock } from "../blocks/project-blocks.ts";
-import type { Execution } from "../runs/execution/execution.ts";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { proposeRun } from "../add/propose-run.ts";
 import { bareSettings } from "../add/record-run.ts";
+import { withPostLines } from "../blocks/post-lines.ts";
+import type { JoinedBlock } from "../blocks/project-blocks.ts";
 import { withNewFilesWithheld } from "../privacy/new-files.ts";
 import { findFailures } from "../runs/comparison/compare.ts";
+import type { Execution } from "../runs/execution/execution.ts";
 import { createExecutor } from "../runs/execution/executor.ts";
 import {
   createRunGraph,
@@ -32,7 +32,10 @@ export async function recordAgain(
   named: readonly Run[],
   runs: readonly Run[],
   provider: RunProvider,
-  { unsaved, blocks = [] }: Pick<RerunOptions, "unsaved"> & { readonly blocks?: readonly JoinedBlock[] } = {},
+  {
+    unsaved,
+    blocks = [],
+  }: Pick<RerunOptions, "unsaved"> & { readonly blocks?: readonly JoinedBlock[] } = {},
 ): Promise<ReadonlyMap<string, Execution>> {
   const other = named.find(({ recorded }) => !recorded);
   if (other !== undefined) {

@@ -13,13 +13,18 @@ export function createDraftGuard({ blocks, problems, runs }: ProjectBlocks) {
   const isDraft = (id: string) => [...blocks, ...problems].find((it) => it.id === id)?.isDraft;
   const findDrafts = (run: Run) => {
     const entry = runs.find(({ id }) => id === run.id);
-    const pinned = [...runs.flatMap((it) => findBlockScript(it) ?? []), ...(entry?.materials ?? [])];
+    const pinned = [
+      ...runs.flatMap((it) => findBlockScript(it) ?? []),
+      ...(entry?.materials ?? []),
+    ];
     return run.materials.flatMap(({ name, digest }) => {
       const id = getScriptId(name);
       // The glob `**` publishes nothing. A file that the run is known to read has a pattern of its own.
       const isAssumed = id !== run.id && hasAssumedInputs(run) && !run.globs?.includes(name);
       if (id === undefined || !isDraft(id) || isAssumed) return [];
-      const isPinned = pinned.some((it) => it.name === name && it.digest?.sha256 === digest?.sha256);
+      const isPinned = pinned.some(
+        (it) => it.name === name && it.digest?.sha256 === digest?.sha256,
+      );
       return isPinned ? [] : { id, name };
     });
   };

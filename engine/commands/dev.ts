@@ -1,12 +1,12 @@
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { isPost, listPostDirectories } from "../blocks/posts.ts";
 import { rerunForPreview } from "../preview.ts";
-import type { Preview } from "../public-rerun.ts";
-import { isNeverInput, isSearchable } from "../runs/inputs/project-view.ts";
-import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { inRoot, manifestPath } from "../project.ts";
+import type { Preview } from "../public-rerun.ts";
 import type { RunComparison } from "../runs/comparison/compare.ts";
+import { isNeverInput, isSearchable } from "../runs/inputs/project-view.ts";
 import { readManifest, readProjectManifest } from "../runs/manifest/manifest-file.ts";
 import { loadProjectProvider } from "../runs/programs/provider.ts";
 import { formatExplanation, formatProgressLine, needsExplanation } from "../runs/report/report.ts";

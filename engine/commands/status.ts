@@ -7,7 +7,9 @@ import { printLine } from "../terminal.ts";
 
 /** Prints which runs are stale and why, without executing any. Returns 1 if one is stale. */
 export async function status({ json }: { readonly json: boolean }): Promise<number> {
-  const runs = await withBlockErrors(await getRunStatuses(await readProjectManifest(), await loadProjectProvider()));
+  const runs = await withBlockErrors(
+    await getRunStatuses(await readProjectManifest(), await loadProjectProvider()),
+  );
   const exitCode = runs.some(({ state }) => state === "stale") ? 1 : 0;
   if (json) {
     printLine(JSON.stringify({ runs }, null, 2));

@@ -4,6 +4,7 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { isCovered } from "../../paths/globs.ts";
 import { resolveRealPath } from "../../paths/real-path.ts";
 import { inRoot, manifestPath } from "../../project.ts";
+import type { Executor } from "../execution/executor.ts";
 import { findGitDirectory } from "../execution/git-directory.ts";
 import { hasBubblewrap } from "../execution/sandbox/bubblewrap.ts";
 import { findWorkingTracer } from "../execution/tracing/strace.ts";
@@ -12,7 +13,6 @@ import { publishesEveryFile } from "../inputs/assumed-inputs.ts";
 import { isLogIndex } from "../inputs/databases.ts";
 import { homeLibraries, isDependencyDirectory } from "../inputs/dependencies.ts";
 import { resolveLinks } from "../inputs/links.ts";
-import type { Executor } from "../execution/executor.ts";
 
 export type ProjectCopy = WorkspaceLayout & {
   /** The directories of libraries among the read-only ones. */
