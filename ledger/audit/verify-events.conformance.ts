@@ -19,6 +19,7 @@ import {
   writeOff,
 } from "../testing/event-fixtures.ts";
 import type { TestLedgers } from "../testing/fresh-ledger.ts";
+import { generateLargeGroups } from "../testing/large-groups.ts";
 import {
   createSeededLedger,
   getJournalId,
@@ -73,6 +74,21 @@ export function verifyEventsConformance(ledgers: TestLedgers): void {
       const verification = await verifyLedger(ledger);
       expect(countFindings(verification)).toBe(0);
       expect(encodeVerification(verification)).not.toContain("mismatchedJournals");
+    });
+
+    test("orders its findings by group and sequence, also where journal ids have another order", async () => {
+      const ledger = await ledgers.fresh();
+      const file = generateLargeGroups({ journals: 12, groups: 3, members: 3 });
+      await applyEventsFile(ledger, file, { live: testIdsAndClock("order") });
+      await forge(
+        ledger,
+        "update journals set sequence = 100 - sequence, event_date = '2020-01-01'",
+      );
+      const expected = file.events
+        .toReversed()
+        .sort((a, b) => Number(a.group > b.group) - Number(a.group < b.group));
+      const { mismatchedJournals = [] } = (await verifyLedger(ledger)).deep;
+      expect(mismatchedJournals.map(({ event }) => event)).toEqual(expected.map((it) => it.id));
     });
 
     test("reaches the journals after the first batch", async () => {

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { combinedCorruptionConformance } from "../audit/combined-corruption.conformance.ts";
+import { growthConformance } from "../audit/growth.conformance.ts";
 import { rebuildConformance } from "../audit/rebuild.conformance.ts";
 import { rebuildPropertyConformance } from "../audit/rebuild-property.conformance.ts";
 import { tamperedAmountsConformance } from "../audit/tampered-amounts.conformance.ts";
@@ -56,6 +57,7 @@ export function storeConformance(
     tamperedAmountsConformance(ledgers);
     tamperedHistoryConformance(ledgers);
     verifyEventsConformance(ledgers);
+    growthConformance(ledgers);
     weakGuardsConformance(ledgers);
     rebuildConformance(ledgers);
     rebuildPropertyConformance(ledgers);
