@@ -1,6 +1,7 @@
 import type { BenchmarkDefinition } from "../harness/definition.ts";
 import { batchBenchmark } from "./batch.ts";
 import { millionBenchmark } from "./million.ts";
+import { payoutsBenchmark } from "./payouts.ts";
 import { postgresBenchmarks } from "./postgres.ts";
 import { fundsBenchmark } from "./postgres-funds.ts";
 import { troubleBenchmarks } from "./postgres-trouble.ts";
@@ -11,6 +12,7 @@ export const benchmarks: readonly BenchmarkDefinition[] = [
   batchBenchmark,
   searchBenchmark,
   millionBenchmark,
+  payoutsBenchmark,
   ...postgresBenchmarks,
   fundsBenchmark,
   ...troubleBenchmarks,

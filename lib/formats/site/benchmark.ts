@@ -54,6 +54,7 @@ export const unavailableMeasurementSchema = z.strictObject({
     "no-browser",
     "no-spin",
     "no-dvc",
+    "no-hledger",
     "quick",
     "failed",
   ]),

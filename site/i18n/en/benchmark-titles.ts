@@ -44,6 +44,14 @@ export const benchmarkTitles = {
       title: "peak memory for a million transfers",
       reference: "size of the batch file",
     },
+    "admission/payouts": {
+      title: "`yichus admit`: 80,000 sorted payouts from one account, CPU time",
+      reference: "the same command with 20,000 payouts",
+    },
+    "admission/payouts-certificate": {
+      title: "`yichus verify-certificate`: 80,000 sorted payouts from one account, CPU time",
+      reference: "the same command with 20,000 payouts",
+    },
     "interleaving/outbox-five": {
       title: "`yichus interleave`: an outbox with 5 writers and a relay",
       reference: spin,
@@ -99,6 +107,18 @@ export const benchmarkTitles = {
     "ledger/memory-client": {
       title: "`evenly verify-ledger`: peak memory, 3 million postings",
       reference: "the same command with a tenth of the postings",
+    },
+    "ledger/verify-copy": {
+      title: "`evenly verify-ledger` beside `COPY`: 200,000 journals in groups of 20 members",
+      reference: "`COPY` of the journals, postings and events, which checks nothing",
+    },
+    "ledger/verify-hledger": {
+      title: "`evenly verify-ledger` beside hledger: 200,000 journals in groups of 20 members",
+      reference: "`hledger check`, which checks no hashes or events",
+    },
+    "ledger/verify-ledger-bal": {
+      title: "`evenly verify-ledger` beside Ledger: 200,000 journals in groups of 20 members",
+      reference: "`ledger bal`, which checks no hashes or events",
     },
     "ledger/local-add": {
       title: "one `evenly add` on a local ledger, CPU time",

@@ -43,6 +43,14 @@ export const benchmarkTitles: BenchmarkTitles = {
       title: "振替100万件での最大メモリ使用量",
       reference: "バッチファイルのサイズ",
     },
+    "admission/payouts": {
+      title: "`yichus admit`：1口座からの金額順の支払い8万件（CPU時間）",
+      reference: "支払い2万件での同じコマンド",
+    },
+    "admission/payouts-certificate": {
+      title: "`yichus verify-certificate`：1口座からの金額順の支払い8万件（CPU時間）",
+      reference: "支払い2万件での同じコマンド",
+    },
     "interleaving/outbox-five": {
       title: "`yichus interleave`：書き込み5件とリレーからなるアウトボックス",
       reference: spin,
@@ -95,6 +103,18 @@ export const benchmarkTitles: BenchmarkTitles = {
     "ledger/memory-client": {
       title: "`evenly verify-ledger`：最大メモリ使用量（明細300万件）",
       reference: "同じコマンドで明細が10分の1の場合",
+    },
+    "ledger/verify-copy": {
+      title: "`evenly verify-ledger`と`COPY`の比較：仕訳20万件（各グループ20人）",
+      reference: "仕訳、明細、イベントの`COPY`（検査なし）",
+    },
+    "ledger/verify-hledger": {
+      title: "`evenly verify-ledger`とhledgerの比較：仕訳20万件（各グループ20人）",
+      reference: "`hledger check`（ハッシュとイベントは検査しない）",
+    },
+    "ledger/verify-ledger-bal": {
+      title: "`evenly verify-ledger`とLedgerの比較：仕訳20万件（各グループ20人）",
+      reference: "`ledger bal`（ハッシュとイベントは検査しない）",
     },
     "ledger/local-add": {
       title: "ローカル台帳への`evenly add`1回（CPU時間）",
