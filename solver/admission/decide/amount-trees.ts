@@ -67,6 +67,7 @@ export function createAmountSearch(amounts: readonly Int[]): AmountSearch {
   for (let node = leafCount - 1; node > 0; node -= 1) {
     const left = maxima[2 * node] ?? 0;
     const right = maxima[2 * node + 1] ?? 0;
+    // biome-ignore lint/complexity/useMathMinMax: an amount can be a bigint, which Math.max rejects.
     maxima[node] = left > right ? left : right;
   }
   return (from, minimum) => {
