@@ -3,7 +3,7 @@ import { batchBenchmark } from "./batch.ts";
 import { millionBenchmark } from "./million.ts";
 import { payoutsBenchmark } from "./payouts.ts";
 import { postgresBenchmarks } from "./postgres.ts";
-import { fundsBenchmark } from "./postgres-funds.ts";
+import { fundsBenchmark, networkBenchmark } from "./postgres-funds.ts";
 import { troubleBenchmarks } from "./postgres-trouble.ts";
 import { searchBenchmark } from "./search.ts";
 
@@ -15,5 +15,6 @@ export const benchmarks: readonly BenchmarkDefinition[] = [
   payoutsBenchmark,
   ...postgresBenchmarks,
   fundsBenchmark,
+  networkBenchmark,
   ...troubleBenchmarks,
 ];

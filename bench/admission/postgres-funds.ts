@@ -1,5 +1,13 @@
-import type { BenchmarkDefinition, Sample } from "../harness/definition.ts";
-import { deltaSql, historySettings, tablePrefixes, withTables } from "./postgres-setup.ts";
+import type { BenchmarkDefinition, FigurePlan, Sample } from "../harness/definition.ts";
+import { withDurableServer } from "./durable-server.ts";
+import { measureRoundTrip, withNetwork } from "./network.ts";
+import {
+  deltaSql,
+  historySettings,
+  type Settings,
+  tablePrefixes,
+  withTables,
+} from "./postgres-setup.ts";
 import {
   compareThroughput,
   type Load,
@@ -7,19 +15,27 @@ import {
   planThroughput,
   type Traffic,
 } from "./postgres-throughput.ts";
-import { accountCount, createTransferGenerator } from "./postgres-trial.ts";
+import { accountCount, createTransferGenerator, repeatRounds } from "./postgres-trial.ts";
 
 /** Returns the source of a transfer, given a random account and the number of transfers so far. */
 type ChooseSource = (account: string, count: number) => string;
 
+type Workloads = Readonly<Record<string, ChooseSource>>;
+
 /** Each account has a twin whose name starts with this, and whose balance is zero. */
 const emptyPrefix = "empty-";
 
-const workloads: Readonly<Record<string, ChooseSource>> = {
+const workloads = {
   "funds-paying": () => "payer",
   "funds-sold-out": () => `${emptyPrefix}a0`,
   "funds-lacking-2": (account, count) => (count % 50 === 0 ? emptyPrefix + account : account),
   "funds-lacking-20": (account, count) => (count % 5 === 0 ? emptyPrefix + account : account),
+} satisfies Workloads;
+
+const networkWorkloads: Workloads = {
+  "network-paying": workloads["funds-paying"],
+  "network-sold-out": workloads["funds-sold-out"],
+  "network-lacking-20": workloads["funds-lacking-20"],
 };
 
 const accountsSql = tablePrefixes
@@ -48,19 +64,63 @@ export const fundsBenchmark: BenchmarkDefinition = {
   slow: true,
   roundsMax: 5,
   figures: listPlans(Object.keys(workloads).flatMap(listLoads)),
-  async measure(rounds) {
-    const figures: Record<string, readonly Sample[]> = {};
-    for (const [name, chooseSource] of Object.entries(workloads)) {
-      const measured = await withTables(historySettings, async (clients) => {
-        await clients.pool.query(accountsSql);
-        const loads = listLoads(name);
-        return compareThroughput(clients, createTraffic(chooseSource), { loads, rounds });
-      });
-      Object.assign(figures, measured);
-    }
-    return { figures };
-  },
+  measure: async (rounds) => ({
+    figures: await measureWorkloads(workloads, historySettings, rounds),
+  }),
 };
+
+const roundTrip: FigurePlan = {
+  id: "admission/network-round-trip",
+  unit: "ms",
+  better: "less",
+  target: null,
+};
+
+/** Measures three of those workloads across a simulated network, and that network's round-trip time beside a Unix socket's. */
+export const networkBenchmark: BenchmarkDefinition = {
+  name: "postgres-network",
+  slow: true,
+  roundsMax: 5,
+  figures: [roundTrip, ...listPlans(Object.keys(networkWorkloads).flatMap(listLoads))],
+  measure: async (rounds) => ({
+    figures: {
+      [roundTrip.id]: await compareRoundTrips(rounds),
+      ...(await measureWorkloads(
+        networkWorkloads,
+        { ...historySettings, hasNetwork: true },
+        rounds,
+      )),
+    },
+  }),
+};
+
+async function measureWorkloads(
+  selected: Workloads,
+  settings: Settings,
+  rounds: number,
+): Promise<Record<string, readonly Sample[]>> {
+  const figures: Record<string, readonly Sample[]> = {};
+  for (const [name, chooseSource] of Object.entries(selected)) {
+    const measured = await withTables(settings, async (clients) => {
+      await clients.pool.query(accountsSql);
+      const loads = listLoads(name);
+      return compareThroughput(clients, createTraffic(chooseSource), { loads, rounds });
+    });
+    Object.assign(figures, measured);
+  }
+  return figures;
+}
+
+function compareRoundTrips(rounds: number): Promise<readonly Sample[]> {
+  return withDurableServer((_pool, socketUrl) =>
+    withNetwork(socketUrl, (networkUrl) =>
+      repeatRounds(rounds, async () => ({
+        value: await measureRoundTrip(networkUrl),
+        reference: await measureRoundTrip(socketUrl),
+      })),
+    ),
+  );
+}
 
 function listLoads(name: string): readonly Load[] {
   return [16, 100].map((inFlight) => ({

@@ -14,6 +14,9 @@ export type Settings = {
   readonly source: Source;
   /** What every side does besides moving the amount. */
   readonly extra?: Extra;
+  /** Whether every side reaches the server through the proxy of `withNetwork`. */
+  readonly hasNetwork?: boolean;
+  readonly lockWaitMs?: number;
 };
 
 export type Clients = { readonly pool: pg.Pool; readonly admitter: Admitter };
@@ -157,6 +160,7 @@ export function withTables<Result>(
       table: "accounts",
       keyColumn: "account",
       balanceColumn: "balance",
+      lockWaitMs: settings.lockWaitMs,
       onNotice: () => undefined,
     });
     try {
@@ -167,5 +171,5 @@ export function withTables<Result>(
     } finally {
       await admitter.close();
     }
-  });
+  }, settings.hasNetwork);
 }

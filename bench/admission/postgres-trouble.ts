@@ -58,6 +58,15 @@ insert into ${prefix}counters values ('payer'), ('shop');`,
   )
   .join("\n");
 
+const lockedWorkload: Workload = {
+  ...counterSettings,
+  name: "locked",
+  baselineSql: formatBaselineSql(counterSettings),
+  setupSql: spareAccountsSql,
+  runTroubled: runWithLockedRow,
+  goal: "p99Ms",
+};
+
 const workloads: readonly Workload[] = [
   {
     ...sharedSettings,
@@ -74,14 +83,8 @@ update plain_accounts a set balance = a.balance + ${deltaSql} from locked, recor
   },
   { ...createFailingWorkload("failing", 5), rateTarget: 1.1 },
   createFailingWorkload("half-failing", 50),
-  {
-    ...counterSettings,
-    name: "locked",
-    baselineSql: formatBaselineSql(counterSettings),
-    setupSql: spareAccountsSql,
-    runTroubled: runWithLockedRow,
-    goal: "p99Ms",
-  },
+  lockedWorkload,
+  { ...lockedWorkload, name: "short-lock-wait", lockWaitMs: 20 },
 ];
 
 const quantities = {

@@ -15,7 +15,7 @@ const latencyPattern = /^admission\/postgres-.*-p99-sql-/;
 
 /** The ids of the results whose baseline is the same program, on another input or with other options. */
 const selfComparisonPattern =
-  /^admission\/postgres-.*-own-|^admission\/payouts|^interleaving\/race-scan|^ledger\/memory-client$|^manifest\/large-input$|^site\/build/;
+  /^admission\/postgres-.*-own-|^admission\/network-round-trip$|^admission\/payouts|^interleaving\/race-scan|^ledger\/memory-client$|^manifest\/large-input$|^site\/build/;
 
 /** Selects the results that the benchmarks page shows as bars, outside its folds. */
 export function selectHeadlines(figures: readonly BenchmarkFigure[]): readonly BenchmarkFigure[] {

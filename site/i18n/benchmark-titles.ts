@@ -60,7 +60,7 @@ function getPostgresLabels(
 
 /** Most ids of the hand-written batch omit the choice of accounts, which follows from the size of the batch. */
 function getLoopWorkload(name: string, inFlight: number): string {
-  if (name.startsWith("funds-")) return name;
+  if (name.startsWith("funds-") || name.startsWith("network-")) return name;
   return `${name}-${inFlight === 1000 ? "hot" : "uniform"}`;
 }
 

@@ -32,6 +32,10 @@ export const benchmarkTitles = {
       title: "8,190 transfers over 10,000 accounts, replayed in one order",
       reference: greedyLoop,
     },
+    "admission/network-round-trip": {
+      title: "a round trip to PostgreSQL across the simulated network",
+      reference: "the same round trip on a Unix socket",
+    },
     "admission/component-table": {
       title: "witness search over 20 operations, counting safe orders",
       reference: countingLoop,
@@ -185,12 +189,19 @@ export const benchmarkTitles = {
       "funds-lacking-2": "JSON rules with history, uniform accounts, 2% refused for lack of funds",
       "funds-lacking-20":
         "JSON rules with history, uniform accounts, 20% refused for lack of funds",
+      "network-paying":
+        "across a simulated network, with history, all from one account that has enough",
+      "network-sold-out":
+        "across a simulated network, with history, all from one empty account and refused",
+      "network-lacking-20":
+        "across a simulated network, with history, uniform accounts, 20% refused for lack of funds",
     },
     troubles: {
       deferred: "a shared limit defers 2%",
       failing: "a counter's constraint rejects 5%",
       "half-failing": "a counter's constraint rejects 50%",
       locked: "an unrelated counter is locked",
+      "short-lock-wait": "an unrelated counter is locked and `lockWaitMs` is 20",
     },
     quantities: { rate: "transfers", p99: "p99 latency" },
     title: (workload: string, inFlight: string) =>

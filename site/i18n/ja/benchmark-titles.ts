@@ -31,6 +31,10 @@ export const benchmarkTitles: BenchmarkTitles = {
       title: "10,000口座間の振替8,190件（1通りの順序でリプレイ）",
       reference: greedyLoop,
     },
+    "admission/network-round-trip": {
+      title: "模擬ネットワーク経由でのPostgreSQLとの1往復",
+      reference: "Unixソケットでの同じ往復",
+    },
     "admission/component-table": {
       title: "操作20件での証拠の探索（安全な順序の数え上げを含む）",
       reference: countingLoop,
@@ -178,12 +182,16 @@ export const benchmarkTitles: BenchmarkTitles = {
       "funds-sold-out": "履歴付きのJSONルール、残高のない1口座からの出金ですべて拒否",
       "funds-lacking-2": "履歴付きのJSONルール、口座の偏りなし、2%を残高不足で拒否",
       "funds-lacking-20": "履歴付きのJSONルール、口座の偏りなし、20%を残高不足で拒否",
+      "network-paying": "模擬ネットワーク経由、履歴付き、残高が十分な1口座からすべて出金",
+      "network-sold-out": "模擬ネットワーク経由、履歴付き、残高のない1口座からの出金ですべて拒否",
+      "network-lacking-20": "模擬ネットワーク経由、履歴付き、口座の偏りなし、20%を残高不足で拒否",
     },
     troubles: {
       deferred: "共有の限度により2%を見送り",
       failing: "カウンターの制約違反で5%が失敗",
       "half-failing": "カウンターの制約違反で50%が失敗",
       locked: "無関係なカウンターがロック中",
+      "short-lock-wait": "無関係なカウンターがロック中、`lockWaitMs`は20",
     },
     quantities: { rate: "スループット", p99: "p99レイテンシー" },
     title: (workload, inFlight) => `\`yichus/postgres\`：振替（${workload}、同時${inFlight}件）`,

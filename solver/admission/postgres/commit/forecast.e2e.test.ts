@@ -77,6 +77,7 @@ test("a compact result keeps a deferral whose admitted amounts are unknown", asy
 const accountCount = 10_000;
 const overdrafts =
   "-500 - (select coalesce(sum(balance), 0) from accounts o where o.balance < 0 and o.account <> accounts.account)";
+const lowest = "-500 - (select min(balance) from accounts o where o.account <> accounts.account)";
 const family = `-(select sum(o.balance) from members me join members m using (family) join accounts o on o.account = m.account
   where me.account = accounts.account and m.account <> me.account)`;
 
@@ -84,18 +85,21 @@ test.for([
   ["an index on the balance", overdrafts, "numeric(12, 0)", ["account"]],
   ["an index on a balance of a domain", overdrafts, "cents", ["account"]],
   ["an index on the balance, with a composite key", overdrafts, "bigint", ["account", "unit"]],
+  ["the lowest balance", lowest, "bigint", ["account"]],
   ["a join", family, "bigint", ["account"]],
   ["a join, with a composite key", family, "bigint", ["account", "unit"]],
 ] as const)(
   "a deferral reads few rows if a shared limit uses %s",
   async ([, sql, type, keyColumn]) => {
-    const db = await createDatabase(`create domain cents as bigint;
-    create table accounts (account int, unit int, balance ${type});
-    insert into accounts select generate_series(1, ${accountCount}), 1, 10;
-    alter table accounts add primary key (${keyColumn}); create index on accounts (balance) where balance < 0;
+    const db =
+      await createDatabase(`create domain cents as bigint; create type unit as enum ('EUR');
+    create table accounts (account int, unit unit, balance ${type});
+    insert into accounts select generate_series(1, ${accountCount}), 'EUR', 10;
+    alter table accounts add primary key (${keyColumn});
+    create index on accounts (balance) ${sql === lowest ? "" : "where balance < 0"};
     create table members as select account, account / 4 as family from accounts;
     create index on members (account); create index on members (family); analyze accounts, members`);
-    const key = keyColumn.length === 1 ? "account" : "account/'1'";
+    const key = keyColumn.length === 1 ? "account" : "account/'EUR'";
     const rules = {
       operations: { spend: { takes: [key], amount: "amount" } },
       limits: { floor: { atLeast: -100 }, shared: { atLeast: { sql }, check: "after" } },
