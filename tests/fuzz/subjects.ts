@@ -1,6 +1,7 @@
 import { admissionSubjects } from "./admission.ts";
 import { tableSubjects } from "./admission-tables.ts";
 import { backupSubject } from "./backup.ts";
+import { codeBlockSubject } from "./code-blocks.ts";
 import { interleavingSubjects } from "./interleaving.ts";
 import { languageSubjects } from "./language.ts";
 import { ledgerSubjects } from "./ledger.ts";
@@ -21,5 +22,6 @@ export const subjects: readonly FuzzSubject[] = [
   ...publishingSubjects,
   traceSubject,
   markerSubject,
+  codeBlockSubject,
   backupSubject,
 ];

@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
 import fs from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -17,9 +18,25 @@ ${markup}
 `;
 
 const files = {
-  "astro.config.mjs": `import receipts from "@receipts/astro";
-export default { integrations: [receipts()], devToolbar: { enabled: false } };
+  "astro.config.mjs": `import mdx from "@astrojs/mdx";
+import receipts from "@receipts/astro";
+export default { integrations: [mdx(), receipts()], devToolbar: { enabled: false } };
 `,
+  "receipts.config.mjs": 'export const codeBlocks = ["src/posts"];',
+  "src/content.config.js": `import { defineCollection } from "astro:content";
+import { glob } from "astro/loaders";
+export const collections = { posts: defineCollection({ loader: glob({ base: "src/posts", pattern: "*.mdx" }) }) };
+`,
+  "src/pages/posts/[id].astro": `---
+import { getCollection, render } from "astro:content";
+import * as components from "@receipts/astro/components";
+export const getStaticPaths = async () =>
+  (await getCollection("posts")).map((post) => ({ params: { id: post.id }, props: { post } }));
+const { Content } = await render(Astro.props.post);
+---
+<main><Content components={{ ...components }} /></main>
+`,
+  "src/posts/first.mdx": "The first post.\n",
   "total.sh": "echo 41 >total.txt\n",
   "time.sh": "echo 7\n",
   "sum.mjs": "console.log(1 + 2);\n",
@@ -50,6 +67,7 @@ const write = (name: string, text: string) => fs.writeFileSync(path.join(project
 let [server, browser]: [ChildProcess?, Browser?] = [];
 let tab: Page;
 let url = "";
+let output = "";
 let isConnected = false;
 
 /** Returns the text of a page's paragraph, or of the failure in its place. */
@@ -85,7 +103,6 @@ beforeAll(async () => {
   const args = ["node_modules/astro/bin/astro.mjs", "dev", "--port", "0"];
   const started = spawn(process.execPath, args, { cwd: project, env: userEnvironment });
   server = started;
-  let output = "";
   url = await new Promise((resolve, reject) => {
     for (const stream of [started.stdout, started.stderr]) {
       stream.on("data", (chunk) => {
@@ -96,6 +113,9 @@ beforeAll(async () => {
     }
     started.on("close", () => reject(new Error(output)));
   });
+  // Astro asks for a reload once it has read the posts. Without this client, Vite would keep that for the first tab.
+  await once(new WebSocket(url.replace("http", "ws"), "vite-hmr"), "open");
+  await read("posts/first");
   browser = await openBrowser();
   tab = await browser.newPage();
   tab.on("framenavigated", () => {
@@ -186,4 +206,34 @@ test.for([
   expect(await read(name)).not.toContain(shown);
   write(file, original);
   await expectPage(name, new RegExp(`^${shown}$`));
+});
+
+test("a post that is created during the project's first server appears without a restart", async () => {
+  await expectPage("posts/first", /^The first post/);
+  write("src/posts/plan.mdx", "A plan.\n");
+  await expectPage("posts/plan", /^A plan/);
+});
+
+const writeDraft = (code: string) =>
+  write(
+    "src/posts/plan.mdx",
+    `---\ndraft: true\n---\nIt is <Figure run="plan/size" at="/0" />.\n\n~~~ts receipt=plan/size\n${code}\n~~~\n\n<Rerun run="plan/size" />\n`,
+  );
+
+test("a saved block shows its error's line or its output, and the server logs its standard error", async () => {
+  writeDraft("mistake;");
+  await expectPage("posts/plan", /src\/posts\/plan\.mdx:7/);
+  writeDraft('console.log(6 * 707 as number); console.error("Unsure");');
+  await expectPage("posts/plan", /^It is 4242\./);
+  await expect.poll(() => output).toMatch(/plan\.mdx:6: warning: .*\n +Unsure/);
+});
+
+test("a reader can rerun a draft's block, even after another command has cleared its preview", async () => {
+  await runScript(project, "node_modules/.bin/receipts rerun --only sum || true");
+  await expectPage("posts/plan", /^It is 4242\./);
+  const page = await browser?.newPage();
+  await page?.goto(`${url}posts/plan`);
+  await page?.getByRole("button", { name: "Run in your browser" }).click();
+  await page?.waitForSelector(".receipts-verdict");
+  expect(await page?.textContent(".receipts-outputs")).toContain("as published4242\n");
 });

@@ -30,6 +30,20 @@ export default { integrations: [mdx(), receipts()] };
 echo '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"/>' >trees.svg
 echo Counted
 `,
+  "receipts.config.mjs": 'export const codeBlocks = ["src/pages"];',
+  "src/notes.mdx": "~~~sh receipt=unlisted\necho 1\n~~~\n",
+  "src/pages/block.mdx": `import Notes from "../notes.mdx";
+
+~~~js receipt=rows/total hide=code
+const hiddenRows = 6, rows = hiddenRows;
+~~~
+
+> ~~~js receipt=rows/total
+> console.log(rows * 707);
+> ~~~
+
+<Notes />
+`,
   "sum.mjs": "console.log(31 + 94);\n",
   "src/pages/index.mdx": `import { ${components.join(", ")} } from "@receipts/astro/components";
 
@@ -48,36 +62,48 @@ There are <Figure run="trees" row="oak" column="value" /> oaks.
 `,
 };
 
-test.for(versions)("a page with every component builds on Astro $astro", async ({ astro, mdx }) => {
-  const project = fs.mkdtempSync(path.join(tmpdir(), "astro-versions-"));
-  onTestFinished(() => fs.rmSync(project, { recursive: true, force: true }));
-  const read = (name: string) => fs.readFileSync(path.join(project, name), "utf8");
-  fs.mkdirSync(path.join(project, "src/pages"), { recursive: true });
-  for (const [name, text] of Object.entries(files))
-    fs.writeFileSync(path.join(project, name), text);
-  fs.writeFileSync(path.join(project, "a.tgz"), (await getPackage("receipts")).bytes);
-  fs.writeFileSync(path.join(project, "b.tgz"), (await getPackage("@receipts/astro")).bytes);
-  const log = await runScript(
-    project,
-    `exec 2>&1 </dev/null; PATH=$PWD/node_modules/.bin:$PATH
+test.for(versions)(
+  "pages with every component and a code block build on Astro $astro",
+  async ({ astro, mdx }) => {
+    const project = fs.mkdtempSync(path.join(tmpdir(), "astro-versions-"));
+    onTestFinished(() => fs.rmSync(project, { recursive: true, force: true }));
+    const read = (name: string) => fs.readFileSync(path.join(project, name), "utf8");
+    fs.mkdirSync(path.join(project, "src/pages"), { recursive: true });
+    for (const [name, text] of Object.entries(files))
+      fs.writeFileSync(path.join(project, name), text);
+    fs.writeFileSync(path.join(project, "a.tgz"), (await getPackage("receipts")).bytes);
+    fs.writeFileSync(path.join(project, "b.tgz"), (await getPackage("@receipts/astro")).bytes);
+    const log = await runScript(
+      project,
+      `exec 2>&1 </dev/null; PATH=$PWD/node_modules/.bin:$PATH
     npm install astro@${astro} @astrojs/mdx@${mdx} ./a.tgz ./b.tgz
     git init --quiet; receipts init; receipts add trees -- sh trees.sh
     receipts add sum -- node sum.mjs; receipts accept
     astro build; receipts audit dist`,
-  );
-  expect(log).toMatch(/^clean/m);
-  const page = read("dist/index.html");
-  expect(page).toMatch(/>94<\/a> oaks\./);
-  expect(page).toMatch(/>sh trees\.sh<\/kbd>\n<samp[^>]*>Counted<\/samp>/);
-  expect(page).toContain('<span class="receipts-token-');
-  expect(page).toMatch(/<textarea[^>]*>\nconsole\.log\(31 \+ 94\);\n<\/textarea>/);
-  const [script = ""] = /_astro\/rerun-script-\w+\.js/.exec(page) ?? [];
-  expect(read(`dist/${script}`)).toContain("receipts-rerun");
+    );
+    expect(log).toMatch(/^clean/m);
+    const page = read("dist/index.html");
+    expect(page).toMatch(/>94<\/a> oaks\./);
+    expect(page).toMatch(/>sh trees\.sh<\/kbd>\n<samp[^>]*>Counted<\/samp>/);
+    expect(page).toContain('<span class="receipts-token-');
+    expect(page).toMatch(/<textarea[^>]*>\nconsole\.log\(31 \+ 94\);\n<\/textarea>/);
+    const [script = ""] = /_astro\/rerun-script-\w+\.js/.exec(page) ?? [];
+    expect(read(`dist/${script}`)).toContain("receipts-rerun");
 
-  const { peerDependencies } = JSON.parse(read("node_modules/@receipts/astro/package.json"));
-  expect(semver.minVersion(peerDependencies.astro)?.version).toBe(versions[0]?.astro);
-  expect(components).not.toEqual([]);
-  expect(components.filter((name) => !files["src/pages/index.mdx"].includes(`<${name} `))).toEqual(
-    [],
-  );
-});
+    const post = read("dist/block/index.html");
+    expect(post).toMatch(/<blockquote>.*707.*>4242<\/samp>.*<\/blockquote>/s);
+    expect(post).not.toContain("hiddenRows");
+    expect(log).toContain("src/notes.mdx:1: the block unlisted is shown as plain code");
+    fs.writeFileSync(path.join(project, "dist/block/index.html"), post.replace(/\b707\b/, "708"));
+    expect(await runScript(project, "! node_modules/.bin/receipts audit dist")).toMatch(
+      /wrong figure.*707/,
+    );
+
+    const { peerDependencies } = JSON.parse(read("node_modules/@receipts/astro/package.json"));
+    expect(semver.minVersion(peerDependencies.astro)?.version).toBe(versions[0]?.astro);
+    expect(components).not.toEqual([]);
+    expect(
+      components.filter((name) => !files["src/pages/index.mdx"].includes(`<${name} `)),
+    ).toEqual([]);
+  },
+);

@@ -10,11 +10,11 @@ export type CodeBlock = {
   readonly section: string;
 };
 
-const codeBlockPattern = /^(```.*)\n((?:.*\n)*?)```$/gm;
+const codeBlockPattern = /^((`{3,}).*)\n((?:.*\n)*?)\2$/gm;
 
 export function parseCodeBlocks(markdown: string): readonly CodeBlock[] {
   return [...markdown.matchAll(codeBlockPattern)].map((match) => {
-    const [, fence = "", text = ""] = match;
+    const [, fence = "", , text = ""] = match;
     const section =
       markdown
         .slice(0, match.index)
@@ -34,6 +34,8 @@ export function replaceCodeBlocks(markdown: string, blocks: readonly CodeBlock[]
   if (count !== blocks.length) {
     throw new Error(`The page has ${count} code blocks, but its original has ${blocks.length}.`);
   }
-  const remainingBlocks = blocks.map(({ fence, text }) => `${fence}\n${text}\`\`\``);
+  const remainingBlocks = blocks.map(
+    ({ fence, text }) => `${fence}\n${text}${/^`+/.exec(fence)?.[0]}`,
+  );
   return markdown.replaceAll(codeBlockPattern, () => remainingBlocks.shift() ?? "");
 }
