@@ -24,6 +24,7 @@ const excludedClasses = new Set([
   "receipts-whole",
   "visually-hidden",
   "numbered",
+  "payouts",
   "transcript",
   "receipts-listing",
   "receipts-legend",

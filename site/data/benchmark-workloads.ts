@@ -8,7 +8,7 @@ export type WorkloadRow = {
   readonly besideBatch: BenchmarkMeasurement | undefined;
 };
 
-type Workload = { readonly name: string; readonly rows: readonly WorkloadRow[] };
+export type Workload = { readonly name: string; readonly rows: readonly WorkloadRow[] };
 
 /** Matches a throughput beside one statement per transfer, and captures its workload and its number in flight. */
 const throughputPattern =

@@ -28,7 +28,16 @@ test.for([
   ["other rounds", rate("history-uniform-100", 3075, 3223), rate("loop-history-100", 3076, 900)],
   ["other accounts", rate("history-hot-100", 3075, 3223), rate("loop-history-100", 3075, 900)],
 ] as const)("a hand-written batch of %s is not measured", ([, ...figures]) => {
-  expect(renderRows(...figures)[1]).toBe("100|3,075|3,223 no clear difference|not measured|");
+  expect(renderRows(...figures)[1]).toBe("100|3,075|3,223 no clear difference 0.95×|not measured|");
+});
+
+test.for([
+  [5, "0.71× to 1.03×"],
+  [1, "no range"],
+] as const)("an unclear difference over %d rounds shows %s", ([rounds, range]) => {
+  const figure = rate("history-hot-100", 6117, 8311, rounds);
+  const outcome = { ...figure.outcome, ratio: { low: 0.712, median: 0.9, high: 1.031 } };
+  expect(renderRows({ ...figure, outcome })[1]).toContain(`|8,311 no clear difference ${range}|`);
 });
 
 test("a workload's rows are its throughputs beside SQL, by number in flight", () => {

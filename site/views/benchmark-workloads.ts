@@ -1,19 +1,36 @@
 import type { BenchmarkFigure, BenchmarkMeasurement } from "@receipts/formats/site/benchmark.ts";
 import { compareWithBaseline, formatMeasurement } from "@receipts/formats/site/benchmark-format.ts";
-import { groupWorkloads, type WorkloadRow } from "../data/benchmark-workloads.ts";
+import { groupWorkloads, type Workload, type WorkloadRow } from "../data/benchmark-workloads.ts";
 import type { BenchmarkMessages } from "../i18n/en/benchmark.ts";
 import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
 import { formatGain, verdictClasses } from "./benchmark-ratio.ts";
 import { columnHead, numberCell, numberHead, row, rowHead } from "./table.ts";
 
+/** The workloads that write nothing but balances. They have no hand-written batch to compare with. */
+const foldedNames = new Set(["rules-hot", "rules-uniform", "hot", "uniform"]);
+
 /** Renders the throughput of `yichus/postgres` and both of its baselines, with a group of rows for each workload. */
 export function renderWorkloadTable(
   figures: readonly BenchmarkFigure[],
   messages: BenchmarkMessages,
-): MarkupElement {
+): Markup {
+  const { folded, names } = messages.workloads;
+  const workloads = groupWorkloads(figures, Object.keys(names));
+  const main = workloads.filter(({ name }) => !foldedNames.has(name));
+  const further = workloads.filter(({ name }) => foldedNames.has(name));
+  const fold = element(
+    "details",
+    { class: "fold" },
+    element("summary", {}, folded),
+    renderTable(further, messages),
+  );
+  return [renderTable(main, messages), further.length > 0 ? fold : undefined];
+}
+
+function renderTable(workloads: readonly Workload[], messages: BenchmarkMessages): MarkupElement {
   const { caption, inFlight, statements, batch, names } = messages.workloads;
   const head = row(columnHead(inFlight), ["yichus", statements, batch].map(numberHead));
-  const groups = groupWorkloads(figures, Object.keys(names)).map(({ name, rows }) =>
+  const groups = workloads.map(({ name, rows }) =>
     element(
       "tbody",
       {},
@@ -61,5 +78,15 @@ function renderBaseline(measurement: BenchmarkMeasurement, messages: BenchmarkMe
     formatMeasurement(measurement.reference.median),
     " ",
     element("small", { class: verdictClasses[verdict] }, text),
+    verdict === "unclear"
+      ? [" ", element("small", {}, formatRange(measurement, messages))]
+      : undefined,
   ];
+}
+
+/** Formats the quartiles of the rounds' ratios, as in `0.71× to 1.03×`. With one decimal, that range would seem to end at 1. */
+function formatRange({ rounds, ratio }: BenchmarkMeasurement, messages: BenchmarkMessages): string {
+  if (rounds === 1) return messages.noRange;
+  const [low, high] = [messages.times(ratio.low.toFixed(2)), messages.times(ratio.high.toFixed(2))];
+  return low === high ? low : messages.range(low, high);
 }

@@ -23,9 +23,12 @@ function toRequest({ command, directory, materials }: Run): CommandRequest {
 }
 
 describe("rerunning the solver's runs with the browser's command runner", () => {
-  test("every solver run can be repeated in a browser, except language/library, whose doc comments are not in the browser bundle", () => {
+  test("every solver run can be repeated in a browser, unless it needs --state or doc comments, which the browser bundle omits", () => {
     const withoutBrowser = solverRuns.filter(({ browser }) => browser?.worker !== "solver");
-    expect(withoutBrowser.map(({ id }) => id)).toEqual(["language/library"]);
+    expect(withoutBrowser.map(({ id }) => id)).toEqual([
+      "admission/next-batch",
+      "language/library",
+    ]);
   });
 
   // Skip the one slow run here. tests/site/audit-page.test.ts repeats every run, including that one, in a browser.

@@ -224,7 +224,11 @@ describe("the admission workbench", () => {
   });
 
   test.for([
-    ["hot", "deferred, 0 inconclusive", /^Write rounds: \d+ serially, 1 as a batch\.$/],
+    [
+      "hot",
+      "deferred, 0 inconclusive",
+      /^The (\d+) admitted transfers take \1 rounds serially, 1 as a batch\.$/,
+    ],
     ["credit-twice", "8 inconclusive", /^model drift After t1, D should be 180 and is 210\.$/],
     ["drop-the-debit", "8 inconclusive", /^model drift After t1, A should be 170 and is 200\.$/],
     ["delete-the-guard", "5 admitted, 3 deferred", /^The guard was not needed\.$/],

@@ -66,7 +66,7 @@ test.for(["en", "ja"])(
 const pagesWithAmounts = [...pages, "en/blog/admission-without-locks/index.html"];
 
 test.each(pagesWithAmounts)("every amount in the tables and charts of %s has a mark", (page) => {
-  // A table's footer has totals that the page computes, and a `Chart` or a `Table` has one mark for all its data.
+  // The page computes a table's footer and a chart's running totals. A `Chart` or a `Table` has one mark for all its data.
   const html = readSiteFile(page)
     .toString()
     .replaceAll(/<tfoot.*?<\/tfoot>|<figure class="receipts-(?:chart|table).*?<\/figure>/gs, "");

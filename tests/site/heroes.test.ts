@@ -229,7 +229,7 @@ test.each(["ja", "en"])(
         .locator(selector)
         .first()
         .evaluate((it) => it.getBoundingClientRect().bottom);
-    expect(await getBottom(".hot-account")).toBeLessThanOrEqual(viewport.height);
+    expect(await getBottom("hot-account")).toBeLessThanOrEqual(viewport.height);
     expect(await getBottom("no-lock")).toBeLessThanOrEqual(2 * viewport.height);
     const sizes = await page.locator("no-lock").evaluateAll((figures) =>
       figures.map((figure) => ({

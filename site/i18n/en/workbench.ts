@@ -124,8 +124,11 @@ const messages = {
   counts: ({ admitted, deferred, inconclusive, refused }: VerdictCounts) =>
     `${admitted} admitted, ${deferred} deferred, ${inconclusive} inconclusive${refused > 0 ? `, ${refused} refused` : ""}.`,
   // The finding that follows the counts.
-  rounds: ({ serial, escrow }: Admission["rounds"]) =>
-    `Write rounds: ${serial} serially, ${escrow} as a batch.`,
+  rounds: ({ serial, escrow }: Admission["rounds"]) => {
+    if (serial === 0) return "There is nothing to write.";
+    if (serial === 1) return "The admitted transfer takes 1 round, serially or as a batch.";
+    return `The ${serial} admitted transfers take ${serial} rounds serially, ${escrow} as a batch.`;
+  },
   driftBadge: "model drift",
   driftSummary: ({ id, key, expected, got }: ModelDrift) =>
     `${id === null ? "Initially" : `After ${id}`}, ${key} should be ${expected ?? "missing"} and is ${got ?? "missing"}.`,

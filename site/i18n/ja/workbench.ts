@@ -107,7 +107,10 @@ export const messages: WorkbenchMessages = {
   outOfRange: (name, min, max) => `${name}：${min}から${max}までの整数を入力してください。`,
   counts: ({ admitted, deferred, inconclusive, refused }) =>
     `受理${admitted}件、見送り${deferred}件、判定不能${inconclusive}件${refused > 0 ? `、却下${refused}件` : ""}。`,
-  rounds: ({ serial, escrow }) => `書き込み：1件ずつなら${serial}回、バッチなら${escrow}回。`,
+  rounds: ({ serial, escrow }) =>
+    serial === 0
+      ? "書き込む振替はありません。"
+      : `受理した${serial}件の書き込みは、1件ずつなら${serial}回、バッチなら${escrow}回。`,
   driftBadge: "モデルのずれ",
   driftSummary: ({ id, key, expected, got }) =>
     `${id === null ? "開始時" : `${id}の後`}、${key}は${expected ?? "なし"}のはずが${got ?? "なし"}です。`,

@@ -1,12 +1,13 @@
 import { readFileSync } from "node:fs";
 import { languages } from "@receipts/formats/site/languages.ts";
-import { admissionSchema } from "@receipts/formats/solver/admission.ts";
+import { admissionSchema, anyAdmissionSchema } from "@receipts/formats/solver/admission.ts";
 import { describe, expect, test } from "vitest";
 import { admit } from "yichus";
 import { admissionMessages } from "../../i18n/en/admission.ts";
 import { renderHtml } from "../../markup/html.ts";
 import type { Markup } from "../../markup/markup.ts";
 import { renderBands } from "../bands.ts";
+import { approveInArrivalOrder, listBalanceSteps } from "./balance-steps.ts";
 import { decideTransfers, extractBatch, findViolatingOrder, type Transfer } from "./decide.ts";
 import {
   renderEscrowChart,
@@ -74,25 +75,36 @@ test("the chart labels a deferral as short of a floor, or over a cap", () => {
   expect(renderHtml(chart)).toMatch(/t4: 10 short.*t6: 5 over/);
 });
 
-test("as the article says, t6 fits in arrival order only if t5 runs, and t6 and t7 fit in the next batch", () => {
-  const runSerially = (batch: readonly Transfer[]) => {
-    let current = accounts;
-    return batch.filter((transfer) => {
-      if (decideTransfers(current, [transfer])[0]?.violation !== undefined) return false;
-      const deltas = { [transfer.from]: -transfer.amount, [transfer.to]: transfer.amount };
-      current = current.map((it) => ({ ...it, initial: it.initial + (deltas[it.name] ?? 0) }));
-      return true;
-    });
-  };
-  const listIds = (batch: readonly Transfer[]) => batch.map(({ id }) => id);
-  expect(runSerially(transfers)).toHaveLength(admission.price?.arrivalSerial ?? 0);
-  expect(listIds(runSerially(transfers))).toContain("t6");
-  expect(listIds(runSerially(transfers.filter(({ id }) => id !== "t5")))).not.toContain("t6");
+test("as the article says, t6 fits in arrival order only if t5 runs", () => {
+  const withoutT5 = transfers.filter(({ id }) => id !== "t5");
+  expect(approveInArrivalOrder(accounts, transfers)).toContain("t6");
+  expect(approveInArrivalOrder(accounts, withoutT5)).not.toContain("t6");
+});
+
+test.for([
+  ["arrival order", undefined, [180, 165, 190, 150]],
+  ["arrival order", "t5", [180, 180, 205, 165]],
+  ["escrow", undefined, [180, 165, 165, 125]],
+  ["escrow", "t5", [180, 180, 180, 140]],
+] as const)(
+  "with %s and the failed transfer %s, D's balances are %j",
+  ([method, failedId, balances]) => {
+    const account = accounts.find(({ name }) => name === "D") ?? expect.unreachable();
+    const approved =
+      method === "escrow" ? admission.admitted : approveInArrivalOrder(accounts, transfers);
+    expect(
+      listBalanceSteps(account, transfers, approved, failedId).map(({ after }) => after),
+    ).toEqual(balances);
+  },
+);
+
+test("the run admission/next-batch retries the sample's deferrals on its final balances, and admits t6 and t7", () => {
+  const text = readFileSync(new URL("../next-batch/admission.json", accepted), "utf8");
+  const next = anyAdmissionSchema.parse(JSON.parse(text));
   const keys = admission.keys.map((key) => ({ ...key, initial: key.final }));
   const operations = admission.operations.filter(({ verdict }) => verdict === "deferred");
-  const next = extractBatch({ keys, operations });
-  const decisions = decideTransfers(next.accounts, next.transfers);
-  expect(listIds(decisions.filter(({ violation }) => !violation))).toEqual(["t6", "t7"]);
+  expect(extractBatch(next)).toEqual(extractBatch({ keys, operations }));
+  expect(next.admitted).toEqual(["t6", "t7"]);
 });
 
 describe.each(languages)("the lock-free admission figure in %s", (language) => {

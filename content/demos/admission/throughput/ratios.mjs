@@ -3,6 +3,11 @@ import { readFileSync, writeFileSync } from "node:fs";
 
 const { figures } = JSON.parse(readFileSync("../../../../bench/results/admission.json", "utf8"));
 
+const historyLabels = {
+  hot: { ja: "ホット口座あり" },
+  uniform: { ja: "偏りなし" },
+};
+
 const fundsLabels = {
   paying: { en: "One account pays", ja: "1口座から出金" },
   "sold-out": { en: "That account is empty", ja: "その口座が空" },
@@ -14,6 +19,7 @@ writeRows(
   "ratios.json",
   listLoads("history").map(({ workload, inFlight, id }) => ({
     workload,
+    ...historyLabels[workload],
     inFlight,
     ...compareRates(id),
   })),
