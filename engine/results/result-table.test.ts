@@ -44,6 +44,7 @@ test.for([
   ["a.json", '[{"a": 1, "b": 2}]', { columns: [["c", "C"]] }, "no column c. Available columns: a, b"],
   ["a.json", '[{"a": [1]}]', { columns: [["a", "A"]] }, "with a pointer, such as /a/0"],
   ["a.json", '[{"a": 1, "v": 1}, {"a": 2, "v": {"err": "x"}}]', {}, "column v of a.json has a list or an object in row 2"],
+  ["a.csv", "│ c │ d │\n│ 1 │ 2 │\n", { columns: [["c", "C"]] }, "Write CSV with a header, or JSON"],
   ["a.csv", "a,b\n1,2\n", { columns: [["c", "C"]] }, "no column c. Available columns: a, b"],
   ["a.csv", "a,a\n1,2\n", { columns: [["a", "A"]] }, "several columns named a"],
   ["a.csv", "a\n1\n", { pointer: "/0" }, "Remove the pointer /0"],
