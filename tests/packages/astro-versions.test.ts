@@ -91,7 +91,7 @@ test.for(versions)(
     expect(read(`dist/${script}`)).toContain("receipts-rerun");
 
     const post = read("dist/block/index.html");
-    expect(post).toMatch(/<blockquote>.*707.*>4242<\/samp>.*<\/blockquote>/s);
+    expect(post).toMatch(/<blockquote>.*707<\/span>.*>4242<\/samp>.*<\/blockquote>/s);
     expect(post).not.toContain("hiddenRows");
     expect(log).toContain("src/notes.mdx:1: the block unlisted is shown as plain code");
     fs.writeFileSync(path.join(project, "dist/block/index.html"), post.replace(/\b707\b/, "708"));
