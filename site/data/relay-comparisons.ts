@@ -12,6 +12,8 @@ import { loadRace } from "./race.ts";
 /** A race of an outbox relay, with PostgreSQL's result for every interleaving. */
 type RelayVariant = {
   readonly run: Run;
+  /** The run that prints these counts. The race prints higher ones if a statement can wait for a lock. */
+  readonly modelRunId: string;
   /** The URL of the run's output. */
   readonly artifact: string;
   readonly interleavings: readonly CompletedInterleaving[];
@@ -57,5 +59,5 @@ function loadVariant(id: string, modelRunId: string, language: Language): RelayV
   if (modelCounts !== `${failingCount} of ${interleavings.length}`) {
     return failBuild(undefined, `"${id}" and "${modelRunId}" count different orders`);
   }
-  return { run, artifact, interleavings, failingCount };
+  return { run, modelRunId, artifact, interleavings, failingCount };
 }

@@ -216,7 +216,7 @@ describe("a newly accepted demo in another checkout", () => {
     writeInCopy("dist/artifacts/admission/yesterday/admission.json", "{}");
     writeInCopy(".astro/data-store.json", "[]");
     const { status, output } = copy.run("build.ts", "--joined", "build/shards", "--evidence");
-    expect(output).toMatch(/^\d+ runs, \d+ good, 1 recorded(?:$|;)/m);
+    expect(output).toMatch(/^\d+ runs, \d+ good, 2 recorded(?:$|;)/m);
     expect(status, output).toBe(0);
     for (const page of ["demos/fruit-shelf", "blog/a-note", "runs/fruit-shelf/sample"]) {
       for (const language of ["en", "ja"]) {

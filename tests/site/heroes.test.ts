@@ -128,6 +128,17 @@ test.each(["ja", "en"])(
   },
 );
 
+test("the recorded load test reorders events only with the locks that the outbox article advises against", () => {
+  const load = JSON.parse(readSiteFile("artifacts/race/outbox-load/load.json").toString());
+  const reorders = { eightClients: expect.toSatisfy((count: number) => count > 0) };
+  expect(load.reordered).toMatchObject([
+    { lock: "advisory", twoClients: 0, eightClients: 0 },
+    { lock: "for update", twoClients: 0, eightClients: 0 },
+    { lock: "update", ...reorders },
+    { lock: "for update; update", ...reorders },
+  ]);
+});
+
 describe("the ledger article's opening figure", () => {
   const stored = ["−15,867", "−13,867", "+29,734"];
 

@@ -14,6 +14,10 @@ async function open(path: string): Promise<Page> {
   return page;
 }
 
+function listNumbers(text: string): readonly string[] {
+  return text.replace(/(?<=\d),(?=\d{3})/g, "").match(/\b\d+(?:\.\d+)?\b/g) ?? [];
+}
+
 describe.each(["en", "ja"])("the home page in %s", (language) => {
   test("names its subject and offers a race to play on a phone's first screen, with the counts of its run", async () => {
     const page = await open(`${language}/`);
@@ -56,6 +60,24 @@ describe.each(["en", "ja"])("the home page in %s", (language) => {
       ["10/90", "0/90"],
       ["1/56", "0/14"],
     ]);
+  });
+
+  test("links every number to a run that prints it", async () => {
+    const page = await open(`${language}/`);
+    const links = await page
+      .locator('main a[href*="/runs/"]')
+      .evaluateAll((all: HTMLAnchorElement[]) =>
+        all.map(({ pathname, textContent }) => ({ pathname, text: textContent })),
+      );
+    const numbered = links.filter(({ text }) => listNumbers(text).length > 0);
+    expect(numbered).not.toEqual([]);
+    const unsupported = numbered.filter(({ pathname, text }) => {
+      const runDirectory = pathname.slice(`${base}${language}/runs/`.length);
+      const lines = readSiteFile(`artifacts/${runDirectory}stdout.txt`).toString().split("\n");
+      // Both numbers of "1 of 56" must be in one line, because most outputs have a 1 somewhere.
+      return !lines.some((line) => listNumbers(text).every((it) => listNumbers(line).includes(it)));
+    });
+    expect(unsupported).toEqual([]);
   });
 
   test("lists four articles with pictures above the programs, under their names in the blog and the feed", async () => {

@@ -5,7 +5,10 @@ import { findInstallations } from "@receipts/postgres/installations.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
 import { RaceProblem } from "../../common/problem.ts";
+import { pauseProcess, resumeProcess } from "../../database/pause-process.ts";
+import { connect } from "../../database/session.ts";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
+import { withTemporaryDatabase } from "../../database/temporary-database.ts";
 import type { RaceResult } from "../../result/race-result.ts";
 import { encodeResult } from "../../result/stored-result.ts";
 import { parseRaceFile } from "./parse-file.ts";
@@ -344,3 +347,45 @@ test.skipIf(otherInstallations.length === 0)(
     }
   },
 );
+
+// The next tests show the false pass that docs/race/limitations.md calls "Overtaking at a lock".
+const groupsSql = "create table groups as select 0 as version;";
+const lockByUpdate = "update groups set version = version + 1;";
+
+test("the outbox passes with an update as its lock", async () => {
+  const text = readDemo("relay-lock-first")
+    .replace("-- setup", `-- setup\n${groupsSql}`)
+    .replaceAll("select pg_advisory_xact_lock(1);", lockByUpdate);
+  const { levels } = await raceSql(text, { levels: ["read committed"] });
+  expect(levels.map(summarizeLevel)).toEqual(["42: ok, ok, ok"]);
+});
+
+test("outside a race, a writer with a higher transaction ID overtakes an update that is slow to wake", () =>
+  withTemporaryDatabase(server.directory, async (address) => {
+    const [busy, slow] = [await connect(address), await connect(address)];
+    const write = (name: string) => `begin; ${lockByUpdate} insert into events values ('${name}');`;
+    const listEvents = async (order: string) =>
+      (await busy.query(`select name from events order by ${order}`)).rows.map(({ name }) => name);
+    const pid = Number((await slow.query("select pg_backend_pid() as pid")).rows[0].pid);
+    try {
+      await busy.query(`${groupsSql}
+        create table events (name text, seq serial, xid xid8 default pg_current_xact_id())`);
+      await busy.query(write("holder"));
+      // The server reports a wait after its deadlock check, when the process has no internal lock and can be paused.
+      await slow.query(
+        "set log_lock_waits = on; set client_min_messages = log; set deadlock_timeout = 1",
+      );
+      const isWaiting = new Promise((resolve) => slow.once("notice", resolve));
+      const waiter = slow.query(`${write("waiter")} commit`);
+      await isWaiting;
+      pauseProcess(pid);
+      await busy.query(`commit; ${write("newcomer")} commit`);
+      resumeProcess(pid);
+      await waiter;
+      expect(await listEvents("seq")).toEqual(["holder", "newcomer", "waiter"]);
+      expect(await listEvents("xid")).toEqual(["holder", "waiter", "newcomer"]);
+    } finally {
+      resumeProcess(pid);
+      await Promise.all([busy.end(), slow.end()]);
+    }
+  }));

@@ -13,7 +13,7 @@ const messages = {
   description:
     "Articles and demos on race conditions, append-only ledgers and batch admission in PostgreSQL. Results are rerun at each deploy or labelled as recorded.",
   headline: "An engineering blog about money, concurrency and PostgreSQL",
-  tagline: "Every result except the benchmarks is rerun at each deploy.",
+  tagline: "Every result except benchmarks and load tests is rerun at each deploy.",
   puzzle:
     "Ana and Ben both try to buy the last ticket. You choose how their SQL statements interleave.",
   raceArticle: "Read why the ticket can be sold twice, and three ways to fix it",

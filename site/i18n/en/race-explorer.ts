@@ -36,6 +36,9 @@ export type ExplorerMessages = {
   readonly sliderLabel: string;
   readonly position: (index: number, all: number) => string;
   readonly positionAnnouncement: (index: number, all: number, isBroken: boolean) => string;
+  /** Explains the two kinds of ID in the steps. */
+  readonly idLegend: string;
+  readonly countingTitle: string;
   /** Says what the counts are, and which of them can be compared. */
   readonly scenarios: string;
   readonly provenance: string;
@@ -60,23 +63,25 @@ const messages: ExplorerMessages = {
   position: (index, all) => `${index} of ${all}`,
   positionAnnouncement: (index, all, isBroken) =>
     `interleaving ${index} of ${all}: ${isBroken ? "fails" : "passes"}`,
+  idLegend: "“seq” is a sequence value, and “xid” a transaction ID, numbered here from 1.",
+  countingTitle: "How the interleavings are counted",
   scenarios:
     "Each count is of failing interleavings. The first pair races two independent writers, and the second an expense and its correction. A statement that waits for a lock counts when it completes. The runs also count each moment at which it can be sent, so their totals can be higher.",
   provenance: "PostgreSQL ran every one of these interleavings when this site was built.",
   runsLink: "Runs",
   labelsByRace: {
     "relay-by-number": {
-      variant: "Relay polls by ID",
+      variant: "Relay polls by sequence",
       names: ["Asha", "Ben", "relay"],
       statements: [
-        statementLabel("insert into events", "takes ID #"),
+        statementLabel("insert into events", "takes seq #"),
         statementLabel("insert into delivered", "delivers #", "finds nothing"),
         statementLabel("commit", "commits"),
       ],
       failureVerdict: "An event is lost.",
       explainFailure: (eventIds) => {
         const [low, high] = eventIds.toSorted();
-        return `The relay has seen ID ${high}. ID ${low} commits later, and the relay never reads below ${high} again.`;
+        return `The relay has seen sequence value ${high}. Value ${low} commits later, and the relay never reads below ${high} again.`;
       },
       missedCommit: (eventId) => `commits ${eventId}, never read`,
     },
@@ -84,7 +89,7 @@ const messages: ExplorerMessages = {
       variant: "With the xmin watermark",
       names: ["Asha", "Ben", "relay"],
       statements: [
-        statementLabel("insert into events", "takes ID #"),
+        statementLabel("insert into events", "takes xid #"),
         statementLabel("insert into delivered", "delivers #", "nothing below the watermark"),
         statementLabel("commit", "commits"),
       ],
@@ -95,21 +100,21 @@ const messages: ExplorerMessages = {
       variant: "With the xmin watermark",
       names: ["expense", "correction", "relay"],
       statements: [
-        statementLabel("insert into requests", "takes ID #"),
+        statementLabel("insert into requests", "takes xid #"),
         statementLabel("select append", "gets the lock", "nothing to correct"),
         statementLabel("insert into delivered", "#", "nothing yet"),
         statementLabel("commit", "commits"),
       ],
       failureVerdict: "The correction arrives first.",
       explainFailure: ([expense, correction]) =>
-        `It took ID ${correction}, then blocked on the lock. Meanwhile the expense took ID ${expense} and committed. The relay delivers in ID order.`,
+        `It took transaction ID ${correction}, but the expense, with ID ${expense}, asked for the lock first. The relay delivers in ID order.`,
     },
     "relay-lock-first": {
       variant: "Watermark, and lock first",
       names: ["expense", "correction", "relay"],
       statements: [
         statementLabel("select pg_advisory", "gets the lock"),
-        statementLabel("insert into events", "takes ID #", "nothing to correct"),
+        statementLabel("insert into events", "takes xid #", "nothing to correct"),
         statementLabel("insert into delivered", "#", "nothing yet"),
         statementLabel("commit", "commits"),
       ],

@@ -72,7 +72,7 @@ test("the race explorer shows the blocked transaction and the order of event del
   expect(board).toContain("blocked");
   expect(board.match(/box wrong[^>]*>.*?correction, then expense/)).not.toBeNull();
   expect(renderHtml(renderExplorerPart("says", view))).toContain(
-    "It took ID 1, then blocked on the lock.",
+    "It took transaction ID 1, but the expense, with ID 2, asked for the lock first.",
   );
 });
 
