@@ -129,6 +129,14 @@ describe("a row whose entry was edited in evenly", () => {
     expect(await importRows(last)).toMatchObject({ status: 0, err });
   });
 
+  test("gets the advice to undo only once if another month replaces its sheet", async () => {
+    const { importRows, write } = await createFlat(named);
+    await write(edit);
+    const { err } = await importRows([`${named[0]} ${drop}`, ["12-24,Tree,31,Bea"]]);
+    expect(err).toMatch(/no date in common.*will not return/s);
+    expect(err.match(/evenly undo/g)).toHaveLength(1);
+  });
+
   test("keeps the edit if it is corrected, and then imported first in its new sheet", async () => {
     const { importRows, write, balances } = await createFlat(named);
     await write(edit);

@@ -56,6 +56,17 @@ describe("reading a plain sheet", () => {
     ).toContain(message);
   });
 
+  test.each(["Total EUR,99,", ",99,"])(
+    "advises removing the outdated total %j under --date",
+    (total) => {
+      const text = `Item,Cost,Payer\nHotel,100,Ann\nTaxi,20,Bea\n${total}\nTea,4,Ann`;
+      const file = readExport(text, { currency: "EUR", commonDay: "2026-05-01" });
+      expect(file.ok || formatImportProblem("a.csv", file.error)).toMatch(
+        /row 4: .*if it is a total, correct or remove it/,
+      );
+    },
+  );
+
   test("reads 1,200 yen as a whole number", () => {
     const file = readExport('日付,内容,金額,支払者\n2026/10/13,家賃,"1,200円",葵');
     expect(file).toMatchObject({ value: { entries: [{ currency: "JPY", cost: 1200n }] } });
