@@ -91,7 +91,9 @@ function* generateInvalidVariants(document: Record<string, unknown>): Generator<
     const { [field]: _, ...withoutField } = document;
     const mistyped = typeof document[field] === "boolean" ? "true" : true;
     if (field !== "schema") yield { ...document, [field]: mistyped };
-    yield withoutField;
+    // An admission has `state` only if it was given `--state`.
+    const isOptional = field === "state" && "admitted" in document;
+    if (!isOptional) yield withoutField;
   }
   yield { ...document, one: "more" };
   yield { ...document, schema: `${String(document["schema"])}9` };

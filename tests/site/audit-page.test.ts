@@ -6,10 +6,10 @@ import {
   encodeManifest,
   type Manifest,
 } from "@receipts/formats/engine/manifest.ts";
-import type { Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { isFormerDownload } from "@receipts/formats/site/former-downloads.ts";
+import type { Locator, Page } from "playwright-core";
 import { addressPlace, audit } from "receipts/audit/standalone/index.ts";
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { listViolations, runAxe } from "../../scripts/pages/axe.ts";
 import { base, readSiteFile } from "../support/built-site.ts";
 import { includesNightly, nightly } from "../support/nightly.ts";
@@ -184,8 +184,8 @@ test("an audit that is started by keyboard passes, and its report can be copied 
 
 test("the page states the size of the download before the audit starts", async () => {
   await page.goto(`${fullSite.origin}${base}en/audit/`);
-  const notice = await page.getByText("MB before compression").innerText();
-  const announced = Number(/([\d.]+)\sMB before compression/.exec(notice)?.[1]) * 1e6;
+  const notice = await page.getByText("MB before compression").textContent();
+  const announced = Number(/([\d.]+)\sMB before compression/.exec(String(notice))?.[1]) * 1e6;
   const { fetch: realFetch } = globalThis;
   let downloaded = 0;
   const spy = vi.spyOn(globalThis, "fetch").mockImplementation(async (...args) => {
