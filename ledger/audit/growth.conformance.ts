@@ -17,6 +17,13 @@ export function growthConformance(ledgers: TestLedgers): void {
     const large = await countRowsPerJournal(ledgers, { journals: 1200, groups: 10, members: 20 });
     expect(large / small).toBeLessThan(1.25);
   });
+
+  test("verifyLedger reads about as many rows per journal when a group has four times the former members and journals", async () => {
+    const club = { groups: 1, hasTurnover: true };
+    const small = await countRowsPerJournal(ledgers, { ...club, journals: 200, members: 15 });
+    const large = await countRowsPerJournal(ledgers, { ...club, journals: 800, members: 60 });
+    expect(large / small).toBeLessThan(1.25);
+  });
 }
 
 async function countRowsPerJournal(

@@ -7,6 +7,8 @@ type LedgerSize = {
   readonly groups: number;
   /** The number of members in each group, at least three. */
   readonly members: number;
+  /** Whether members are active one after another, so that most have been absent for long. */
+  readonly hasTurnover?: boolean;
 };
 
 /** Generates seeded expenses in random groups. In each, one member pays for two others, and the rest take no part. */
@@ -26,7 +28,9 @@ export function generateLargeGroups(size: LedgerSize): EventsFile {
     now = start + index * 60_000;
     const at = new Date(now).toISOString();
     const { id: group = "", members = [] } = groups[randomBelow(size.groups)] ?? {};
-    const first = randomBelow(size.members);
+    const first = size.hasTurnover
+      ? Math.floor((index * size.members) / size.journals)
+      : randomBelow(size.members);
     const getMember = (offset: number) => members[(first + offset) % size.members]?.id ?? "";
     const minor = BigInt(100 + randomBelow(10_000));
     const among = [getMember(1), getMember(2)];
