@@ -80,6 +80,12 @@ const overdrafts =
 const lowest = "-500 - (select min(balance) from accounts o where o.account <> accounts.account)";
 const family = `-(select sum(o.balance) from members me join members m using (family) join accounts o on o.account = m.account
   where me.account = accounts.account and m.account <> me.account)`;
+const readFirst = (clauses: string) => `-(select balance from accounts o ${clauses} limit 1)`;
+const latest = readFirst("order by seq desc");
+const previous = readFirst("where o.seq < accounts.seq order by seq desc");
+const highest = readFirst("where seq = (select max(seq) from accounts)");
+const lastKey = readFirst("order by account desc");
+const lastCode = readFirst("order by code desc");
 
 test.for([
   ["an index on the balance", overdrafts, "numeric(12, 0)", ["account"]],
@@ -88,13 +94,20 @@ test.for([
   ["the lowest balance", lowest, "bigint", ["account"]],
   ["a join", family, "bigint", ["account"]],
   ["a join, with a composite key", family, "bigint", ["account", "unit"]],
+  ["the latest row", latest, "bigint", ["account"]],
+  ["the previous row", previous, "bigint", ["account"]],
+  ["the maximum of a column", highest, "bigint", ["account"]],
+  ["the order of a column with a length and a collation", lastCode, "bigint", ["account"]],
+  ["the order of the key", lastKey, "bigint", ["account"]],
+  ["the order of a part of the key", lastKey, "bigint", ["account", "unit"]],
 ] as const)(
   "a deferral reads few rows if a shared limit uses %s",
   async ([, sql, type, keyColumn]) => {
     const db =
       await createDatabase(`create domain cents as bigint; create type unit as enum ('EUR');
-    create table accounts (account int, unit unit, balance ${type});
-    insert into accounts select generate_series(1, ${accountCount}), 'EUR', 10;
+    create domain ordinal as int;
+    create table accounts (account int, unit unit, balance ${type}, seq ordinal unique, code varchar(9) collate "POSIX" unique);
+    insert into accounts select n, 'EUR', 10, n, n from generate_series(1, ${accountCount}) as n;
     alter table accounts add primary key (${keyColumn});
     create index on accounts (balance) ${sql === lowest ? "" : "where balance < 0"};
     create table members as select account, account / 4 as family from accounts;
@@ -121,7 +134,7 @@ test.for([
       const batch = [9000, 1].map((amount) => ({
         id: `${path} ${amount}`,
         operation: "spend",
-        input: { account: "9", amount },
+        input: { account: String(accountCount / 2), amount },
       }));
       expect(await settle({ ...target, guardedWriter }, batch)).toEqual([
         expect.stringMatching(/^deferred.*floor.*shared/s),
