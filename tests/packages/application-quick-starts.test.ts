@@ -1,10 +1,16 @@
 import { readFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import { test } from "vitest";
 import { django, psql, rails } from "../../scripts/install/test-programs.ts";
 import { canSandbox } from "../support/can-sandbox.ts";
 import { checkQuickStart } from "./check-quick-start.ts";
 import { type CodeBlock, parseCodeBlocks } from "./code-blocks.ts";
 import { getPackage } from "./packed.ts";
+
+/** Each reader has a new home directory. With one cache for all, only the first waits for `initdb`. */
+const XDG_CACHE_HOME = createTemporaryDirectory(path.join(tmpdir(), "quick-start-cache-"));
 
 const readBlocks = (page: string) => parseCodeBlocks(readFileSync(`docs/race/${page}.md`, "utf8"));
 
@@ -17,7 +23,7 @@ async function checkPage(
   selectBlocks: (blocks: readonly CodeBlock[]) => readonly CodeBlock[],
 ): Promise<void> {
   checkQuickStart(await getPackage("yichus"), `docs/race/${page}.md`, [`docs/ja/race/${page}.md`], {
-    variables: canSandbox() ? {} : { YICHUS_RACE_NO_SANDBOX: "1" },
+    variables: { XDG_CACHE_HOME, ...(canSandbox() ? {} : { YICHUS_RACE_NO_SANDBOX: "1" }) },
     selectBlocks,
   });
 }
