@@ -177,6 +177,18 @@ describe("a sheet with --date", () => {
     expect(await balances()).toContain("Ann 40.00 EUR");
   });
 
+  test("advises repeating the edit of a row that has moved to another such sheet", async () => {
+    const { run, write, balances } = await createFlat();
+    await run(command, { csv: trip });
+    await write("edit Hotel --for Bea");
+    const other = command.replace("trip", "spring").replace("03-01", "04-01");
+    await run(other, { csv: "Item,Cost,Payer\nHotel,100,Ann" });
+    const { err } = await run(command, { csv: "Item,Cost,Payer\nTaxi,20,Bea" });
+    expect(err).toMatch(/will not return.*--date, repeat the edit/s);
+    await write("edit Hotel --for Bea");
+    expect(await balances()).toContain("Ann 90.00 EUR");
+  });
+
   test.each([
     ["Hotel,80", 70],
     ["Inn,100", 90],
