@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { expect, onTestFinished, test } from "vitest";
+import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { createCommandRunner } from "../../drivers/replay/command.testing.ts";
 
 const runCommand = await createCommandRunner();
@@ -13,7 +13,7 @@ const runFixture = (name: string) =>
 const desk = { serve: `exec ${runFixture("desk.mjs")}`, noSandbox: true };
 
 async function scan(paths: string) {
-  const addSlots = "insert into slots select generate_series(1, 9), 'free'";
+  const addSlots = "insert into slots select generate_series(1, 10), 'free'";
   const { status, out } = await runCommand(undefined, {
     ...desk,
     scan: `${runFixture("client.mjs")} "${addSlots}" ${paths}`,
@@ -114,21 +114,33 @@ test("a refusal with the status 200 is recognized by the structure of its JSON",
   expect(out).toContain('instead of HTTP 200 (errors: "-32000 used")');
 });
 
-test.for<[string, string]>([
-  ["/status/kim", '"ok" instead of "failed" in the member status'],
-  ["/number", "0 instead of 4001 in the member code"],
-  ["/text", '"ok" instead of "failed" in its response'],
-  ["/html", "the value of a first request in its response"],
-  ["/message", "the value of a first request in the member message"],
-  ["/order", "the value of a first request in the member order"],
-  ["/gift", "the value of a first request in the member gift"],
-  ["/header", "nothing instead of the header x-error in its headers"],
-  ["/trigger", '"saved" instead of "failed" in the header hx-trigger'],
-  ["/flash", '"Now redeemed" instead of "Already used" in the cookie flash'],
-])("%s differs if only a value shows the refusal: a call gets %s", async ([path, difference]) => {
-  const { races, out, status } = await scan(path);
-  expect([races, status]).toEqual([[`differs #1 GET ${path} twice`], 0]);
-  expect(out).toContain(`gets ${difference}`);
+describe("a refusal that only a value shows", () => {
+  const cases: [path: string, difference: string][] = [
+    ["/status/kim", '"ok" instead of "failed" in the member status'],
+    ["/number", "0 instead of 4001 in the member code"],
+    ["/text", '"ok" instead of "failed" in its response'],
+    ["/html", "the value of a first request in its response"],
+    ["/message", "the value of a first request in the member message"],
+    ["/order", "the value of a first request in the member order"],
+    ["/gift", "the value of a first request in the member gift"],
+    ["/header", "nothing instead of the header x-error in its headers"],
+    ["/trigger", '"saved" instead of "failed" in the header hx-trigger'],
+    ["/flash", '"Now redeemed" instead of "Already used" in the cookie flash'],
+  ];
+  let result: Awaited<ReturnType<typeof scan>>;
+  beforeAll(async () => {
+    result = await scan(cases.map(([path]) => path).join(" "));
+  });
+
+  test("differs, and does not fail the scan", () => {
+    const races = cases.map(([path], index) => `differs #${index + 1} GET ${path} twice`);
+    expect([result.races.toSorted(), result.status]).toEqual([races.toSorted(), 0]);
+  });
+
+  test.for(cases)("is explained for %s: a call gets %s", ([path, difference]) => {
+    const report = result.out.split(/^-+$/m).find((each) => each.includes(`${path} twice:`));
+    expect(report).toContain(`gets ${difference}`);
+  });
 });
 
 test("two requests that are both told ok are BROKEN if the value of one is lost", async () => {
@@ -137,14 +149,12 @@ test("two requests that are both told ok are BROKEN if the value of one is lost"
   expect(out).toContain("but slots.holder keeps the value of only one");
 });
 
-test.for(["/generated/kim /generated/lee", "/guarded", "/reload", "/timed"])(
-  "the values in the responses to %s are no finding",
-  async (paths) => {
-    const { races } = await scan(paths);
-    const verdicts = races.map((race) => race.replace("good", "bounded").split(" ")[0]);
-    expect(new Set(verdicts)).toEqual(new Set(["bounded"]));
-  },
-);
+test("generated values, a guarded update, a reloaded row and a timing header are no finding", async () => {
+  const paths = ["/generated/kim", "/generated/lee", "/guarded", "/reload", "/timed"];
+  const { races } = await scan(paths.join(" "));
+  expect(races.filter((race) => !/^(bounded|good) /.test(race))).toEqual([]);
+  expect(paths.filter((path) => !races.some((race) => race.includes(path)))).toEqual([]);
+});
 
 test("another structure is not BROKEN if no accepted value is lost, and one that varies is not compared", async () => {
   const { races } = await scan("/rename/kim /rename/lee /ensure/kim /ensure/lee /labels");
