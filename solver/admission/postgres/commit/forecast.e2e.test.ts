@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { verifyAdmission } from "../../../certificate/certificate.ts";
 import { accountsTableSql, createRulesFile, transfer, useTestServer } from "../database.testing.ts";
 import { openObservedTarget, settle } from "./paths.testing.ts";
+import type { CommitTarget } from "./target.ts";
 
 const { createDatabase } = await useTestServer();
 
@@ -14,6 +15,7 @@ create view everyone as select * from accounts`;
 const readCy = (column: string, table = "accounts") =>
   `(select o.${column} from ${table} o where o.account = 'cy')`;
 const readAnn = "(select balance - 110 from accounts o where o.account = 'ann')";
+const compiled = `(select (balance < 0 and current_setting('jit') = 'on')::int from accounts o where o.account = 'cy')`;
 const history = ["insert into history select operation_id from admitted"];
 
 // Cy has 40 and sends 41 to Bo, who has 60. Each bound is 90 before the operation. The last two values are the amount by
@@ -22,6 +24,7 @@ test.for<[string, string, readonly string[], string?, string?]>([
   ["reads a table that nothing changes", "(select cap from caps)", history, "11", "30"],
   ["reads a balance that stays", readAnn, history, "11", "30"],
   ["falls with a balance", `50 + ${readCy("balance")}`, [], "52"],
+  ["would differ if its forecast were compiled", `50 + ${readCy("balance")} + ${compiled}`, [], "52"],
   ["rises with a balance", `130 - ${readCy("balance")}`, []],
   ["fails on the new balances", `90 + 0 / (1 + ${readCy("balance")})`, []],
   ["is NULL on the new balances", `90 + 0 * nullif(${readCy("balance")}, -1)`, []],
@@ -74,6 +77,15 @@ test("a compact result keeps a deferral whose admitted amounts are unknown", asy
   expect(compact.operations[0][1]).toMatchObject({ verdict: "deferred" });
 });
 
+const flush = "select pg_stat_force_next_flush()";
+
+async function countRowsRead({ connection }: Pick<CommitTarget, "connection">): Promise<number> {
+  const text =
+    "select seq_tup_read + idx_tup_fetch from pg_stat_user_tables where relid = 'accounts'::regclass";
+  const session = await connection.getSession();
+  return Number((await session({ text: flush }, { text })).at(-1));
+}
+
 const accountCount = 10_000;
 const overdrafts =
   "-500 - (select coalesce(sum(balance), 0) from accounts o where o.balance < 0 and o.account <> accounts.account)";
@@ -118,19 +130,12 @@ test.for([
       limits: { floor: { atLeast: -100 }, shared: { atLeast: { sql }, check: "after" } },
     };
     const { target, commits } = await openObservedTarget(db.url, { rules, keyColumn });
-    const flush = "select pg_stat_force_next_flush()";
     await db.sql(flush);
-    const countRowsRead = async () => {
-      const text =
-        "select seq_tup_read + idx_tup_fetch from pg_stat_user_tables where relid = 'accounts'::regclass";
-      const session = await target.connection.getSession();
-      return Number((await session({ text: flush }, { text })).at(-1));
-    };
     for (const [path, guardedWriter] of [
       ["transaction", undefined],
       ["loop", target.guardedWriter],
     ] as const) {
-      const before = await countRowsRead();
+      const before = await countRowsRead(target);
       const batch = [9000, 1].map((amount) => ({
         id: `${path} ${amount}`,
         operation: "spend",
@@ -141,9 +146,50 @@ test.for([
         "admitted",
       ]);
       expect(commits.splice(0)).toEqual([path]);
-      const rowsRead = (await countRowsRead()) - before;
+      const rowsRead = (await countRowsRead(target)) - before;
       expect(rowsRead).toBeGreaterThan(0);
       expect.soft(rowsRead, path).toBeLessThan(accountCount / 10);
+    }
+  },
+);
+
+test.for([
+  ["one item, in a table of one shop without statistics", 1, 1, ""],
+  ["30 items from different shops", 30, 100, "analyze accounts"],
+] as const)(
+  "a deferred order of %s finds its rows by their whole composite key",
+  async ([, itemCount, shopCount, analyze]) => {
+    const db =
+      await createDatabase(`create table accounts (shop int, sku int, balance bigint, shelf int, primary key (shop, sku));
+    insert into accounts select n % ${shopCount}, n / ${shopCount}, 100, n / 5 from generate_series(0, ${accountCount}) as n;
+    create index on accounts (shelf); ${analyze}`);
+    const sql = "-(select sum(balance) from accounts o where o.shelf = accounts.shelf)";
+    const rules = {
+      operations: { order: { takes: ["items.shop/items.sku"], amount: "items.count" } },
+      limits: { floor: { atLeast: 0 }, shared: { atLeast: { sql }, check: "after" } },
+    };
+    const { target, commits } = await openObservedTarget(db.url, {
+      rules,
+      keyColumn: ["shop", "sku"],
+    });
+    await db.sql(flush);
+    for (const [path, guardedWriter] of [
+      ["transaction", undefined],
+      ["loop", target.guardedWriter],
+    ] as const) {
+      const before = await countRowsRead(target);
+      const items = Array.from({ length: itemCount }, (_, n) => ({ shop: n, sku: n, count: 101 }));
+      const batch = [items, [{ shop: 0, sku: 0, count: 1 }]].map((each, index) => ({
+        id: `${path} ${index}`,
+        operation: "order",
+        input: { items: each },
+      }));
+      expect(await settle({ ...target, guardedWriter }, batch)).toEqual([
+        expect.stringMatching(/^deferred.*floor/s),
+        "admitted",
+      ]);
+      expect(commits.splice(0)).toEqual([path]);
+      expect.soft((await countRowsRead(target)) - before, path).toBeLessThan(accountCount / 10);
     }
   },
 );

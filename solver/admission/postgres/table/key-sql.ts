@@ -20,11 +20,6 @@ export type KeySql = {
   readonly equals: (key: string) => string;
   /** Returns the condition that `a` has one of the keys in a parameter such as `$1`. */
   readonly isAnyOf: (parameter: string) => string;
-  /**
-   * Returns a wider condition than `isAnyOf`, which needs no join, so an index serves it anywhere in a query. It tests each
-   * column alone: the keys `ann/EUR` and `bo/USD` also match `ann/USD`.
-   */
-  readonly mayBeAnyOf: (parameter: string) => string;
 };
 
 /** Returns the SQL for these key columns. Composite keys are encoded as in `rules/composite-key.ts`. */
@@ -40,15 +35,13 @@ export function createKeySql(keyColumns: readonly CatalogColumn[]): KeySql {
     !first.isEnum &&
     !temporalTypes.has(first.type)
   ) {
-    const isAnyOf = (parameter: string) => `${columns} = any(${parameter}::${first.cast}[])`;
     return {
       ...lists,
       arrayType: `${first.cast}[]`,
       text: `${columns}::text`,
       toValues: (key) => key,
       equals: (key) => `${columns} = ${key}`,
-      isAnyOf,
-      mayBeAnyOf: isAnyOf,
+      isAnyOf: (parameter) => `${columns} = any(${parameter}::${first.cast}[])`,
     };
   }
   const isComposite = second !== undefined;
@@ -65,10 +58,9 @@ export function createKeySql(keyColumns: readonly CatalogColumn[]): KeySql {
     return isComposite ? `replace(replace(${text} collate "C", '%', '%25'), '/', '%2F')` : text;
   });
   // A domain over an enum has no equality operator.
-  const comparable = keyColumns.map(
-    ({ isEnum, cast }, index) => `${qualified[index]}${isEnum ? `::${cast}` : ""}`,
-  );
-  const compared = comparable.join(", ");
+  const compared = keyColumns
+    .map(({ isEnum, cast }, index) => `${qualified[index]}${isEnum ? `::${cast}` : ""}`)
+    .join(", ");
   return {
     ...lists,
     arrayType: "text[]",
@@ -78,13 +70,6 @@ export function createKeySql(keyColumns: readonly CatalogColumn[]): KeySql {
     equals: (key) => `(${compared}) = (${toSought(key)})`,
     isAnyOf: (parameter) =>
       `(${compared}) in (select ${toSought("k.key")} from unnest(${parameter}::text[]) as k (key))`,
-    mayBeAnyOf: (parameter) =>
-      keyColumns
-        .map((column, index) => {
-          const value = formatSoughtValue(column, getPart("k.key", index));
-          return `${comparable[index]} = any(array(select ${value} from unnest(${parameter}::text[]) as k (key)))`;
-        })
-        .join(" and "),
   };
 }
 
