@@ -232,6 +232,8 @@ test("programs whose types are inferred from the library's functions compile, as
       edit: async (ledger: Ledger, input: EditInput) => done,
       settle: async (ledger: Ledger, input: SettleInput) => done,
     });
+    const functions: Pick<typeof import("evenly"), "add" | "addPeople" | "edit" | "settle"> = createApp();
+    functions.add = functions.addPeople = functions.edit = functions.settle = async () => done;
     // @ts-expect-error The input is another function's.
     export const wrong: typeof add = async (ledger: Ledger, input: EditInput) => done;
     await add(ledger, { title: "Tea", amount: "3 EUR", paid: [{ name: "Lee, Jr." }, "Ann"] }, options);`;
