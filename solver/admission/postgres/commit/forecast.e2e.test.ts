@@ -24,7 +24,12 @@ test.for<[string, string, readonly string[], string?, string?]>([
   ["reads a table that nothing changes", "(select cap from caps)", history, "11", "30"],
   ["reads a balance that stays", readAnn, history, "11", "30"],
   ["falls with a balance", `50 + ${readCy("balance")}`, [], "52"],
-  ["would differ if its forecast were compiled", `50 + ${readCy("balance")} + ${compiled}`, [], "52"],
+  [
+    "would differ if its forecast were compiled",
+    `50 + ${readCy("balance")} + ${compiled}`,
+    [],
+    "52",
+  ],
   ["rises with a balance", `130 - ${readCy("balance")}`, []],
   ["fails on the new balances", `90 + 0 / (1 + ${readCy("balance")})`, []],
   ["is NULL on the new balances", `90 + 0 * nullif(${readCy("balance")}, -1)`, []],
