@@ -30,7 +30,10 @@ export const startupBenchmark: BenchmarkDefinition = {
   },
 };
 
-/** Measures `yichus --help` in a checkout of this repository, as the README starts it: from `node_modules/.bin`, without npx. */
+/**
+ * Measures `npx --no -- yichus --help` in a checkout of this repository, including the time that npm takes to find the
+ * command.
+ */
 export const checkoutBenchmark: BenchmarkDefinition = {
   name: "checkout",
   figures: [
@@ -43,7 +46,7 @@ export const checkoutBenchmark: BenchmarkDefinition = {
   measure: (rounds) => ({
     figures: {
       "language/checkout-start": measureStartup(
-        [inRoot("node_modules", ".bin", "yichus"), "--help"],
+        ["npx", "--no", "--", "yichus", "--help"],
         inRoot(),
         rounds,
       ),
