@@ -30,10 +30,7 @@ export const startupBenchmark: BenchmarkDefinition = {
   },
 };
 
-/**
- * Measures `npx --no -- yichus --help` in a checkout of this repository, including the time that npm takes to find the
- * command.
- */
+/** Measures `yichus --help` in a checkout of this repository, as the README starts it: from `node_modules/.bin`, without npx. */
 export const checkoutBenchmark: BenchmarkDefinition = {
   name: "checkout",
   figures: [
@@ -46,7 +43,7 @@ export const checkoutBenchmark: BenchmarkDefinition = {
   measure: (rounds) => ({
     figures: {
       "language/checkout-start": measureStartup(
-        ["npx", "--no", "--", "yichus", "--help"],
+        [inRoot("node_modules", ".bin", "yichus"), "--help"],
         inRoot(),
         rounds,
       ),

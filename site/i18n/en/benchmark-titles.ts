@@ -21,7 +21,7 @@ export const benchmarkTitles = {
       reference: emptyNode,
     },
     "language/checkout-start": {
-      title: "`yichus --help` through npx in a checkout, CPU time including npm",
+      title: "`yichus --help` in a checkout, called by name without npx, CPU time",
       reference: emptyNode,
     },
     "admission/batch-50": {

@@ -20,7 +20,7 @@ export const benchmarkTitles: BenchmarkTitles = {
       reference: emptyNode,
     },
     "language/checkout-start": {
-      title: "チェックアウトからnpxで起動した`yichus --help`（npmを含むCPU時間）",
+      title: "チェックアウトでnpxを使わずに名前で起動した`yichus --help`（CPU時間）",
       reference: emptyNode,
     },
     "admission/batch-50": {
