@@ -46,8 +46,8 @@ let sharedServer: Promise<PostgresServer> | undefined;
 let roleCount = 0;
 
 /**
- * Connects a test file to the server that this process shares, and that stops when the process ends. Each call to
- * `createDatabase` creates a schema and a role that owns it.
+ * Connects a test file to the server that this process shares, and that stops when the process ends. Each file starts
+ * with an empty database. Each call to `createDatabase` creates a schema and a role that owns it.
  */
 export async function useTestServer() {
   sharedServer ??= startSharedServer();
@@ -55,7 +55,10 @@ export async function useTestServer() {
   // All tests of a file send their own SQL through `owner`, because a new backend costs more than most tests.
   const [admin, owner] = [new pg.Client(server.url()), new pg.Client(server.url())];
   await Promise.all([admin.connect(), owner.connect()]);
-  afterAll(() => Promise.all([admin.end(), owner.end()]));
+  afterAll(async () => {
+    await Promise.all([admin.end(), owner.end()]);
+    await recreateDatabase(server);
+  });
   const createDatabase = async (setup = accountsTableSql) => {
     roleCount += 1;
     const role = `shop${roleCount}`;
@@ -77,6 +80,21 @@ async function startSharedServer(): Promise<PostgresServer> {
   return startServer(installation, {
     settings: { deadlock_timeout: "50ms", autovacuum: "off", shared_buffers: "16MB" },
   });
+}
+
+/**
+ * Removes what a test file has created, because the admitter inspects the whole catalog. For example, the aggregate `min` of
+ * the extension `citext` changes how it treats every rule that calls `min`.
+ */
+async function recreateDatabase(server: PostgresServer): Promise<void> {
+  const client = new pg.Client(server.url("postgres", "template1"));
+  await client.connect();
+  try {
+    await client.query("drop database postgres with (force)");
+    await client.query("create database postgres");
+  } finally {
+    await client.end();
+  }
 }
 
 const blockedSessionsSql = `select from pg_locks join pg_stat_activity using (pid) where not granted and usename = user`;
