@@ -10,10 +10,13 @@ const { createDatabase } = await useTestServer();
 const schemaSql = `${accountsTableSql};
 alter table accounts add doubled bigint generated always as (2 * balance) stored;
 create table caps (cap int); insert into caps values (90); create table history (id text);
-create view everyone as select * from accounts`;
+create view everyone as select * from accounts;
+create aggregate min(boolean) (sfunc = booland_statefunc, stype = boolean)`;
 
 const readCy = (column: string, table = "accounts") =>
   `(select o.${column} from ${table} o where o.account = 'cy')`;
+const aggregateCy = (name: string) =>
+  `(select ${name}(o.balance) from accounts o where o.account = 'cy')`;
 const readAnn = "(select balance - 110 from accounts o where o.account = 'ann')";
 const compiled = `(select (balance < 0 and current_setting('jit') = 'on')::int from accounts o where o.account = 'cy')`;
 const history = ["insert into history select operation_id from admitted"];
@@ -35,6 +38,8 @@ test.for<[string, string, readonly string[], string?, string?]>([
   ["is NULL on the new balances", `90 + 0 * nullif(${readCy("balance")}, -1)`, []],
   ["reads a balance through a view", `130 - ${readCy("balance", "everyone")}`, []],
   ["reads a column that follows a balance", `170 - ${readCy("doubled")}`, []],
+  ["calls a built-in aggregate", `50 + ${aggregateCy("max")}`, [], "52"],
+  ["calls an aggregate whose name is overloaded, as by citext", `50 + ${aggregateCy("min")}`, []],
   ["reads a system column", `90 + 0 * length(${readCy("ctid::text")})`, []],
   ["reads a table that a write changes", "(select 90 + 20 * count(*) from history)", history],
   [
