@@ -59,12 +59,21 @@ test("plain SQL is faster in no workload that the pages omit", () => {
   expect(others.filter(({ verdict }) => verdict === "worse")).toEqual([]);
 });
 
-test("plain SQL is about as fast when a few transfers are deferred, as the limitations say", () => {
+test("plain SQL has about the same throughput when a few transfers are deferred, as the limitations say", () => {
   expect(readProse("docs/admit/limitations.md")).toContain(
-    "about as fast when a few transfers are deferred",
+    "about the same throughput when a few transfers are deferred",
   );
-  const gains = selectGains(besideSql, tiePattern);
+  const gains = selectGains(throughputs, tiePattern);
   expect(gains.filter((gain) => Math.max(gain, 1 / gain) > 1.2)).toEqual([]);
+  expect(Math.min(...selectGains(latencies, tiePattern))).toBeGreaterThan(1 / 1.2);
+});
+
+test("across a network, plain SQL wins only with 16 callers and a lack of funds, as the pages say", () => {
+  const notWon = throughputs.filter(({ id, verdict }) => /-network-/.test(id) && verdict !== "better");
+  expect(notWon).toMatchObject([
+    { id: "admission/postgres-network-sold-out-16", verdict: "worse" },
+    { id: "admission/postgres-network-lacking-20-16", verdict: "worse" },
+  ]);
 });
 
 test("a hand-written batch wins most comparisons, as the manuals say", () => {
@@ -88,12 +97,17 @@ test("refused transfers favour the hand-written batch, and plain SQL with 16 cal
   for (const pattern of losing) expect(Math.max(...selectGains(results, pattern))).toBeLessThan(1);
 });
 
-test("the README gives both times of the comparison with isolationtester", () => {
-  const outcome = results.find(({ id }) => id.endsWith("/race-doctors"))?.outcome;
-  const [ours, theirs] = [outcome?.value, outcome?.reference].map((time) =>
+test.for([
+  ["interleaving/race-doctors", "in OURS ms against THEIRS ms"],
+  ["admission/network-round-trip", "round trip of OURS ms"],
+  ["ledger/verify-hledger", "in OURS s, against THEIRS s for `hledger check`"],
+  ["ledger/verify-ledger-bal", "THEIRS s for `ledger bal`"],
+] as const)("the README gives the times of %s", ([figure, phrase]) => {
+  const outcome = results.find(({ id }) => id === figure)?.outcome;
+  const [ours = "", theirs = ""] = [outcome?.value, outcome?.reference].map((time) =>
     formatMeasurement(time?.median ?? Number.NaN),
   );
-  expect(readProse("README.md")).toContain(`in ${ours} ms against ${theirs} ms`);
+  expect(readProse("README.md")).toContain(phrase.replace("OURS", ours).replace("THEIRS", theirs));
 });
 
 test("the recorded run gains with many callers, most on the hot account, and had the two cores that the pages name", () => {
@@ -106,6 +120,7 @@ test("the recorded run gains with many callers, most on the hot account, and had
 
 test.for([
   ["FACTOR times as fast as one statement each", throughputs, /funds-paying-100$/, "gain"],
+  ["plain SQL is up to FACTOR times as fast", throughputs, /-network-/, "loss"],
   ["up to FACTOR times the throughput", throughputs, /./, "loss"],
   ["up to FACTOR times lower p99 latency", latencies, /./, "loss"],
   ["FACTOR times as fast as PostgreSQL's `isolationtester`", results, /race-doctors$/, "gain"],
