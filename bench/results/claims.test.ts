@@ -1,6 +1,10 @@
 import { readFileSync } from "node:fs";
 import { decodeBenchmark } from "@receipts/formats/site/benchmark.ts";
-import { compareWithBaseline, formatFactor, formatMeasurement } from "@receipts/formats/site/benchmark-format.ts";
+import {
+  compareWithBaseline,
+  formatFactor,
+  formatMeasurement,
+} from "@receipts/formats/site/benchmark-format.ts";
 import { expect, test } from "vitest";
 
 // Compares what the pages say about speed with the published results. If new results fail a test, rewrite the sentence.
@@ -69,7 +73,9 @@ test("plain SQL has about the same throughput when a few transfers are deferred,
 });
 
 test("across a network, plain SQL wins only with 16 callers and a lack of funds, as the pages say", () => {
-  const notWon = throughputs.filter(({ id, verdict }) => /-network-/.test(id) && verdict !== "better");
+  const notWon = throughputs.filter(
+    ({ id, verdict }) => /-network-/.test(id) && verdict !== "better",
+  );
   expect(notWon).toMatchObject([
     { id: "admission/postgres-network-sold-out-16", verdict: "worse" },
     { id: "admission/postgres-network-lacking-20-16", verdict: "worse" },
@@ -86,14 +92,20 @@ test("a hand-written batch wins most comparisons, as the manuals say", () => {
 
 test("the lead over plain SQL shrinks when the hot account is empty, as the article says", () => {
   const paying = selectGains(throughputs, /funds-paying-/);
-  expect(Math.min(...paying)).toBeGreaterThan(Math.max(...selectGains(throughputs, /funds-sold-out-/)));
+  expect(Math.min(...paying)).toBeGreaterThan(
+    Math.max(...selectGains(throughputs, /funds-sold-out-/)),
+  );
 });
 
 test("refused transfers favour the hand-written batch, and plain SQL with 16 callers, as the article and the limitations say", () => {
   expect(readProse("docs/admit/limitations.md")).toContain(
     "Even 16 at once can be too few, if some lack funds or you use Bosatsu handlers",
   );
-  const losing = [/loop-funds-(sold-out|lacking)-/, /funds-lacking-\d+-16$/, /postgres-uniform-16$/];
+  const losing = [
+    /loop-funds-(sold-out|lacking)-/,
+    /funds-lacking-\d+-16$/,
+    /postgres-uniform-16$/,
+  ];
   for (const pattern of losing) expect(Math.max(...selectGains(results, pattern))).toBeLessThan(1);
 });
 

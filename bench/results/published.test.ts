@@ -19,7 +19,9 @@ test("no figure is in two result files", () => {
 test("publishing measures every admission benchmark except those of the recorded run", async () => {
   const benchmarks = await loadBenchmarks("admission");
   const [kept] = omitRecorded([{ subject: "admission", benchmarks }]);
-  expect(kept?.benchmarks).toEqual(benchmarks.filter(({ name }) => !/^postgres-(history-|funds)/.test(name)));
+  expect(kept?.benchmarks).toEqual(
+    benchmarks.filter(({ name }) => !/^postgres-(history-|funds)/.test(name)),
+  );
 });
 
 /**
