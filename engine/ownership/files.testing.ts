@@ -1,5 +1,6 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { globSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { expect } from "vitest";
 
 /** Writes files below a directory. Each character of a text is one byte. */
 export function writeFiles(directory: string, files: Readonly<Record<string, string>>): void {
@@ -17,4 +18,13 @@ export function readFiles(directory: string): Record<string, string> {
   return Object.fromEntries(
     files.sort().map((file) => [path.relative(directory, file), readFileSync(file, "latin1")]),
   );
+}
+
+/**
+ * Waits until the locks of a killed command are gone. Another process removes them after the command's exit, and a
+ * recursive listing of the project throws if a directory disappears under it.
+ */
+export async function waitForLockRemoval(project: string): Promise<void> {
+  const listLocks = () => globSync(".receipts/{lock,executing,recording}-*", { cwd: project });
+  await expect.poll(listLocks).toEqual([]);
 }

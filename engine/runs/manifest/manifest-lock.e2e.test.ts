@@ -4,6 +4,7 @@ import { readdirSync } from "node:fs";
 import path from "node:path";
 import { expect, test } from "vitest";
 import { newRepository } from "../../git/repository.testing.ts";
+import { waitForLockRemoval } from "../../ownership/files.testing.ts";
 import { inRoot, root } from "../../project.ts";
 import { readManifest } from "./manifest-file.ts";
 
@@ -35,5 +36,6 @@ require("node:module").syncBuiltinESMExports();`,
   });
   const child = start("--require", inRoot("interrupt.cjs"), program, "add", "a", "--", "echo");
   expect(await once(child, "exit")).toEqual([null, "SIGINT"]);
+  await waitForLockRemoval(root);
   expect(listEntries("unfinished-")).toEqual([]);
 });
