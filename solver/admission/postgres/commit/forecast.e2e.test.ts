@@ -17,6 +17,8 @@ const readCy = (column: string, table = "accounts") =>
   `(select o.${column} from ${table} o where o.account = 'cy')`;
 const aggregateCy = (name: string) =>
   `(select ${name}(o.balance) from accounts o where o.account = 'cy')`;
+const lowestOfCy =
+  "(select o.balance from accounts o where o.account = 'cy' order by o.balance nulls last limit 1)";
 const readAnn = "(select balance - 110 from accounts o where o.account = 'ann')";
 const compiled = `(select (balance < 0 and current_setting('jit') = 'on')::int from accounts o where o.account = 'cy')`;
 const history = ["insert into history select operation_id from admitted"];
@@ -40,6 +42,7 @@ test.for<[string, string, readonly string[], string?, string?]>([
   ["reads a column that follows a balance", `170 - ${readCy("doubled")}`, []],
   ["calls a built-in aggregate", `50 + ${aggregateCy("max")}`, [], "52"],
   ["calls an aggregate whose name is overloaded, as by citext", `50 + ${aggregateCy("min")}`, []],
+  ["sorts instead of calling that aggregate", `50 + ${lowestOfCy}`, [], "52"],
   ["reads a system column", `90 + 0 * length(${readCy("ctid::text")})`, []],
   ["reads a table that a write changes", "(select 90 + 20 * count(*) from history)", history],
   [
