@@ -137,16 +137,23 @@ describe("a row whose entry was edited in evenly", () => {
     expect(err.match(/evenly undo/g)).toHaveLength(1);
   });
 
-  test("keeps the edit if its own file is imported first after another month took its sheet's name", async () => {
-    const { importRows, write, balances } = await createFlat(named);
-    await write(edit);
-    const february = ["02-01,Rent,800,Ann"];
-    await importRows([`${named[0]} ${drop}`, february]);
-    await write("add Soap 4 EUR --paid Ann --date 2026-02-09");
-    expect((await importRows(update(rent))).err).toContain("no date in common");
-    await importRows([`a.csv --sheet february ${drop}`, february]);
-    expect(await balances()).toContain("Ann 1,249.00 EUR");
-  });
+  test.each([
+    ["corrected", "02-01,Rent,800,Ann", false],
+    ["reversed", "02-03,Boiler,800,Ann", true],
+  ])(
+    "has its edit after the manual's recovery from a reused name that %s it",
+    async (_, row, isLost) => {
+      const { importRows, write, balances } = await createFlat(named);
+      await write(edit);
+      const { err } = await importRows([`${named[0]} ${drop}`, [row]]);
+      expect(err.includes("will not return")).toBe(isLost);
+      await write("add Soap 4 EUR --paid Ann --date 2026-02-09");
+      expect((await importRows(update(rent))).err).toContain("no date in common");
+      if (isLost) await write(edit);
+      await importRows([`a.csv --sheet february ${drop}`, [row]]);
+      expect(await balances()).toContain("Ann 1,249.00 EUR");
+    },
+  );
 
   test("keeps the edit if it is corrected, and then imported first in its new sheet", async () => {
     const { importRows, write, balances } = await createFlat(named);
