@@ -8,17 +8,20 @@ import { listManualAnchors } from "./support.ts";
 /** Each page is rendered once for all releases. */
 const anchorsByFile = new Map<string, readonly string[]>();
 
-describe.each(["0.7.0", "0.8.0", "0.9.0", "0.10.0"])("the manual of release %s", (release) => {
-  const pages = fixtureLines(`${release}/anchors.txt`).map((line) => {
-    const [file = "", ...released] = line.split(" ");
-    return [file, released] as const;
-  });
+describe.each(["0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0"])(
+  "the manual of release %s",
+  (release) => {
+    const pages = fixtureLines(`${release}/anchors.txt`).map((line) => {
+      const [file = "", ...released] = line.split(" ");
+      return [file, released] as const;
+    });
 
-  test.each(pages)("%s has each released anchor exactly once", async (file, released) => {
-    const current = anchorsByFile.get(file) ?? (await listManualAnchors(file));
-    anchorsByFile.set(file, current);
-    expect(current.filter((anchor) => released.includes(anchor)).sort()).toEqual(
-      released.toSorted(),
-    );
-  });
-});
+    test.each(pages)("%s has each released anchor exactly once", async (file, released) => {
+      const current = anchorsByFile.get(file) ?? (await listManualAnchors(file));
+      anchorsByFile.set(file, current);
+      expect(current.filter((anchor) => released.includes(anchor)).sort()).toEqual(
+        released.toSorted(),
+      );
+    });
+  },
+);

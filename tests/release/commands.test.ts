@@ -110,6 +110,8 @@ const evenlyLines = [
   "import table.csv --group Flat --sheet January --dry-run",
   "backup -",
   "restore -",
+  // Since 0.11.0.
+  "import table.csv --group Flat --sheet Lisbon --date 2026-05-01",
 ];
 
 const digest = "0".repeat(64);
@@ -162,7 +164,17 @@ function readFlags(release: string) {
   });
 }
 
-const programCommands = ["0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.9.0", "0.10.0"]
+const programCommands = [
+  "0.2.0",
+  "0.3.0",
+  "0.4.0",
+  "0.5.0",
+  "0.6.0",
+  "0.7.0",
+  "0.9.0",
+  "0.10.0",
+  "0.11.0",
+]
   .flatMap(readFlags)
   .filter(({ command }) => !command.startsWith("npm "));
 const commands = [
