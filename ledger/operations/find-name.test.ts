@@ -39,6 +39,18 @@ test("findName accepts the closest name and reports the guess if guessing is all
 });
 
 test.each([
+  ["Jnoas", ["Jonas"], "Jonas"],
+  ["Nia", ["Mia", "Ina"], "Ina"],
+  ["Mratni", ["Martin"], undefined],
+  ["Mratim", ["Martin"], undefined],
+  ["Work", ["Beach 🏖"], undefined],
+])("findName guesses that %j among %j is %s", (input, names, expected) => {
+  const search = { candidates: names.map((name) => ({ id: `#${name}`, name })), scope: "Trip" };
+  const match = findName(input, { ...search, guess: true });
+  expect(match.ok ? match.value.name : undefined).toBe(expected);
+});
+
+test.each([
   // The input, the names, and the rules under which it matches the first name.
   ["user-4", ["user-42", "user-7"], "command"],
   ["user_a", ["user_ab"], "command"],

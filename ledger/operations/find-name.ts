@@ -1,5 +1,6 @@
 import { findClosestName } from "@receipts/command-line/closest-name.ts";
 import { success } from "@receipts/formats/result.ts";
+import { editDistance } from "@receipts/formats/text/edit-distance.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import type { OperationResult } from "./result.ts";
 import { apiFailure } from "./result.ts";
@@ -88,8 +89,7 @@ function guessName<Item extends NamedEntity>(
 ): OperationResult<Item> {
   const { candidates, scope, rule, guess, onGuess } = search;
   const names = candidates.map((each) => foldName(each.name));
-  const transposedName = names.find((name) => isTransposition(foldName(text), name));
-  const name = transposedName ?? findClosestName(foldName(text), names);
+  const name = findMisspelledName(foldName(text), names);
   const [match, ...others] = candidates.filter((each) => foldName(each.name) === name);
   const notFoundMessage = `there is no ${quoteInput(text)} in ${scope}`;
   if (match === undefined) {
@@ -108,11 +108,14 @@ function guessName<Item extends NamedEntity>(
   );
 }
 
-/** Returns whether `input` is `name` with two adjacent letters swapped. */
-function isTransposition(input: string, name: string): boolean {
-  const position = [...input].findIndex((letter, index) => letter !== name[index]);
-  const corrected = `${input.slice(0, position)}${input[position + 1]}${input[position]}${input.slice(position + 2)}`;
-  return position >= 0 && corrected === name;
+/**
+ * Finds the name that a typo stands for. A guess can select the wrong person, so a swap of two letters counts as one
+ * edit only if it is the only mistake.
+ */
+function findMisspelledName(input: string, names: readonly string[]): string | undefined {
+  const isSwapOf = (name: string) =>
+    editDistance(input, name) === 1 && editDistance(input, name, { swapCost: 2 }) === 2;
+  return names.find(isSwapOf) ?? findClosestName(input, names, { swapCost: 2 });
 }
 
 /** Lists candidates, with ids if two share a name. */

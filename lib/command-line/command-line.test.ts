@@ -139,6 +139,7 @@ describe("an invalid command line exits with status 2 and prints the reason", ()
     ["", "Usage: tool [options] <command>"],
     ["list", "Usage: tool list [options] <command>"],
     ["copi", 'tool: unknown command "copi"; did you mean copy?\nRun `tool --help` for usage.\n'],
+    ["cpoy", 'tool: unknown command "cpoy"; did you mean copy?'],
     ["list any", 'tool list: unknown command "any".'],
     ["help copi", 'unknown command "copi"'],
     ["--to x copy", "tool: unknown option --to."],

@@ -100,7 +100,8 @@ function findSimilarMember(name: string, members: readonly Person[]): Person | u
   });
   if (prefixMatch !== undefined) return prefixMatch;
   const names = members.map((member) => foldName(member.name));
-  const closestMember = members[names.indexOf(findClosestName(foldName(name), names) ?? "")];
+  const closestName = findClosestName(foldName(name), names, { swapCost: 2 });
+  const closestMember = members[names.indexOf(closestName ?? "")];
   return closestMember ?? members.find((member) => splitWords(member.name)[0] === words[0]);
 }
 
