@@ -46,6 +46,7 @@ const violations = [
   ["race/database/a.ts", "../../../scripts/servers/postgres.ts", "starts its own server"],
   ["race/a.ts", "./sql/tokens.ts", "Only sql/ reads"],
   ["race/front-ends/proxy/a.ts", "../../sql/tokens.ts", "Only sql/ reads"],
+  ["race/front-ends/proxy/z.ts", "@receipts/postgres/sql-tokens.ts", "Only sql/ reads"],
   ["race/sql/a.ts", "../database/session.ts", "order of raceOrder"],
   ["race/database/b.ts", "./rows/plan.ts", "order of raceOrder"],
   ["race/result/diagnosis/a.ts", "../text/text.ts", "order of raceOrder"],
