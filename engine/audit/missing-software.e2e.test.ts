@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import fs from "node:fs";
-import { decodeSoftware } from "@receipts/formats/engine/sandboxes.ts";
+import { decodeEnvironments } from "@receipts/formats/engine/sandboxes.ts";
 import { expect, test, vi } from "vitest";
 import { runReceipts } from "../command-line.testing.ts";
 import { inRoot } from "../project.ts";
@@ -27,7 +27,7 @@ test("a rerun is incomplete without a recorded library or program, and any other
   await acceptAll();
   expect(await rerunReport()).toContain("cached");
   expect(
-    decodeSoftware(read(".receipts/artifacts/sandboxes.json")).get("tide/height"),
+    decodeEnvironments(read(".receipts/artifacts/sandboxes.json")).get("tide/height")?.software,
   ).toMatchObject({ programs: ["gauge", "python3"], libraries: ["tides"] });
   await runReceipts(".", ["publish", "../site"]);
   expect(read("../site/deploy-manifest.json")).not.toContain("tides");

@@ -4,6 +4,7 @@ import { verifyLedger } from "../audit/verify.ts";
 import { formatLedgerProblem } from "../report/problem-messages.ts";
 import type { Database } from "../store/database.ts";
 import { getBigInt, getInt, getText } from "../store/row.ts";
+import { consumeEvent } from "../testing/consume-event.ts";
 import {
   ANN,
   BEA,
@@ -21,7 +22,6 @@ import {
 } from "../testing/event-fixtures.ts";
 import type { TestLedgers } from "../testing/fresh-ledger.ts";
 import { applyEventsFile } from "./apply.ts";
-import { consumeEvent } from "./consume.ts";
 import { deliverEvent } from "./deliver.ts";
 import { recordEvent } from "./record.ts";
 

@@ -4,7 +4,6 @@ import type { JournalKind } from "@receipts/formats/ledger/ledger-values.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
 import type { AppendProblem, AppendResult } from "../journal/append.ts";
 import type { DraftWithId } from "../journal/append-all.ts";
-import { appendWithIds } from "../journal/append-all.ts";
 import { buildPostings, negateLines, type PostingEvent } from "../journal/build-postings.ts";
 import type { JournalDraft, StoredJournal } from "../journal/draft.ts";
 import type { IdsAndClock } from "../journal/ids-and-clock.ts";
@@ -15,8 +14,7 @@ import {
   getSettlementKey,
   getWriteOffKey,
 } from "../journal/keys.ts";
-import { findFirstDifference, readJournalsByKeys } from "../journal/stored-journal.ts";
-import type { Session } from "../store/database.ts";
+import { findFirstDifference } from "../journal/stored-journal.ts";
 
 /** The reason why an event produced no journals. The caller's transaction must be rolled back. */
 export type ConsumeProblem =
@@ -86,22 +84,6 @@ export function getPostings(event: PostingEvent): ReturnType<typeof buildPosting
   const lines = postingsCache.get(event) ?? buildPostings(event);
   postingsCache.set(event, lines);
   return lines;
-}
-
-/** Appends the journals of one event, in the caller's transaction, which holds the group's lock. */
-export async function consumeEvent(
-  session: Session,
-  event: Event,
-  idsAndClock: IdsAndClock,
-): Promise<Result<readonly AppendResult[], ConsumeProblem>> {
-  const stored = await readJournalsByKeys(session, getJournalKeys(event));
-  const eventJournals = buildJournals(event, stored, idsAndClock);
-  if (!eventJournals.ok) return eventJournals;
-  const appended = await appendWithIds(
-    session,
-    eventJournals.value.filter(({ replayed }) => !replayed),
-  );
-  return appended.ok ? success(eventJournals.value.map(toAppendResult)) : appended;
 }
 
 export function toAppendResult({ draft, journal, replayed }: EventJournal): AppendResult {

@@ -7,9 +7,13 @@ import { compile } from "../bosatsu/compile.ts";
 import { renderProblem } from "../bosatsu/report/render.ts";
 import { verifyCertificate } from "../certificate/certificate.ts";
 import { InputError, type InputErrorInfo } from "../program/input-error.ts";
-import { generateCaseBatch, generateCaseSources } from "./cases/bosatsu-case.ts";
+import { generateCaseBatch, generateCaseSources } from "./cases/bosatsu-case.testing.ts";
 import { encodeDecision } from "./cases/demo.testing.ts";
-import { type ExpectedAnswer, type KnownAnswer, readKnownAnswers } from "./cases/known-answers.ts";
+import {
+  type ExpectedAnswer,
+  type KnownAnswer,
+  readKnownAnswers,
+} from "./cases/known-answers.testing.ts";
 import { decideBatch } from "./decide-batch.ts";
 
 /**

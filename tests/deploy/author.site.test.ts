@@ -2,11 +2,7 @@ import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
-import {
-  decodeSandboxes,
-  decodeSoftware,
-  sandboxesFileName,
-} from "@receipts/formats/engine/sandboxes.ts";
+import { decodeEnvironments, sandboxesFileName } from "@receipts/formats/engine/sandboxes.ts";
 import { getProgramPath } from "@receipts/formats/site/downloads.ts";
 import type { Execution } from "receipts/runs/index.ts";
 import { saveShard, sha256 } from "receipts/runs/index.ts";
@@ -203,8 +199,7 @@ describe("a newly accepted demo in another checkout", () => {
     for (const run of before.runs.filter(({ id }) => !rerunIds.includes(id))) {
       executions.set(run.id, {
         ...(await loadAcceptedExecution(run)),
-        sandbox: decodeSandboxes(sandboxes).get(run.id),
-        software: decodeSoftware(sandboxes).get(run.id),
+        ...decodeEnvironments(sandboxes).get(run.id),
       });
     }
     await saveShard(resolveInCopy("build/shards/others"), { executions, before });

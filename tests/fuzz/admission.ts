@@ -1,5 +1,5 @@
 import { createMemoryFiles } from "@receipts/command-line/memory-files.ts";
-import { decodeBatch } from "@receipts/formats/solver/batch.ts";
+import { decodeBatch } from "@receipts/formats/solver/batch.testing.ts";
 import { decodeDeferred } from "@receipts/formats/solver/deferred.ts";
 import { verifyCertificate } from "../../solver/certificate/certificate.ts";
 import { runVerifyCommand } from "../../solver/commands/verify-certificate.ts";

@@ -1,7 +1,8 @@
 import { execFileSync } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
-import { listAnchors, parseOutline } from "@receipts/formats/site/markdown-outline.ts";
+import { parseOutline } from "@receipts/formats/site/markdown-outline.ts";
 import { expect, test } from "vitest";
+import { listAnchors } from "../support/list-anchors.ts";
 import { getPackage } from "./packed.ts";
 
 test.for([

@@ -16,9 +16,9 @@ import { admit } from "../../solver/admission/admit.ts";
 import {
   generateCaseBatch,
   generateCaseSources,
-} from "../../solver/admission/cases/bosatsu-case.ts";
+} from "../../solver/admission/cases/bosatsu-case.testing.ts";
 import { type DemoFiles, replaceInFile } from "../../solver/admission/cases/demo.testing.ts";
-import { readKnownAnswers } from "../../solver/admission/cases/known-answers.ts";
+import { readKnownAnswers } from "../../solver/admission/cases/known-answers.testing.ts";
 import { formatAdmissionLines } from "../../solver/admission/result/format-report.ts";
 import type { Source } from "../../solver/bosatsu/tree/source.ts";
 

@@ -1,13 +1,13 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import {
-  listAnchors,
   type MarkdownOutline,
   parseOutline,
   resolveLinkTarget,
 } from "@receipts/formats/site/markdown-outline.ts";
 import { expect, test } from "vitest";
 import { findCloneProblem } from "../../scripts/common/git-checks.ts";
+import { listAnchors } from "../support/list-anchors.ts";
 
 /** Returns the relative links in `pages` whose file is not among `files`, or whose heading does not exist. */
 function findBrokenLinks(

@@ -50,21 +50,9 @@ export function encodeSandboxes(
 }
 
 /**
- * Returns the sandboxes by run ID. A missing or corrupt document gives an empty map, so that no run is wrongly
- * reported as sandboxed.
+ * Returns the sandbox and software by run ID. A missing or corrupt document gives an empty map, so that no run is
+ * wrongly reported as sandboxed.
  */
-export function decodeSandboxes(text: string | undefined): ReadonlyMap<string, Sandbox> {
-  return new Map(decodeRuns(text).map(({ id, sandbox }) => [id, sandbox]));
-}
-
-/** Returns the programs and libraries by run ID. They are undefined for a run that was not traced. */
-export function decodeSoftware(
-  text: string | undefined,
-): ReadonlyMap<string, Software | undefined> {
-  return new Map(decodeRuns(text).map(({ id, software }) => [id, software]));
-}
-
-/** Returns the sandbox and software by run ID. */
 export function decodeEnvironments(text: string | undefined): ReadonlyMap<string, RunEnvironment> {
   return new Map(decodeRuns(text).map(({ id, ...environment }) => [id, environment]));
 }

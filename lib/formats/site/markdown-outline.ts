@@ -61,11 +61,6 @@ export function parseOutline(markdown: string): MarkdownOutline {
   return { headings, htmlAnchors, links };
 }
 
-/** Lists every anchor that a link to the page can name. */
-export function listAnchors({ headings, htmlAnchors }: MarkdownOutline): readonly string[] {
-  return [...headings, ...htmlAnchors].map(({ anchor }) => anchor);
-}
-
 /**
  * Resolves a link on `page` to a repository-relative file and an anchor, which is empty if the link has none.
  * Returns undefined for an absolute URL.

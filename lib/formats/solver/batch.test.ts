@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { decodeBatch } from "./batch.ts";
+import { decodeBatch } from "./batch.testing.ts";
 
 const transfer = (id: string): string =>
   `{"id": "${id}", "operation": "transfer", "input": {"amount": 1}}`;

@@ -28,13 +28,6 @@ export type BatchProblem = {
 
 export type DecodedBatch = Result<readonly BatchOperation[], BatchProblem>;
 
-/** Parses a batch. If anything in it is invalid, the whole batch is rejected with the first problem. */
-export function decodeBatch(text: string): DecodedBatch {
-  const operations: BatchOperation[] = [];
-  const problem = readBatch(text, (operation) => operations.push(operation));
-  return problem === undefined ? { ok: true, value: operations } : { ok: false, error: problem };
-}
-
 /**
  * Parses a batch and passes each operation to `onOperation` without retaining it. Returns the first problem, if any,
  * in which case the caller must discard the operations that it has received. A syntax error takes precedence over

@@ -155,8 +155,6 @@ const messages = {
     operations: "operations",
     admitted: "admitted",
     deferred: "deferred",
-    // The number of operations that were deferred because of this account.
-    turnedAway: "deferred by this account",
     inconclusive: "inconclusive",
     band: "escrow interval",
   },

@@ -134,7 +134,6 @@ export const messages: WorkbenchMessages = {
     operations: "操作",
     admitted: "受理",
     deferred: "見送り",
-    turnedAway: "この口座が原因",
     inconclusive: "判定不能",
     band: "エスクロー区間",
   },

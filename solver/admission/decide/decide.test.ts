@@ -7,7 +7,7 @@ import {
   type KnownAnswer,
   readKnownAnswers,
   toCasePredicate,
-} from "../cases/known-answers.ts";
+} from "../cases/known-answers.testing.ts";
 import { type AdmissionDecision, decide } from "./decide.ts";
 import { createExplainer } from "./explain.ts";
 import { computeGuaranteeCost } from "./guarantee-cost.ts";

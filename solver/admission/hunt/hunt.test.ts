@@ -1,4 +1,4 @@
-import { decodeBatch } from "@receipts/formats/solver/batch.ts";
+import { decodeBatch } from "@receipts/formats/solver/batch.testing.ts";
 import { expect, test } from "vitest";
 import {
   admitFiles,

@@ -1,5 +1,5 @@
 import type { Source } from "../../bosatsu/tree/source.ts";
-import type { CaseProperty, KnownAnswer } from "./known-answers.ts";
+import type { CaseProperty, KnownAnswer } from "./known-answers.testing.ts";
 
 /**
  * Generates the Bosatsu sources for a known-answer test case: the ledger with its limits, the specification, and a
