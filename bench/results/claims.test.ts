@@ -39,10 +39,11 @@ const lossSentences = {
 };
 
 test.for([
-  ["README.md", "en"],
+  ["docs/why.md", "en"],
   ["docs/admit/limitations.md", "en"],
   ["content/posts/en/admission-without-locks.mdx", "en"],
   ["site/i18n/en/benchmark.ts", "en"],
+  ["docs/ja/why.md", "ja"],
   ["docs/ja/admit/limitations.md", "ja"],
   ["content/posts/ja/admission-without-locks.mdx", "ja"],
   ["site/i18n/ja/benchmark.ts", "ja"],
@@ -114,12 +115,14 @@ test.for([
   ["admission/network-round-trip", "round trip of OURS ms"],
   ["ledger/verify-hledger", "in OURS s, against THEIRS s for `hledger check`"],
   ["ledger/verify-ledger-bal", "THEIRS s for `ledger bal`"],
-] as const)("the README gives the times of %s", ([figure, phrase]) => {
+] as const)("why.md gives the times of %s", ([figure, phrase]) => {
   const outcome = results.find(({ id }) => id === figure)?.outcome;
   const [ours = "", theirs = ""] = [outcome?.value, outcome?.reference].map((time) =>
     formatMeasurement(time?.median ?? Number.NaN),
   );
-  expect(readProse("README.md")).toContain(phrase.replace("OURS", ours).replace("THEIRS", theirs));
+  expect(readProse("docs/why.md")).toContain(
+    phrase.replace("OURS", ours).replace("THEIRS", theirs),
+  );
 });
 
 test("the recorded run gains with many callers, most on the hot account, and had the two cores that the pages name", () => {
@@ -136,23 +139,29 @@ test.for([
   ["up to FACTOR times the throughput", throughputs, /./, "loss"],
   ["up to FACTOR times lower p99 latency", latencies, /./, "loss"],
   ["FACTOR times as fast as PostgreSQL's `isolationtester`", results, /race-doctors$/, "gain"],
-] as const)("the README quotes the results in: %s", ([phrase, candidates, pattern, direction]) => {
+] as const)("why.md quotes the results in: %s", ([phrase, candidates, pattern, direction]) => {
   const worst = Math.min(...selectGains(candidates, pattern));
   expect(worst < 1 ? "loss" : "gain").toBe(direction);
-  expect(readProse("README.md")).toContain(phrase.replace("FACTOR", formatFactor(worst)));
+  expect(readProse("docs/why.md")).toContain(phrase.replace("FACTOR", formatFactor(worst)));
 });
 
 test.for([
   ["One account pays every transfer", "funds-paying-100", "loop-funds-paying-100"],
   ["That account is empty", "funds-sold-out-100", "loop-funds-sold-out-100"],
   ["No account is hot", "history-uniform-100", "loop-history-100"],
-])("the README's table has the recorded rates for: %s", ([label, ...names]) => {
+])("the table in why.md has the recorded rates for: %s", ([label, ...names]) => {
   const [statement, loop] = names.map(
     (name) => results.find(({ id }) => id === `admission/postgres-${name}`)?.outcome,
   );
   const rates = [statement?.value, statement?.reference, loop?.reference];
   const cells = rates.map((rate) => formatMeasurement(rate?.median ?? Number.NaN));
-  expect(readProse("README.md")).toContain(`| ${label} | ${cells.join(" | ")} |`);
+  expect(readProse("docs/why.md")).toContain(`| ${label} | ${cells.join(" | ")} |`);
+});
+
+test.for(["README.md", "docs/ja/why.md"])("%s has only speeds that why.md gives", (file) => {
+  const speeds = readProse(file).match(/[\d.,]+(?= times|倍|分の1| m?s\b)/g) ?? [];
+  expect(speeds).not.toEqual([]);
+  expect(readProse("docs/why.md").match(/\d[\d.,]*(?= )/g)).toEqual(expect.arrayContaining(speeds));
 });
 
 function selectGains(candidates: typeof results, pattern: RegExp): readonly number[] {

@@ -1,4 +1,3 @@
-import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
 import { createReaderEnvironment } from "../packages/check-quick-start.ts";
@@ -6,24 +5,27 @@ import { parseCodeBlocks } from "../packages/code-blocks.ts";
 import { followGuide } from "../packages/follow-guide.ts";
 import { copyRepository } from "../support/repository-copy.ts";
 
-const [setup, pathSetup, ...examples] = parseCodeBlocks(readFileSync("README.md", "utf8"));
+const readme = readFileSync("README.md", "utf8");
+const [setup, post, ...steps] = parseCodeBlocks(readme);
 
 test("the README's first code block has the build and test commands", () => {
   expect(setup?.text).toMatch(/^npm ci && npm run build .*\nnpm ci && npm test .*\n$/);
 });
 
-test("the README's examples run in a clone and print the output that it shows", () => {
-  expect(examples.filter(({ attributes }) => attributes.has("output"))).toHaveLength(3);
+test("the README's rendered sentence has the accepted value of its Figure", () => {
+  const sentence = post?.text.replace(/<Figure run="(.+)" at="\/(.+)" \/>/, (_, run, pointer) => {
+    const file = `accepted/${run}/admission.json`;
+    let value = JSON.parse(readFileSync(file, "utf8"));
+    for (const key of pointer.split("/")) value = value[key];
+    return `[${value}](${file})`;
+  });
+  expect(readme).toContain(`\n> ${sentence}`);
+});
+
+test("the README's edit fails the build's first step with the output that it shows", () => {
+  expect(steps.filter(({ attributes }) => attributes.has("output"))).toHaveLength(1);
   const { directory, remove } = copyRepository("readme");
   onTestFinished(remove);
   const { environment } = createReaderEnvironment();
-  // Each block gets its own shell, so the variable is passed on here.
-  const PATH = execFileSync("sh", ["-c", `${pathSetup?.text}printf %s "$PATH"`], {
-    cwd: directory,
-    env: environment,
-    encoding: "utf8",
-  });
-  expect(followGuide(examples, { directory, environment: { ...environment, PATH } })).toEqual(
-    examples,
-  );
+  expect(followGuide(steps, { directory, environment })).toEqual(steps);
 });
