@@ -127,7 +127,7 @@ test("search omits transcripts, and ranks changelog entries below every manual a
   const sections: SearchSection[] = JSON.parse(readSiteFile("en/search.json").toString());
   expect(sections.filter(({ text }) => text.includes("How to get evenly"))).toEqual([]);
   const pages = createSearch(sections)("upgrade").sections.map(({ address }) => address);
-  const rest = pages.slice(pages.findIndex((address) => address.startsWith("docs/changelog/#")));
+  const rest = pages.slice(pages.findIndex((address) => /^docs\/changelog\/.*#/.test(address)));
   expect(rest.filter((address) => !/^(docs\/changelog|runs|sources)\//.test(address))).toEqual([]);
 });
 
