@@ -17,13 +17,15 @@ export function createReportFooter(
   const uncheckedItemFormatters: Readonly<
     Record<string, (manifest: string, execution: string) => string>
   > = messages.uncheckedAspects;
-  const uncheckedItems = report.notChecked.map(({ gap: itemId, sentence: englishMessage }) => {
+  const items = report.notChecked.map(({ gap: itemId, sentence: englishMessage }) => {
     const translated = uncheckedItemFormatters[itemId]?.(
       report.manifest ?? "–",
       report.execution ?? "–",
     );
-    return element("li", { lang: translated === undefined && "en" }, translated ?? englishMessage);
+    return [translated ?? englishMessage, translated === undefined && "en"] as const;
   });
+  // The report has a gap for each recorded run, and they share one translation.
+  const uncheckedItems = [...new Map(items)].map(([text, lang]) => element("li", { lang }, text));
   const userAgent = navigator.userAgent;
   return [
     element("h2", "", messages.notChecked),
