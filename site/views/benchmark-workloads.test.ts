@@ -28,7 +28,7 @@ test.for([
   ["other rounds", rate("history-uniform-100", 3075, 3223), rate("loop-history-100", 3076, 900)],
   ["other accounts", rate("history-hot-100", 3075, 3223), rate("loop-history-100", 3075, 900)],
 ] as const)("a hand-written batch of %s is not measured", ([, ...figures]) => {
-  expect(renderRows(...figures)[1]).toBe("100|3,075|3,223 no clear difference 0.95×|not measured|");
+  expect(renderRows(...figures)[1]).toBe("100|3,075|3,223 yichus 1.05× slower|not measured|");
 });
 
 test.for([

@@ -13,8 +13,9 @@ test.for([
   ["a range that ends at one", "more", 1000, 1200, [0.7, 1], "1.2", "unclear"],
   ["a lower median with higher rounds", "more", 1000, 1200, [1.1, 1.3], "1.2", "unclear"],
   ["a higher median with lower rounds", "less", 1200, 1000, [0.8, 0.9], "1.2", "unclear"],
-  ["a factor that rounds to 1.0", "more", 1049, 1000, [1.04, 1.06], "1.05", "unclear"],
-  ["a factor that rounds to 1.1", "more", 1051, 1000, [1.04, 1.06], "1.05", "better"],
+  ["a small gain in every round", "more", 1049, 1000, [1.04, 1.06], "1.05", "better"],
+  ["a small loss in every round", "more", 1000, 1040, [0.84, 0.97], "1.04", "worse"],
+  ["medians that print alike", "more", 999.6, 1000, [0.98, 0.99], "1.00", "unclear"],
   ["medians that print as 245 and 101", "more", 245.4, 100.5, [2.4, 2.5], "2.4", "better"],
   ["medians that print as 246 and 100", "more", 245.5, 100.4, [2.4, 2.5], "2.5", "better"],
 ] as const)("compareWithBaseline judges %s", ([, better, value, baseline, range, ...expected]) => {

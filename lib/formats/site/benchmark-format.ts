@@ -54,8 +54,7 @@ type BaselineComparison = {
 
 /**
  * Compares a measurement with its baseline, so that a reader can check the factor against the two printed medians. The
- * verdict is `unclear` if the factor rounds to 1.0, or unless the whole range of the rounds' ratios is on the same side
- * of one as the medians.
+ * verdict is `unclear` unless the whole range of the rounds' ratios is on the same side of one as the medians.
  */
 export function compareWithBaseline(
   { value, reference, ratio }: Pick<BenchmarkMeasurement, "value" | "reference" | "ratio">,
@@ -65,8 +64,8 @@ export function compareWithBaseline(
   const baseline = Number(roundToSignificant(reference.median));
   const isAbove = measured > baseline;
   const factor = isAbove ? measured / baseline : baseline / measured;
-  const roundsAgree = isAbove ? ratio.low > 1 : ratio.high < 1;
-  if (!roundsAgree || factor.toFixed(1) === "1.0") return { factor, verdict: "unclear" };
+  const roundsAgree = isAbove ? ratio.low > 1 : measured < baseline && ratio.high < 1;
+  if (!roundsAgree) return { factor, verdict: "unclear" };
   return { factor, verdict: isAbove === (better === "more") ? "better" : "worse" };
 }
 
