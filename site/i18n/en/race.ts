@@ -109,6 +109,8 @@ export const messages = {
   fetchFailed: "PostgreSQL’s responses could not be fetched. Try again in a moment.",
   invalidLink:
     "The steps in this link are not valid for this race, so it starts from the beginning.",
+  outdatedLink:
+    "This race’s statements have changed since the link was made, so its steps no longer apply.",
   /** The separator between a transaction's name and its next step. */
   nameSeparator: " ",
 };
