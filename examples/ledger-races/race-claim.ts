@@ -5,7 +5,7 @@ import { raceCalls } from "../../race/front-ends/functions/race-calls.ts";
 import { encodeResult } from "../../race/result/stored-result.ts";
 import { renderRaceText } from "../../race/result/text/text.ts";
 import { isPassingLevel } from "../../race/result/verdict.ts";
-import { claims } from "./claims.ts";
+import { claims, toRaceOptions } from "./claims.ts";
 
 const reportWidth = 100;
 
@@ -31,10 +31,10 @@ export async function raceClaim(
     error(`Unknown claim "${claim}". Choose one of: ${Object.keys(claims).join(", ")}.\n`);
     return 2;
   }
-  const { title, rule, race: definition } = selected;
+  const { title, rule } = selected;
   const sha256 = createHash("sha256").update(source.value).digest("hex");
   const { race, untested } = await useServer((directory) =>
-    raceCalls(directory, definition, { title, rule, source: { path, sha256 } }),
+    raceCalls(directory, toRaceOptions(selected), { title, rule, source: { path, sha256 } }),
   );
   if (untested !== undefined) {
     error(`${untested.message}\n`);

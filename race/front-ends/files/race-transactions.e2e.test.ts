@@ -357,7 +357,7 @@ test("the outbox passes with an update as its lock", async () => {
     .replace("-- setup", `-- setup\n${groupsSql}`)
     .replaceAll("select pg_advisory_xact_lock(1);", lockByUpdate);
   const { levels } = await raceSql(text, { levels: ["read committed"] });
-  expect(levels.map(summarizeLevel)).toEqual(["42: ok, ok, ok"]);
+  expect(levels.map(summarizeLevel)).toEqual(["72: ok, ok, ok"]);
 });
 
 test("outside a race, a writer with a higher transaction ID overtakes an update that is slow to wake", () =>

@@ -1,0 +1,62 @@
+import { expect, test } from "vitest";
+import { type Claim, claims, toRaceOptions } from "../../examples/ledger-races/claims.ts";
+import type { Database, Session } from "../../ledger/store/database.ts";
+import { expectNoRace } from "../../race/expect-no-race.ts";
+import type { RaceOptions } from "../../race/front-ends/functions/types.ts";
+import { nightly } from "../support/nightly.ts";
+
+// The build checks that each claim holds. These tests check that it holds because of the lock that the articles credit.
+
+const faults = {
+  "a transaction gets its ID before the lock": (claim) =>
+    toRaceOptions(
+      claim,
+      alterSessions(async (session) => {
+        await session.query("select pg_current_xact_id() is null");
+        return session;
+      }),
+    ),
+  "the balances table is not locked": (claim) =>
+    toRaceOptions(
+      claim,
+      alterSessions(async (session) => ({
+        ...session,
+        script: async (sql) => (sql.startsWith("lock table") ? undefined : session.script(sql)),
+      })),
+    ),
+  "the group is not locked": (claim) => ({
+    ...toRaceOptions(claim),
+    schema: async (pool) => {
+      await claim.race.schema(pool);
+      await pool.query(
+        "create or replace function lock_group(of_group uuid) returns void language sql as ''",
+      );
+    },
+  }),
+} satisfies Record<string, (claim: Claim) => RaceOptions>;
+
+test.for([
+  ["ordered", "a transaction gets its ID before the lock"],
+  ["rebuilt", "the balances table is not locked"],
+  ["repaired", "the group is not locked"],
+  ...nightly(["edited", "a transaction gets its ID before the lock"]),
+] as const)("the claim %s fails if %s", async ([name, fault]) => {
+  const race = expectNoRace({ ...faults[fault](claims[name]), first: true });
+  await expect(race).rejects.toThrow("rule failed");
+});
+
+test.for(nightly("edited"))("the claim %s, which no build runs, holds", async (name) => {
+  const { runs } = await expectNoRace(toRaceOptions(claims[name]));
+  expect(runs).toBeGreaterThan(1);
+});
+
+/** Returns a change to a ledger, after which each writing transaction passes its session through `alter` first. */
+function alterSessions(alter: (session: Session) => Promise<Session>) {
+  return (ledger: Database): Database => ({
+    ...ledger,
+    transaction: (mode, work, hints) =>
+      mode === "append"
+        ? ledger.transaction(mode, async (session) => work(await alter(session)))
+        : ledger.transaction(mode, work, hints),
+  });
+}
