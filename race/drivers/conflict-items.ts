@@ -26,11 +26,13 @@ export function matchesOutcome(item: unknown, outcome: CallOutcome): boolean {
 /**
  * Returns whether an item describes the error into which a function has translated a constraint violation. For
  * `new SlotTaken("taken", { cause })`, the item `SlotTaken` does. `Error`, `{ code: "23505" }` and `"taken"` do not, because
- * such items can also match a library's wrapper around a violation that nobody has handled.
+ * such items can also match a library's wrapper around a violation that nobody has handled. Nor does the class of an
+ * internal error, because a framework such as tRPC has one class for all its errors.
  */
 export function matchesTranslatedViolation(item: unknown, error: unknown): boolean {
   if (typeof item !== "function" && !isPlainObject(item)) return false;
   if (typeof error !== "object" || error === null || !Object.hasOwn(error, "cause")) return false;
+  if (typeof item === "function" && isInternalError(error)) return false;
   const cause: unknown = Reflect.get(error, "cause");
   return (
     [error, cause].every((each) => getSqlState(each)?.startsWith(constraintViolationClass)) &&
@@ -66,6 +68,17 @@ export function isPlainObject(value: unknown): value is Readonly<Record<string, 
   if (typeof value !== "object" || value === null) return false;
   // Jest runs a test with an `Object` of its own.
   return Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) === null;
+}
+
+function isInternalError(error: object): boolean {
+  const statuses: readonly unknown[] = [
+    Reflect.get(error, "status"),
+    Reflect.get(error, "statusCode"),
+  ];
+  return (
+    statuses.some((status) => typeof status === "number" && status >= 500 && status < 600) ||
+    Reflect.get(error, "code") === "INTERNAL_SERVER_ERROR"
+  );
 }
 
 function matchesBareError(item: unknown): boolean {
