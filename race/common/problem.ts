@@ -13,6 +13,9 @@ export class RaceProblem extends Error {
   }
 }
 
+/** An error in the SQL of a rule. */
+export class RuleProblem extends RaceProblem {}
+
 /** Thrown to stop exploring interleavings before it is known whether the race passes. */
 export class UndecidedError extends Error {
   override readonly name = "Undecided";

@@ -120,6 +120,7 @@ function getCommonOptions(
     runsMax: options.runs,
     stepsMax: options.steps,
     stopsAtFirst: options.first,
+    failsOnErrors: options.strict,
     onRun: (level: IsolationLevel, runs: number) => progress(`${level}: ${runs} interleavings run`),
   };
 }

@@ -1,4 +1,4 @@
-import { listEnabled } from "../scheduler/executed-step.ts";
+import { type ExecutedStep, listEnabled } from "../scheduler/executed-step.ts";
 import type { ExplorationState, StateSpace } from "./states.ts";
 
 /** A prefix of an interleaving, as a linked list from its last step back to its first. */
@@ -14,6 +14,13 @@ type Move = readonly [Path, number];
 /** Maps each visited state to the participants that took the last step on some path to it. */
 type VisitedStates = Map<ExplorationState, Set<number>>;
 
+/** Which preemptions an interleaving may have. */
+export type PreemptionBound = {
+  readonly max: number;
+  /** Returns whether a participant may be preempted after a step. */
+  readonly allowsAfter: (step: ExecutedStep) => boolean;
+};
+
 /** What the search needs from an exploration. */
 export type SearchContext = Pick<StateSpace, "root" | "predict"> & {
   /** Runs an interleaving that begins with these steps, and records its events and its end. */
@@ -25,17 +32,21 @@ export type SearchContext = Pick<StateSpace, "root" | "predict"> & {
 /**
  * Visits every state, those that need the fewest preemptions first. A preemption is a switch away from a participant
  * that could have continued; most races need only one or two. Returns false if it has left out interleavings with
- * more than `preemptionsMax`.
+ * more than the bound's `max`.
  */
 export async function searchByPreemptions(
   context: SearchContext,
-  preemptionsMax: number,
+  { max, allowsAfter }: PreemptionBound,
 ): Promise<boolean> {
   const start: Path = { state: context.root, participantIndex: -1, previous: undefined };
   const visitedStates: VisitedStates = new Map();
   let moves = listEnabled(start.state.enabled).map((first): Move => [start, first]);
-  for (let preemptions = 0; moves.length > 0 && preemptions <= preemptionsMax; preemptions += 1) {
-    moves = await visitAll(context, moves.toReversed(), visitedStates);
+  for (let preemptions = 0; moves.length > 0 && preemptions <= max; preemptions += 1) {
+    const preempting = await visitAll(context, moves.toReversed(), visitedStates);
+    moves = preempting.filter(([{ previous, participantIndex }]) => {
+      const step = previous?.state.next[participantIndex]?.event.step;
+      return step !== undefined && allowsAfter(step);
+    });
     context.onBound(preemptions);
   }
   return moves.length === 0;

@@ -1,6 +1,8 @@
 // An explicit step is a scheduling point that a test creates by awaiting `step()`. It is scheduled as a statement that
 // contains only a comment, so the server does nothing for it.
 
+import { describeStatement } from "./describe.ts";
+
 const prefix = "-- step: ";
 
 /** Returns the statement that represents an explicit step. */
@@ -16,6 +18,23 @@ export function isExplicitStep(text: string): boolean {
 /** Returns an explicit step as a report shows it. */
 export function formatExplicitStep(text: string): string {
   return text.replace("-- ", "");
+}
+
+const beginSuffix = " -- fixes now()";
+
+/** The step in which an autocommit statement starts its transaction. */
+export const implicitBeginText = "begin -- autocommit, fixes now()";
+
+/** Returns the statement that represents a BEGIN as a step of its own. `begin` is the client's text, if it sent one. */
+export function toBeginStatement(begin: string | undefined): string {
+  return begin === undefined ? implicitBeginText : `${begin.trim()}${beginSuffix}`;
+}
+
+export function isBeginStep(text: string): boolean {
+  return (
+    text === implicitBeginText ||
+    (text.endsWith(beginSuffix) && describeStatement(text).commands.includes("begin"))
+  );
 }
 
 /** Returns the statement that has the effects of a disconnect on other sessions. */

@@ -49,7 +49,7 @@ test.for([
   ["expect-no-race", ["Example", "Conflicts"]],
   ["sql-files", ["Example"]],
   ["results", ["Diagnosis", "Verified fixes", "Apply the fix"]],
-  ["search", ["Bounded checks"]],
+  ["search", ["Bounded checks", "Start times"]],
 ] as const)("docs/race/%s.md shows the actual output of its example", async ([page, sections]) => {
   const install = inSections(readBlocks("quick-start"), "Install");
   const raceFile = readBlocks("sql-files").filter(({ attributes }) => attributes.has("file"));

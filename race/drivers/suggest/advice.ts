@@ -8,6 +8,7 @@ const adviceByAnomaly: Readonly<Partial<Record<Anomaly, string>>> = {
     "Compute the new value in the UPDATE itself, or repeat the value that was read in its WHERE clause and check the row count.",
   "write skew": advisoryLockAdvice,
   "read skew": "Read the related rows in one statement.",
+  "stale now()": "Replace now() with clock_timestamp(), and call it after the lock.",
   deadlock: "Lock the rows in the same order in every call.",
 };
 
@@ -35,7 +36,9 @@ export function listUnverifiedAdvice(
 ): readonly string[] {
   const { anomaly } = diagnosis;
   const specific = anomaly && adviceByAnomaly[anomaly];
+  // A lock inside the transaction comes too late for now().
+  const advisesLock = !hasVerifiedFix && anomaly !== "stale now()";
   return [
-    ...new Set([...(specific ? [specific] : []), ...(hasVerifiedFix ? [] : [advisoryLockAdvice])]),
+    ...new Set([...(specific ? [specific] : []), ...(advisesLock ? [advisoryLockAdvice] : [])]),
   ];
 }

@@ -64,7 +64,7 @@ function formatNextStep({ undecidedCode }: ResultPass): string {
 /** Returns a reason if a call has a serialization failure in every violation found, as when a rule needs all to commit. */
 function explainMissingRetry(passes: readonly RaceLevel[]): string | undefined {
   const violations = passes.flatMap(({ outcomes }) => outcomes.filter(isBroken));
-  return violations.every(({ ends }) => ends.includes("40001"))
+  return violations.length > 0 && violations.every(({ ends }) => ends.includes("40001"))
     ? "the rule broke after a serialization failure; add a retry, and race again"
     : undefined;
 }

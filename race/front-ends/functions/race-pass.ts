@@ -71,6 +71,7 @@ export async function runRacePass(
     levels: [isolation],
     runsMax: request.runs ?? runsMaxDefault,
     stopsAtFirst: request.first,
+    failsOnErrors: request.strict,
     onViolation: request.onViolation,
   });
   if (labels === undefined) return run;

@@ -6,7 +6,7 @@ import { diagnose } from "../diagnosis/diagnose.ts";
 import type { RaceResult, ResultPass } from "../race-result.ts";
 import { encodeResult } from "../stored-result.ts";
 import { getRuleName } from "../text/text.ts";
-import { formatVerdict, overlapLabel } from "../text/verdict-text.ts";
+import { formatVerdict, getPassLabel } from "../text/verdict-text.ts";
 import { failsStrictly, findWorstFailure, hasError, judgePass } from "../verdict.ts";
 
 const strictRule = "no database error occurs (--strict)";
@@ -21,7 +21,7 @@ export function buildRaceReport(race: RaceResult, isStrict: boolean): RaceReport
   const passSummaries = allPasses.map((pass): ReportedPass => {
     const failingOutcome = findWorstFailure([pass], isStrict)?.outcome;
     return {
-      label: race.levels.includes(pass) ? pass.level : `${pass.level}, ${overlapLabel}`,
+      label: race.levels.includes(pass) ? pass.level : `${pass.level}, ${getPassLabel(pass)}`,
       badgeClass: getBadgeClass(pass, isStrict),
       verdictText: formatVerdict(race, pass, isStrict),
       failingInterleaving: failingOutcome?.clearest,

@@ -114,7 +114,7 @@ export function getStatementLabel(
 }
 
 function getStatementKind({ text }: RaceStatement): StepBox["kind"] {
-  if (/^\s*(commit|rollback|end|abort)\b/i.test(text)) return "ends";
+  if (/^\s*(begin|start|commit|rollback|end|abort)\b/i.test(text)) return "ends";
   return /^\s*(select|with|show|table|values)\b/i.test(text) ? "reads" : "writes";
 }
 

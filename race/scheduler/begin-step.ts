@@ -1,0 +1,61 @@
+// BEGIN fixes now(), but takes no lock and no snapshot. It is a step of its own only in the BEGIN pass.
+
+import { createEmptyAccessSet } from "../database/footprint.ts";
+import { sendCommand } from "../database/session.ts";
+import { describeStatement } from "../sql/describe.ts";
+import { type FunctionHazards, isReadOnlyQuery } from "../sql/hazards.ts";
+import { isBeginStep, toBeginStatement } from "../sql/step-text.ts";
+import type { ExecutedStep } from "./executed-step.ts";
+import type { StatementRequest } from "./participant.ts";
+
+/**
+ * Returns whether a statement starts a transaction that has not begun yet. An autocommit statement counts unless it
+ * only reads, because it can take a lock after its start, as in a trigger.
+ */
+export function needsBeginStep(
+  { hasBegun, openingSql, session, query }: StatementRequest,
+  functions: FunctionHazards,
+): boolean {
+  if (hasBegun) return false;
+  if (openingSql !== undefined) return true;
+  const isAutocommit = session.state() === "none" && describeStatement(query.text).kind === "query";
+  return isAutocommit && !isReadOnlyQuery(query.text, functions);
+}
+
+/** Begins the transaction of a statement, which stays queued. The call notices nothing. */
+export async function runBeginStep(
+  participantIndex: number,
+  request: StatementRequest,
+  recordsFootprints: boolean,
+): Promise<Omit<ExecutedStep, "enabled">> {
+  const { session, begin, openingSql } = request;
+  await sendCommand(session, openingSql === undefined ? "begin" : `rollback; ${openingSql}`);
+  request.hasBegun = true;
+  const access = createEmptyAccessSet(participantIndex, !recordsFootprints);
+  return {
+    participantIndex,
+    statement: { begin: undefined, text: toBeginStatement(begin), parameters: [] },
+    responses: [[participantIndex, { done: "BEGIN", columns: undefined, rows: [] }]],
+    observation: {
+      accessSets: [{ ...access, startsTransaction: true }],
+      hazards: new Set(),
+      resumesSession: false,
+      // Another connection of the call may hold some.
+      holdsLocks: true,
+      mayHaveAutocommitted: false,
+      hasUnreadableTable: false,
+      isCompound: false,
+      committed: undefined,
+    },
+  };
+}
+
+/** Returns the steps as the calls saw them, with each BEGIN as part of the statement after it. */
+export function foldBeginSteps(steps: readonly ExecutedStep[]): readonly ExecutedStep[] {
+  return steps.flatMap((step) => {
+    const { text, parameters, earlierBegin } = step.statement;
+    if (isBeginStep(text)) return [];
+    if (earlierBegin === undefined) return step;
+    return { ...step, statement: { begin: earlierBegin, text, parameters } };
+  });
+}
