@@ -81,10 +81,11 @@ describe("an operation that waits for a lock", () => {
     await admin.query(`alter role ${db.role} set lock_timeout = 50`);
     const { submit } = await db.open();
     await (await db.connect()).query("begin; select from accounts where account = 'cy' for update");
-    expect(await collectOutcomes([pay("a", "cy"), pay("b")].map(submit))).toEqual([
-      "database",
-      "admitted",
-    ]);
+    const submitted = [pay("a", "cy"), pay("b")].map(submit);
+    expect(await collectOutcomes(submitted)).toEqual(["database", "admitted"]);
+    await expect(submitted[0]).rejects.toThrow(
+      /This submission wrote nothing: .* An earlier one with the same id may have committed\.$/,
+    );
     expect((await db.admit(toBatch("c,cy,bo,1", "d,ann,bo,1"))).stdout).toContain(
       "Failed: c\nCommitted 1 operation",
     );

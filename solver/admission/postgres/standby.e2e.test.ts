@@ -19,6 +19,7 @@ import { type AdmitterOptions, openAdmitter, type Verdict } from "./index.ts";
 const settings = { wal_level: "replica", max_wal_senders: "4", wal_keep_size: "16MB" };
 const rent = transfer("rent", "ann", "bo", 30);
 const waitingCommitsSql = "select from pg_stat_activity where wait_event = 'SyncRep'";
+const admitterSessionsSql = "select from pg_stat_activity where application_name = 'yichus'";
 
 test("an operation whose commit a restart interrupts is already applied only once the synchronous standby has it", async () => {
   const { primary, standby } = await startPair();
@@ -58,6 +59,32 @@ test("the verdicts of a loop wait for the synchronous standby, also if a restart
   const verdicts = collectOutcomes(deferred);
   await expectToAwaitStandby(submitted, primary, standby, verdicts);
   expect(new Set(await verdicts)).toEqual(new Set(["deferred"]));
+});
+
+test("without the standby, close waits only for submissions that have no outcome, and leaves the commits waiting", async () => {
+  const { primary, standby } = await startPair();
+  await query(primary, "insert into accounts values ('dee', 9), ('eve', 9), ('fay', 9)");
+  const awaited = await open(primary);
+  const guarded = await open(primary);
+  const ordinary = await open(primary, { write: () => undefined });
+  await standby.halt();
+  const controller = new AbortController();
+  const { signal } = controller;
+  const submitted = awaited.submit(rent);
+  const aborted = collectOutcomes([
+    guarded.submit(transfer("guarded", "cy", "dee", 1), { signal }),
+    ordinary.submit(transfer("ordinary", "eve", "fay", 1), { signal }),
+  ]);
+  await expect.poll(() => query(primary, waitingCommitsSql)).toHaveLength(3);
+  const closed = awaited.close().then(() => "closed");
+  controller.abort();
+  await Promise.all([guarded.close(), ordinary.close()]);
+  expect(await aborted).toEqual(["unknown outcome", "unknown outcome"]);
+  expect(await Promise.race([closed, query(primary, waitingCommitsSql)])).toEqual([{}, {}, {}]);
+  await standby.restart();
+  expect(await submitted).toMatchObject({ verdict: "admitted" });
+  await closed;
+  await expect.poll(() => query(primary, admitterSessionsSql)).toEqual([]);
 });
 
 test("the error on a read-only server names target_session_attrs, with or without an ids table", async () => {

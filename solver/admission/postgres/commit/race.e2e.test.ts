@@ -65,6 +65,7 @@ async function raceBatches(
         cancelLockWait: async () => undefined,
         getConnectError: () => undefined,
         disconnect: async () => undefined,
+        close: async () => undefined,
       };
       const target = { ...tables, connection, inspection: { ...tables.inspection } };
       const guardedWriter = guarded.includes(name) ? createGuardedWriter(target) : undefined;

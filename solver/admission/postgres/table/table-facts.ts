@@ -13,6 +13,8 @@ export type TableFacts = {
   readonly policies: readonly string[];
   /** The connection's `lock_timeout`, or 0 if it has none. */
   readonly lockTimeoutMs: number;
+  /** False if the role may select only some columns. */
+  readonly canReadSystemColumns: boolean;
 };
 
 /** In `tgtype`, 4 is the bit for INSERT and 16 the bit for UPDATE. */
@@ -32,7 +34,8 @@ select json_build_object(
   'policies', array(
     select polname from pg_policy
     where polrelid = r.oid and r.relrowsecurity and polcmd in ('*', 'a', 'w') order by 1),
-  'lockTimeoutMs', (select setting::int from pg_settings where name = 'lock_timeout')
+  'lockTimeoutMs', (select setting::int from pg_settings where name = 'lock_timeout'),
+  'canReadSystemColumns', has_table_privilege(r.oid, 'select')
 )::text
 from pg_class r where r.oid = to_regclass($1)`;
 
