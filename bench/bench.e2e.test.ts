@@ -93,7 +93,7 @@ test("the former name of a hand-written batch selects both benchmarks that measu
 describe("npm run bench with invalid arguments", () => {
   writeFileSync(toTempPath("old.json"), '{"schema": "receipts.benchmark/1"}');
   test.each([
-    [["weather"], 'unknown subject "weather". Available subjects: language language/running'],
+    [["weather"], 'unknown subject "weather". Available subjects: language language/starting'],
     [["--rounds", "many"], "--rounds must be a positive integer"],
     [["--rounds", "0"], 'not "0"'],
     [["--hasty"], "--hasty"],

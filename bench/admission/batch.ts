@@ -1,48 +1,44 @@
-import type { BenchmarkDefinition, FigurePlan, Measurements } from "../harness/definition.ts";
-import { measureAdmission } from "./measure-admission.ts";
-import { generateBatch, loadLedgerProgram } from "./workload.ts";
-
-const operationCount = 8190;
-
-/**
- * The number of unmeasured rounds that warm up the JIT compiler. With fewer, some measured rounds still take 50%
- * longer.
- */
-const warmUpRounds = 6;
-
-/** Two workloads: high contention on a few accounts, and low contention on many. */
-const accountCounts = [50, 10_000] as const;
+import { join } from "node:path";
+import type { BenchmarkDefinition, Measurements } from "../harness/definition.ts";
+import { bundleCommand, runProgram } from "../harness/programs.ts";
+import { withTemporaryDirectory } from "../harness/temporary-directory.ts";
+import { measureCommandCpuTime } from "../harness/timing.ts";
+import { batchFile, limits, writeWorkload } from "./workload.ts";
 
 /**
- * Measures the admission of a batch of 8,190 transfers (TigerBeetle's batch size), from parsing the batch to
- * serializing the result. It runs once with few accounts and once with many. The baseline is a hand-written greedy loop
- * over the same numbers, which neither explains its decisions nor replays them through the handlers.
+ * Measures `yichus admit` on 8,190 transfers (TigerBeetle's batch size). They share few accounts, so some are deferred.
+ * The baseline is a script that decides the same file, but neither explains its decisions nor replays them.
  */
 export const batchBenchmark: BenchmarkDefinition = {
   name: "batch",
-  figures: accountCounts.map(
-    (accountCount): FigurePlan => ({
-      id: `admission/batch-${accountCount}`,
+  figures: [
+    {
+      id: "admission/batch-command",
       unit: "ms",
       better: "less",
-      target: { of: "value", limit: 150 },
-    }),
-  ),
-  measure(rounds): Measurements {
-    const inputs = accountCounts.map((accountCount) => ({
-      program: loadLedgerProgram(accountCount),
-      batch: generateBatch(operationCount, accountCount),
-    }));
-    const samplesByRound = Array.from({ length: warmUpRounds + rounds }, () =>
-      inputs.map((input) => measureAdmission(input)),
-    );
-    return {
-      figures: Object.fromEntries(
-        accountCounts.map((accountCount, index) => [
-          `admission/batch-${accountCount}`,
-          samplesByRound.slice(warmUpRounds).flatMap((round) => round[index] ?? []),
-        ]),
-      ),
-    };
-  },
+      target: { of: "value", limit: 1000 },
+    },
+  ],
+  measure: (rounds) => withTemporaryDirectory((directory) => measureBatch(directory, rounds)),
 };
+
+async function measureBatch(directory: string, rounds: number): Promise<Measurements> {
+  const sources = writeWorkload(directory, { transferCount: 8190, accountCount: 50 });
+  const yichus = await bundleCommand("yichus");
+  const command = [process.execPath, yichus, "admit", ...sources, "--batch", batchFile];
+  const script = join(import.meta.dirname, "greedy-loop.mjs");
+  const baseline = [process.execPath, script, batchFile, JSON.stringify(limits)];
+  // These unmeasured runs also fill the compile cache.
+  const [ours, theirs] = [command, baseline].map((each) =>
+    runProgram(each, directory)
+      .match(/^t\d+(?= .*deferred)/gm)
+      ?.join(),
+  );
+  if (ours === undefined) throw new Error("yichus deferred no transfer");
+  if (ours !== theirs) throw new Error("yichus and the greedy loop deferred different transfers");
+  const samples = Array.from({ length: rounds }, () => ({
+    value: measureCommandCpuTime(command, directory),
+    reference: measureCommandCpuTime(baseline, directory),
+  }));
+  return { figures: { "admission/batch-command": samples } };
+}

@@ -3,12 +3,12 @@ import { listInstallations, startServer } from "../../scripts/servers/postgres.t
 import { MissingRequirementError } from "../harness/definition.ts";
 import { withNetwork } from "./network.ts";
 
-/** The size of the baseline's connection pool. More connections lower its throughput. */
-export const poolSizeMax = 16;
+/** The sizes of the baseline's connection pools. The fastest depends on the workload: on a hot account, fewer wait less. */
+const poolSizes = [1, 4, 16];
 
-/** Runs `work` on a new server whose commits are durable, with a pool for the baseline and the server's URL. */
+/** Runs `work` on a new server whose commits are durable, with a pool of each size, smallest first, and the server's URL. */
 export async function withDurableServer<Result>(
-  work: (pool: pg.Pool, url: string) => Promise<Result>,
+  work: (pools: readonly pg.Pool[], url: string) => Promise<Result>,
   hasNetwork = false,
 ): Promise<Result> {
   const [installation] = await listInstallations();
@@ -20,7 +20,7 @@ export async function withDurableServer<Result>(
     max_wal_size: "4GB",
   };
   const server = await startServer(installation, { settings: durableSettings });
-  const connectTo = (url: string) => withPool(url, work);
+  const connectTo = (url: string) => withPools(url, work);
   try {
     return await (hasNetwork ? withNetwork(server.url(), connectTo) : connectTo(server.url()));
   } finally {
@@ -28,16 +28,17 @@ export async function withDurableServer<Result>(
   }
 }
 
-async function withPool<Result>(
+async function withPools<Result>(
   url: string,
-  work: (pool: pg.Pool, url: string) => Promise<Result>,
+  work: (pools: readonly pg.Pool[], url: string) => Promise<Result>,
 ): Promise<Result> {
-  const pool = new pg.Pool({ connectionString: url, max: poolSizeMax });
-  // The server may stop before the pool has disconnected, so connection errors are ignored.
-  pool.on("error", () => undefined);
+  // The server may stop before a pool has disconnected, so connection errors are ignored.
+  const pools = poolSizes.map((max) =>
+    new pg.Pool({ connectionString: url, max, idleTimeoutMillis: 0 }).on("error", () => undefined),
+  );
   try {
-    return await work(pool, url);
+    return await work(pools, url);
   } finally {
-    await pool.end();
+    await Promise.all(pools.map((pool) => pool.end()));
   }
 }

@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { BenchmarkDefinition, Measurements } from "../harness/definition.ts";
+import { bundleCommand } from "../harness/programs.ts";
 import { measureCommandCpuTime } from "../harness/timing.ts";
 
 const payoutCounts = { small: 20_000, large: 80_000 };
@@ -28,10 +29,7 @@ export const payoutsBenchmark: BenchmarkDefinition = {
     { id: "admission/payouts-certificate", unit: "s", better: "less", target },
   ],
   async measure(rounds): Promise<Measurements> {
-    // A static import would make the bundler an input of the recorded run, which loads all admission benchmarks.
-    const { bundlePrograms } = await import("../../scripts/programs/bundle-cache.ts");
-    const bundle = (await bundlePrograms(["yichus"])).get("yichus");
-    if (bundle === undefined) throw new Error("there is no bundle of yichus");
+    const bundle = await bundleCommand("yichus");
     const directory = mkdtempSync(join(tmpdir(), "yichus-payouts-"));
     const [small, large] = [join(directory, "small"), join(directory, "large")];
     const measureCommand = (commandLine: string) => {

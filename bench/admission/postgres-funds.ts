@@ -1,4 +1,9 @@
-import type { BenchmarkDefinition, FigurePlan, Sample } from "../harness/definition.ts";
+import type {
+  BenchmarkDefinition,
+  FigurePlan,
+  Measurements,
+  Sample,
+} from "../harness/definition.ts";
 import { withDurableServer } from "./durable-server.ts";
 import { measureRoundTrip, withNetwork } from "./network.ts";
 import {
@@ -64,9 +69,7 @@ export const fundsBenchmark: BenchmarkDefinition = {
   slow: true,
   roundsMax: 5,
   figures: listPlans(Object.keys(workloads).flatMap(listLoads)),
-  measure: async (rounds) => ({
-    figures: await measureWorkloads(workloads, historySettings, rounds),
-  }),
+  measure: (rounds) => measureWorkloads(workloads, historySettings, rounds),
 };
 
 const roundTrip: FigurePlan = {
@@ -82,37 +85,34 @@ export const networkBenchmark: BenchmarkDefinition = {
   slow: true,
   roundsMax: 5,
   figures: [roundTrip, ...listPlans(Object.keys(networkWorkloads).flatMap(listLoads))],
-  measure: async (rounds) => ({
-    figures: {
-      [roundTrip.id]: await compareRoundTrips(rounds),
-      ...(await measureWorkloads(
-        networkWorkloads,
-        { ...historySettings, hasNetwork: true },
-        rounds,
-      )),
-    },
-  }),
+  async measure(rounds) {
+    const roundTrips = await compareRoundTrips(rounds);
+    const settings = { ...historySettings, hasNetwork: true };
+    const { figures, connections } = await measureWorkloads(networkWorkloads, settings, rounds);
+    return { figures: { [roundTrip.id]: roundTrips, ...figures }, connections };
+  },
 };
 
 async function measureWorkloads(
   selected: Workloads,
   settings: Settings,
   rounds: number,
-): Promise<Record<string, readonly Sample[]>> {
-  const figures: Record<string, readonly Sample[]> = {};
+): Promise<Required<Pick<Measurements, "figures" | "connections">>> {
+  const [figures, connections] = [{}, {}];
   for (const [name, chooseSource] of Object.entries(selected)) {
     const measured = await withTables(settings, async (clients) => {
       await clients.pool.query(accountsSql);
       const loads = listLoads(name);
       return compareThroughput(clients, createTraffic(chooseSource), { loads, rounds });
     });
-    Object.assign(figures, measured);
+    Object.assign(figures, measured.figures);
+    Object.assign(connections, measured.connections);
   }
-  return figures;
+  return { figures, connections };
 }
 
 function compareRoundTrips(rounds: number): Promise<readonly Sample[]> {
-  return withDurableServer((_pool, socketUrl) =>
+  return withDurableServer((_pools, socketUrl) =>
     withNetwork(socketUrl, (networkUrl) =>
       repeatRounds(rounds, async () => ({
         value: await measureRoundTrip(networkUrl),

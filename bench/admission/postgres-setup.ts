@@ -1,9 +1,9 @@
 import type pg from "pg";
-import { type Admitter, openAdmitter, type Source } from "../../solver/admission/postgres/index.ts";
-import { getTemplateFiles } from "../../solver/init/templates.ts";
+import { type Admitter, openAdmitter, type Source } from "yichus/postgres";
 import { withDurableServer } from "./durable-server.ts";
 import { formatLoopFunction, type LoopSql } from "./postgres-loop.ts";
 import { accountCount } from "./postgres-trial.ts";
+import { readTransferTemplate } from "./prepare.ts";
 
 // The tables, rules and hand-written statements of the benchmarks on PostgreSQL.
 
@@ -19,7 +19,13 @@ export type Settings = {
   readonly lockWaitMs?: number;
 };
 
-export type Clients = { readonly pool: pg.Pool; readonly admitter: Admitter };
+export type Clients = {
+  /** The pools of the baseline that sends one statement per transfer. */
+  readonly pools: readonly pg.Pool[];
+  /** One of them, for the setup and the hand-written batch. */
+  readonly pool: pg.Pool;
+  readonly admitter: Admitter;
+};
 
 type Extra = {
   readonly setupSql?: string;
@@ -30,11 +36,7 @@ type Extra = {
   readonly checkSql: string;
 };
 
-const bosatsuPath = "transfer.bosatsu";
-
-export const bosatsuSettings = {
-  source: { path: bosatsuPath, text: getTemplateFiles("transfer").get(bosatsuPath) ?? "" },
-} as const;
+export const bosatsuSettings = { source: readTransferTemplate() };
 
 const rules = {
   operations: { transfer: { takes: ["source"], adds: ["target"], amount: "amount" } },
@@ -151,7 +153,9 @@ export function withTables<Result>(
   settings: Settings,
   measure: (clients: Clients) => Promise<Result>,
 ): Promise<Result> {
-  return withDurableServer(async (pool, database) => {
+  return withDurableServer(async (pools, database) => {
+    const [pool] = pools;
+    if (pool === undefined) throw new Error("there is no connection pool");
     await pool.query(`${schemaSql}; ${settings.extra?.setupSql ?? ""}`);
     if (settings.extra) await pool.query(formatLoopFunction(settings.extra.loopSql));
     const admitter = await openAdmitter({
@@ -164,7 +168,7 @@ export function withTables<Result>(
       onNotice: () => undefined,
     });
     try {
-      const result = await measure({ pool, admitter });
+      const result = await measure({ pools, pool, admitter });
       if (settings.extra && !(await pool.query(settings.extra.checkSql)).rows[0].isComplete)
         throw new Error("some writes were lost");
       return result;

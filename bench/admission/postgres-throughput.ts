@@ -1,4 +1,11 @@
-import type { FigurePlan, Sample } from "../harness/definition.ts";
+import type pg from "pg";
+import {
+  type FigurePlan,
+  type Measurements,
+  pairSamples,
+  type Sample,
+} from "../harness/definition.ts";
+import { selectFastestPool, tryPools } from "./fastest-pool.ts";
 import { sendBatch } from "./postgres-loop.ts";
 import type { Clients } from "./postgres-setup.ts";
 import { repeatRounds, runTrial, sendStatement, type Transfer } from "./postgres-trial.ts";
@@ -42,19 +49,27 @@ export async function compareThroughput(
   clients: Clients,
   traffic: Traffic,
   { loads, rounds }: { readonly loads: readonly Load[]; readonly rounds: number },
-): Promise<Record<string, readonly Sample[]>> {
+): Promise<Measurements> {
   const { submit, query, queryBatch } = createSenders(clients, traffic);
   const figures: Record<string, readonly Sample[]> = {};
+  const connections: Record<string, number> = {};
   for (const { inFlight, statement, loop } of loads.toReversed()) {
     const rates = await repeatRounds(rounds, async () => ({
-      statement: (await runTrial(query, inFlight)).perSecond,
+      statement: await tryPools(clients.pools, inFlight, (pool) =>
+        runTrial(() => query(pool), inFlight),
+      ),
       loop: loop ? (await runTrial(() => queryBatch(inFlight), 1)).perSecond * inFlight : 0,
       value: (await runTrial(submit, inFlight)).perSecond,
     }));
-    figures[statement.id] = rates.map((each) => ({ value: each.value, reference: each.statement }));
+    const fastest = selectFastestPool(rates.map((each) => each.statement));
+    connections[statement.id] = fastest.connections;
+    figures[statement.id] = pairSamples(
+      rates.map(({ value }) => value),
+      fastest.trials.map(({ perSecond }) => perSecond),
+    );
     if (loop) figures[loop.id] = rates.map((each) => ({ value: each.value, reference: each.loop }));
   }
-  return figures;
+  return { figures, connections };
 }
 
 function createSenders({ pool, admitter }: Clients, { nextTransfer, fits, statementSql }: Traffic) {
@@ -69,9 +84,9 @@ function createSenders({ pool, admitter }: Clients, { nextTransfer, fits, statem
       const { verdict } = await admitter.submit(transfer);
       checkApplied("the admitter", Number(verdict === "admitted"), [transfer]);
     },
-    query: async () => {
+    query: async (statementPool: pg.Pool) => {
       const transfer = nextTransfer();
-      const { rowCount } = await sendStatement(pool, statementSql, transfer);
+      const { rowCount } = await sendStatement(statementPool, statementSql, transfer);
       checkApplied("the statement", (rowCount ?? 0) / 2, [transfer]);
     },
     queryBatch: async (size: number) => {

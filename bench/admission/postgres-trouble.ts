@@ -1,11 +1,13 @@
 import { setTimeout } from "node:timers/promises";
 import pg from "pg";
-import type {
-  BenchmarkDefinition,
-  FigurePlan,
-  Measurements,
-  Sample,
+import {
+  type BenchmarkDefinition,
+  type FigurePlan,
+  type Measurements,
+  pairSamples,
+  type Sample,
 } from "../harness/definition.ts";
+import { selectFastestPool, tryPools } from "./fastest-pool.ts";
 import {
   type Clients,
   counterSettings,
@@ -29,6 +31,8 @@ type Workload = Settings & {
   readonly name: string;
   readonly baselineSql: string;
   readonly setupSql?: string;
+  /** The number of connections that wait for a lock. The baseline needs a larger pool. */
+  readonly blockedCount?: number;
   readonly runTroubled: (traffic: Traffic) => Promise<Trial>;
   /** The quantity that is compared with a trial without trouble. */
   readonly goal: keyof Trial;
@@ -48,7 +52,7 @@ const inFlightCounts = [100, 1000];
 /** Longer than the interval at which an admitter retries blocked operations, in milliseconds. */
 const lockMs = 1500;
 
-/** Fewer than the baseline's connections, so that it can still serve the other transfers. */
+/** Fewer than the connections of the baseline's largest pool, so that it can still serve the other transfers. */
 const blockedCount = 10;
 
 const spareAccountsSql = ["", "plain_"]
@@ -63,6 +67,7 @@ const lockedWorkload: Workload = {
   name: "locked",
   baselineSql: formatBaselineSql(counterSettings),
   setupSql: spareAccountsSql,
+  blockedCount,
   runTroubled: runWithLockedRow,
   goal: "p99Ms",
 };
@@ -146,35 +151,50 @@ async function measure(
 ): Promise<Measurements> {
   const { pool, admitter } = clients;
   if (workload.setupSql !== undefined) await pool.query(workload.setupSql);
-  const submit = createSender(async (transfer) => (await admitter.submit(transfer)).verdict);
-  const query = createSender(async (transfer) => {
-    // `pool.query` would close the connection after an error.
-    const client = await pool.connect();
-    const { rowCount } = await sendStatement(client, workload.baselineSql, transfer).finally(() =>
-      client.release(),
-    );
-    return rowCount === 0 ? "deferred" : "admitted";
-  });
+  const submit = createSender(
+    createTransferGenerator(0),
+    async (transfer) => (await admitter.submit(transfer)).verdict,
+  );
+  const pools = clients.pools.filter(({ options }) => options.max > (workload.blockedCount ?? 0));
+  const nextBaselineTransfer = createTransferGenerator(0);
+  const runBaseline = (statementPool: pg.Pool, inFlight: number) => {
+    const send = createSender(nextBaselineTransfer, async (transfer) => {
+      // `pool.query` would close the connection after an error.
+      const client = await statementPool.connect();
+      const { rowCount } = await sendStatement(client, workload.baselineSql, transfer).finally(() =>
+        client.release(),
+      );
+      return rowCount === 0 ? "deferred" : "admitted";
+    });
+    return workload.runTroubled({ pool, inFlight, send });
+  };
   const figures: Record<string, readonly Sample[]> = {};
+  const connections: Record<string, number> = {};
   for (const inFlight of inFlightCounts) {
     const trials = await repeatRounds(rounds, async () => {
-      const sql = await workload.runTroubled({ pool, inFlight, send: query });
+      const sql = await tryPools(pools, inFlight, (each) => runBaseline(each, inFlight));
       // An admitter expects more trouble for a few batches, which must not slow the trial without any.
       for (let batch = 0; batch < 10; batch += 1) await submit("admitted");
       const own = await runTrial(() => submit("admitted"), inFlight);
       return { sql, own, troubled: await workload.runTroubled({ pool, inFlight, send: submit }) };
     });
-    for (const { plan, quantity, baseline } of listFigures(workload, inFlight))
-      figures[plan.id] = trials.map((each) => ({
-        value: each.troubled[quantity],
-        reference: each[baseline][quantity],
-      }));
+    const fastest = selectFastestPool(trials.map(({ sql }) => sql));
+    const baselines = { sql: fastest.trials, own: trials.map(({ own }) => own) };
+    for (const { plan, quantity, baseline } of listFigures(workload, inFlight)) {
+      figures[plan.id] = pairSamples(
+        trials.map(({ troubled }) => troubled[quantity]),
+        baselines[baseline].map((trial) => trial[quantity]),
+      );
+      if (baseline === "sql") connections[plan.id] = fastest.connections;
+    }
   }
-  return { figures };
+  return { figures, connections };
 }
 
-function createSender(run: (transfer: Transfer) => Promise<string>): Traffic["send"] {
-  const nextTransfer = createTransferGenerator(0);
+function createSender(
+  nextTransfer: () => Transfer,
+  run: (transfer: Transfer) => Promise<string>,
+): Traffic["send"] {
   return async (expected, changes) => {
     const transfer = nextTransfer();
     Object.assign(transfer.input, changes);

@@ -86,14 +86,14 @@ export const postgresBenchmarks: readonly BenchmarkDefinition[] = workloads.map(
   roundsMax: 5,
   figures: listPlans(listLoads(workload)),
   measure: (rounds) =>
-    withTables(workload, async (clients) => {
+    withTables(workload, (clients) => {
       const traffic = {
         nextTransfer: createTransferGenerator(workload.hotShare),
         fits: () => true,
         statementSql: formatBaselineSql(workload),
       };
       const loads = listLoads(workload);
-      return { figures: await compareThroughput(clients, traffic, { loads, rounds }) };
+      return compareThroughput(clients, traffic, { loads, rounds });
     }),
 }));
 

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { readConnections } from "../../site/i18n/benchmark-titles.ts";
 import { withLedgerServer } from "../ledger/server.ts";
 import { buildCurves, buildFigures, runBenchmark } from "./assemble.ts";
 import {
@@ -17,22 +18,22 @@ function createBenchmark(measure: BenchmarkDefinition["measure"]): BenchmarkDefi
     name: "part",
     roundsMax: 3,
     figures: [
-      { id: "ledger/relay", ...sharedFields, target: { of: "ratio", limit: 2 } },
+      { id: "ledger/consume", ...sharedFields, target: { of: "ratio", limit: 2 } },
       { id: "ledger/local-add", ...sharedFields, target: null },
     ],
-    curves: [{ id: "ledger/postings", unit: "ms" }],
+    curves: [{ id: "interleaving/counter", unit: "ms" }],
     measure,
   };
 }
 
 const createMeasurements = (value: number): Measurements => ({
   figures: {
-    "ledger/relay": [1, 2, 4].map((reference) => ({ value: value * reference, reference })),
+    "ledger/consume": [1, 2, 4].map((reference) => ({ value: value * reference, reference })),
     "ledger/local-add": { why: "no-pgbench", detail: null },
   },
   curves: {
     // `at` is the x-coordinate of a point.
-    "ledger/postings": [3, 4, 5].map((first) => [
+    "interleaving/counter": [3, 4].map((first) => [
       { at: 1, values: [first] },
       { at: 10, values: [first * 10] },
     ]),
@@ -46,10 +47,16 @@ test("buildFigures summarizes a benchmark's rounds as medians and quartiles, com
     createMeasurements(1.5),
   );
   expect(firstFigure).toMatchObject({
-    id: "ledger/relay",
+    id: "ledger/consume",
     subject: "ledger",
-    title: { en: expect.stringContaining("relaying"), ja: expect.stringContaining("リレー") },
-    reference: { en: expect.stringContaining("reading"), ja: expect.stringContaining("読む") },
+    title: {
+      en: expect.stringContaining("reading events"),
+      ja: expect.stringContaining("読み取り"),
+    },
+    reference: {
+      en: expect.stringContaining("polling"),
+      ja: expect.stringContaining("ポーリング"),
+    },
     outcome: {
       status: "measured",
       rounds: 3,
@@ -71,6 +78,16 @@ test("buildFigures marks a measurement that exceeds its limit as not meeting the
   expect(firstFigure?.outcome).toMatchObject({ met: false });
 });
 
+test("the stored label of a baseline names the connections of its fastest pool, and the site reads them back", () => {
+  const id = "admission/postgres-hot-100";
+  const plan = { id, unit: "per second", better: "more", target: null } as const;
+  const outcome = { figures: { [id]: [{ value: 2, reference: 1 }] }, connections: { [id]: 4 } };
+  const benchmark = { name: "hot", figures: [plan], measure: () => outcome };
+  const figures = buildFigures("admission", benchmark, outcome);
+  expect(figures.map(readConnections)).toEqual([4]);
+  expect(figures[0]?.reference["ja"]).toContain("接続数4");
+});
+
 test("buildCurves computes the growth exponent of each series", () => {
   const [curve] = buildCurves(
     "ledger",
@@ -83,7 +100,7 @@ test("buildCurves computes the growth exponent of each series", () => {
 test("buildFigures throws if a benchmark omits a measurement that its definition declares", () => {
   const benchmark = createBenchmark(() => ({ figures: {} }));
   expect(() => buildFigures("ledger", benchmark, { figures: {} })).toThrow(
-    "did not measure ledger/relay",
+    "did not measure ledger/consume",
   );
 });
 

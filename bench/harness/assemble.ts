@@ -69,7 +69,10 @@ export function buildFigures(
     if (result === undefined)
       throw new Error(`${subject}/${benchmark.name} did not measure ${plan.id}`);
     const { id, unit, better, target } = plan;
-    const { title, reference } = labelFigure(id);
+    const { title, reference } = labelFigure(
+      id,
+      "why" in outcome ? undefined : outcome.connections?.[id],
+    );
     const summary =
       "why" in result ? { status: "unavailable" as const, ...result } : summarizeSamples(result);
     return {

@@ -25,6 +25,8 @@ type CurvePoint = { readonly at: number; readonly values: readonly number[] };
 /** A benchmark's result: the samples of each figure, or the reason why there are none. */
 export type Measurements = {
   readonly figures: Readonly<Record<string, readonly Sample[] | UnavailableReason>>;
+  /** The size of the fastest connection pool, for each figure whose baseline tried several. Its label names the size. */
+  readonly connections?: Readonly<Record<string, number>>;
   /** A list of points for each series of a curve, in the order of its labels. */
   readonly curves?: Readonly<Record<string, readonly (readonly CurvePoint[])[]>>;
 };

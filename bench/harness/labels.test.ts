@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { benchmarkSubjects } from "@receipts/formats/site/benchmark.ts";
 import { expect, test } from "vitest";
-import { poolSizeMax } from "../admission/durable-server.ts";
 import { findMissingLabels, labelCurve, labelFigure } from "./labels.ts";
 import { loadBenchmarks } from "./subjects.ts";
 
@@ -28,7 +27,7 @@ test.for(["en", "ja"])("no two figures have the same title in %s", (language) =>
 
 test.for([
   ["hot-1", "Bosatsu handlers, 90% to one account, 1 in flight", /, 1 connection$/],
-  ["rules-uniform-1000", "uniform accounts, 1,000 in flight", `, ${poolSizeMax} connections`],
+  ["rules-uniform-1000", "uniform accounts, 1,000 in flight", /, 1 connection$/],
   ["funds-lacking-20-16", "20% refused for lack of funds, 16 in flight", "SQL statement"],
   ["loop-funds-lacking-2-100", " 2% refused for lack of funds, 100 in flight", /batches of 100$/],
   ["loop-history-100", "history, uniform accounts, 100 in flight", /batches of 100$/],
@@ -38,7 +37,7 @@ test.for([
 ] as const)(
   "admission/postgres-%s is labeled with its workload and baseline",
   ([name, title, baseline]) => {
-    const labels = labelFigure(`admission/postgres-${name}`);
+    const labels = labelFigure(`admission/postgres-${name}`, 1);
     expect(labels.title.en).toContain(title);
     expect(labels.reference.en).toMatch(baseline);
   },

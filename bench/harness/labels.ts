@@ -15,10 +15,13 @@ export function findMissingLabels(benchmarks: readonly BenchmarkDefinition[]): s
 }
 
 /** Returns the title of a figure and the label of its baseline, in every language. */
-export function labelFigure(id: string): Pick<BenchmarkFigure, "title" | "reference"> {
+export function labelFigure(
+  id: string,
+  connections?: number,
+): Pick<BenchmarkFigure, "title" | "reference"> {
   return {
     title: collect(id, (language) => getFigureLabels(id, language)?.title),
-    reference: collect(id, (language) => getFigureLabels(id, language)?.reference),
+    reference: collect(id, (language) => getFigureLabels(id, language, connections)?.reference),
   };
 }
 

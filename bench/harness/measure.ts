@@ -58,6 +58,7 @@ const sampleSchema = z.strictObject({ value: z.number(), reference: z.number() }
 const curvePointSchema = z.strictObject({ at: z.number(), values: z.array(z.number()) });
 const measurementsSchema = z.strictObject({
   figures: z.record(z.string(), z.union([z.array(sampleSchema), unavailableSchema])),
+  connections: z.record(z.string(), z.int()).default({}),
   curves: z.record(z.string(), z.array(z.array(curvePointSchema))).default({}),
 });
 const messageSchema = z.union([

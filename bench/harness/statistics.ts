@@ -30,11 +30,6 @@ export function roundSignificant(value: number): number {
   return Number(value.toPrecision(4));
 }
 
-/** Returns the geometric mean, which is the right average for ratios: twice as slow and twice as fast average to 1. */
-export function geometricMean(values: readonly number[]): number {
-  return Math.exp(values.reduce((sum, value) => sum + Math.log(value), 0) / values.length);
-}
-
 /**
  * Estimates the exponent of a power law as the slope of the least-squares line through the points on a log-log scale.
  * `at` is a point's x-coordinate.

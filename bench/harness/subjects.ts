@@ -21,7 +21,10 @@ const loaders: Readonly<
 export const formerBenchmarks: ReadonlyMap<string, readonly string[]> = new Map([
   ["language/compiling", ["language/starting"]],
   ["language/typing", ["language/starting"]],
+  ["language/running", ["language/starting"]],
   ["admission/contested", ["admission/batch"]],
+  ["admission/million", ["admission/payouts"]],
+  ["admission/search", ["admission/batch"]],
   ["admission/postgres-sale", ["admission/postgres-rules-hot"]],
   [
     "admission/postgres-loop-history",
@@ -43,6 +46,7 @@ export const formerBenchmarks: ReadonlyMap<string, readonly string[]> = new Map(
   ["interleaving/race-suite", ["interleaving/race-scan"]],
   ["ledger/handing", ["ledger/relaying"]],
   ["ledger/importing", ["ledger/adding"]],
+  ["manifest/overhead", ["manifest/steps"]],
   ["site/weighing", ["site/building"]],
   ["site/using", ["site/opening"]],
 ]);

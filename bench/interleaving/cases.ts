@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
-import type { Source } from "../../solver/bosatsu/tree/source.ts";
-import { factorial } from "../../solver/orders/subset-table.ts";
+import type { Source } from "yichus";
 
 /**
  * One concurrency model, written both in Bosatsu for our model checker and in Promela for the SPIN model checker. All
@@ -13,11 +12,8 @@ export type ModelCase = {
   readonly promelaFile: string;
   readonly size: number;
   readonly interleavings: bigint;
-  /**
-   * True if different operations can end up with identical remaining steps. Our model checker merges such states, so
-   * it needs fewer states than SPIN.
-   */
-  readonly hasMergedStates: boolean;
+  /** Whether both checkers must store the same number of states, because neither can reduce the model. */
+  readonly hasSameStates: boolean;
 };
 
 /**
@@ -36,7 +32,7 @@ export function createOutboxCase(size: number): ModelCase {
     promelaFile: "outbox.pml",
     size,
     interleavings: countInterleavings(size + 1, 2),
-    hasMergedStates: false,
+    hasSameStates: true,
   };
 }
 
@@ -48,7 +44,7 @@ export function createCounterCase(size: number): ModelCase {
     promelaFile: "counter.pml",
     size,
     interleavings: countInterleavings(size, 3),
-    hasMergedStates: true,
+    hasSameStates: false,
   };
 }
 
@@ -64,6 +60,10 @@ function buildScenario(handlers: readonly string[], properties?: readonly string
 
 function countInterleavings(operations: number, steps: number): bigint {
   return factorial(operations * steps) / factorial(steps) ** BigInt(operations);
+}
+
+function factorial(count: number): bigint {
+  return count <= 1 ? 1n : BigInt(count) * factorial(count - 1);
 }
 
 const counterSource = {

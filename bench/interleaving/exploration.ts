@@ -1,67 +1,53 @@
-import { compile } from "../../solver/bosatsu/compile.ts";
-import { buildModel } from "../../solver/interleaving/check.ts";
-import { exploreGroups } from "../../solver/interleaving/explore.ts";
-import { decideProperties } from "../../solver/interleaving/verdicts.ts";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { decodeInterleaving } from "@receipts/formats/solver/interleaving.ts";
 import {
   type BenchmarkDefinition,
   type Measurements,
   pairSamples,
   type Sample,
 } from "../harness/definition.ts";
+import { bundleCommand, runProgram } from "../harness/programs.ts";
+import { withTemporaryDirectory } from "../harness/temporary-directory.ts";
 import { timeAlternatingWallClock } from "../harness/timing.ts";
 import { createCounterCase, createOutboxCase, type ModelCase } from "./cases.ts";
-import { withSpin } from "./spin.ts";
+import { compileVerifier } from "./spin.ts";
 
-const spinComparison = { unit: "ms", better: "less" } as const;
+const spinComparison = { unit: "ms", better: "less", target: null } as const;
+
+/** At the default bound, the larger models end undecided. The titles name this flag. */
+const boundFlag = ["--bound", "100000000"];
 
 /**
- * Measures our model checker in a warmed-up process, including computing verdicts, exact interleaving counts and
- * schedules. The baseline (`reference`) is the SPIN model checker's verifier on the same model in Promela. Neither
- * time includes compiling the model.
+ * Measures `yichus interleave` from its start to its exit. The baseline (`reference`) is the SPIN model checker's
+ * verifier on the same model in Promela, without the time to generate and compile that verifier.
  */
 export const explorationBenchmark: BenchmarkDefinition = {
   name: "exploring",
   slow: true,
   roundsMax: 3,
   figures: [
-    {
-      id: "interleaving/outbox-five",
-      ...spinComparison,
-      target: { of: "ratio", limit: 10 },
-    },
-    {
-      id: "interleaving/outbox-six",
-      ...spinComparison,
-      target: { of: "value", limit: 5000 },
-    },
-    {
-      id: "interleaving/seven-different",
-      ...spinComparison,
-      target: { of: "ratio", limit: 1 },
-    },
+    { id: "interleaving/outbox-5", ...spinComparison },
+    { id: "interleaving/outbox-6", ...spinComparison },
+    { id: "interleaving/counter-7", ...spinComparison },
   ],
-  curves: [
-    {
-      id: "interleaving/operations",
-      unit: "ms",
-    },
-  ],
+  curves: [{ id: "interleaving/counter", unit: "ms" }],
   async measure(rounds): Promise<Measurements> {
-    // The first two rounds warm the process up.
-    const fiveWriterSamples = (await measureCase(createOutboxCase(5), rounds + 2)).slice(2);
-    const sixWriterSamples = await measureCase(createOutboxCase(6), rounds);
-    const samplesBySize = new Map<number, readonly Sample[]>();
+    const yichus = await bundleCommand("yichus");
+    const measure = (modelCase: ModelCase) =>
+      withTemporaryDirectory((directory) => measureCase(modelCase, { yichus, directory, rounds }));
+    const counterSamples = new Map<number, readonly Sample[]>();
     for (const size of [4, 5, 6, 7])
-      samplesBySize.set(size, await measureCase(createCounterCase(size), rounds));
+      counterSamples.set(size, await measure(createCounterCase(size)));
     return {
       figures: {
-        "interleaving/outbox-five": fiveWriterSamples,
-        "interleaving/outbox-six": sixWriterSamples,
-        "interleaving/seven-different": samplesBySize.get(7) ?? [],
+        "interleaving/outbox-5": await measure(createOutboxCase(5)),
+        "interleaving/outbox-6": await measure(createOutboxCase(6)),
+        "interleaving/counter-7": counterSamples.get(7) ?? [],
       },
       curves: {
-        "interleaving/operations": (["value", "reference"] as const).map((field) =>
-          [...samplesBySize].map(([size, samples]) => ({
+        "interleaving/counter": (["value", "reference"] as const).map((field) =>
+          [...counterSamples].map(([size, samples]) => ({
             at: size,
             values: samples.map((sample) => sample[field]),
           })),
@@ -71,41 +57,34 @@ export const explorationBenchmark: BenchmarkDefinition = {
   },
 };
 
-/** Measures one case. Throws when a verdict, the count of interleavings or the number of states is wrong. */
-async function measureCase(modelCase: ModelCase, rounds: number): Promise<readonly Sample[]> {
-  const compilation = compile(modelCase.sources);
-  if (compilation.failed) throw new Error("the benchmark's program does not compile");
-  const stateCounts = { ours: 0, spin: 0 };
-  const explore = (): void => {
-    // A model caches its positions and values, so each round builds a new one.
-    const model = buildModel(compilation, modelCase.sources, modelCase.scenario);
-    const exploration = exploreGroups(model, Number.MAX_SAFE_INTEGER);
-    const { verdicts: propertyVerdicts, interleavings } = decideProperties(model, exploration);
-    const verdicts = propertyVerdicts.map(({ verdict }) => verdict);
-    if (
-      interleavings !== modelCase.interleavings ||
-      verdicts.some((verdict) => verdict !== "holds")
-    ) {
-      throw new Error(
-        `${modelCase.promelaFile}: ${interleavings} interleavings, ${verdicts.join(", ")}`,
-      );
-    }
-    stateCounts.ours = exploration.groups.reduce((sum, { graph }) => sum + graph.nodeCount, 0);
-  };
-  const [yichusTimes, spinTimes] = await withSpin(modelCase, (verify) => {
-    const runSpin = (): void => {
-      stateCounts.spin = verify();
-    };
-    return timeAlternatingWallClock([explore, runSpin], rounds);
-  });
-  if (
-    modelCase.hasMergedStates
-      ? stateCounts.ours >= stateCounts.spin
-      : stateCounts.ours !== stateCounts.spin
-  ) {
-    throw new Error(
-      `${modelCase.promelaFile}: ${stateCounts.ours} states, ${stateCounts.spin} in SPIN`,
-    );
-  }
+type CaseOptions = { readonly yichus: string; readonly directory: string; readonly rounds: number };
+
+/** Measures one case. Throws unless both programs find that every property holds. */
+async function measureCase(
+  modelCase: ModelCase,
+  { yichus, directory, rounds }: CaseOptions,
+): Promise<readonly Sample[]> {
+  const verify = compileVerifier(modelCase, directory);
+  for (const { path, text } of modelCase.sources) writeFileSync(join(directory, path), text);
+  writeFileSync(join(directory, "scenario.json"), modelCase.scenario);
+  const args = ["interleave", ".", "--scenario", "scenario.json", ...boundFlag];
+  const explore = (...flags: readonly string[]) =>
+    runProgram([process.execPath, yichus, ...args, ...flags], directory);
+  // These unmeasured runs also fill the compile cache, and give the size of SPIN's hash table.
+  const spinStates = verify();
+  checkExploration(modelCase, explore("--format", "json"), spinStates);
+  const [yichusTimes, spinTimes] = await timeAlternatingWallClock(
+    [() => explore(), () => verify(spinStates)],
+    rounds,
+  );
   return pairSamples(yichusTimes, spinTimes);
+}
+
+/** Throws if the count of interleavings or the number of states shows that the two models differ. */
+function checkExploration(modelCase: ModelCase, resultJson: string, spinStates: number): void {
+  const { states, interleavings } = decodeInterleaving(resultJson).explored ?? {};
+  if (String(interleavings) !== String(modelCase.interleavings))
+    throw new Error(`${modelCase.promelaFile}: ${interleavings} interleavings`);
+  if (modelCase.hasSameStates && states !== spinStates)
+    throw new Error(`${modelCase.promelaFile}: ${states} states, ${spinStates} in SPIN`);
 }

@@ -1,16 +1,14 @@
 import { spawnSync } from "node:child_process";
-import { fileURLToPath } from "node:url";
 import { findInstallation } from "@receipts/postgres/installations.ts";
-import { noSandboxVariable } from "../../race/front-ends/applications/sandbox.ts";
 import {
   type BenchmarkDefinition,
   type Measurements,
   MissingRequirementError,
   pairSamples,
 } from "../harness/definition.ts";
+import { bundleCommand } from "../harness/programs.ts";
 import { timeAlternatingWallClock } from "../harness/timing.ts";
 
-const program = fileURLToPath(new URL("../../solver/main.ts", import.meta.url));
 const shop = `'${process.execPath}' scan-shop.mjs`;
 
 /** Measures whole commands, with the start of PostgreSQL and of the application. Half of the requests have a race. */
@@ -34,8 +32,9 @@ export const raceScanBenchmark: BenchmarkDefinition = {
   ],
   async measure(rounds): Promise<Measurements> {
     if (findInstallation() === undefined) throw new MissingRequirementError("no-server");
+    const yichus = await bundleCommand("yichus");
     const [ten, twenty, separate] = await timeAlternatingWallClock(
-      [() => scan(10), () => scan(20), () => raceSeparately(10)],
+      [() => scan(yichus, 10), () => scan(yichus, 20), () => raceSeparately(yichus, 10)],
       rounds,
     );
     return {
@@ -47,28 +46,28 @@ export const raceScanBenchmark: BenchmarkDefinition = {
   },
 };
 
-function scan(count: number): void {
-  const output = runRace(["--scan", `${shop} visit ${count}`], 1);
+function scan(yichus: string, count: number): void {
+  const output = runRace(yichus, ["--scan", `${shop} visit ${count}`], 1);
   if (!output.includes(`${count} races: ${count / 2} BROKEN`) || output.includes("not decided"))
     throw new Error(`the scan gave other verdicts:\n${output}`);
 }
 
 /** Runs the races of a scan as commands of their own, with the same bound and the same early stop. */
-function raceSeparately(count: number): void {
+function raceSeparately(yichus: string, count: number): void {
   for (let shelf = 0; shelf < count; shelf += 1) {
     const calls = ["A", "B"].flatMap((name) => ["--call", `${name}: POST /shelf${shelf}`]);
-    runRace([...calls, "--preemptions", "1", "--first"], shelf % 2);
+    runRace(yichus, [...calls, "--preemptions", "1", "--first"], shelf % 2);
   }
 }
 
-function runRace(flags: readonly string[], expectedStatus: number): string {
+function runRace(yichus: string, flags: readonly string[], expectedStatus: number): string {
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
-    [program, "race", "--setup", `${shop} setup`, "--serve", `${shop} serve`, ...flags],
+    [yichus, "race", "--setup", `${shop} setup`, "--serve", `${shop} serve`, ...flags],
     // The application connects only to the race's database, and not every machine has bubblewrap.
     {
       cwd: import.meta.dirname,
-      env: { ...process.env, [noSandboxVariable]: "1" },
+      env: { ...process.env, YICHUS_RACE_NO_SANDBOX: "1" },
       encoding: "utf8",
     },
   );

@@ -1,33 +1,31 @@
-import { execFileSync, spawnSync } from "node:child_process";
-import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { spawnSync } from "node:child_process";
+import { copyFileSync } from "node:fs";
 import { join } from "node:path";
 import { MissingRequirementError } from "../harness/definition.ts";
+import { runProgram } from "../harness/programs.ts";
 import type { ModelCase } from "./cases.ts";
 
 /**
- * Compiles the SPIN model checker's verifier for a model, without partial-order reduction and with the default hash
- * table size. Then calls `callback` with a function that runs the verifier and returns the number of states it stored.
+ * Compiles the SPIN model checker's verifier for a model in `directory`, with its default partial-order reduction.
+ * Returns a function that runs the verifier with a hash table for about `expectedStates`, and returns the number of
+ * states that it stored.
  */
-export async function withSpin<Result>(
+export function compileVerifier(
   { promelaFile, size }: ModelCase,
-  callback: (verify: () => number) => Promise<Result>,
-): Promise<Result> {
+  directory: string,
+): (expectedStates?: number) => number {
   // SPIN itself calls gcc, as its preprocessor.
   if (spawnSync("spin", ["-V"]).status !== 0 || spawnSync("gcc", ["--version"]).status !== 0) {
     throw new MissingRequirementError("no-spin");
   }
-  const cwd = mkdtempSync(join(tmpdir(), "receipts-spin-"));
-  const run = (program: string, ...args: readonly string[]) =>
-    execFileSync(program, args, { cwd, encoding: "utf8" });
-  try {
-    copyFileSync(join(import.meta.dirname, promelaFile), join(cwd, promelaFile));
-    run("spin", `-DN=${size}`, "-a", promelaFile);
-    run("gcc", "-O2", "-w", "-DSAFETY", "-DNOREDUCE", "-o", "pan", "pan.c");
-    return await callback(() => parseStateCount(run(join(cwd, "pan"), "-n")));
-  } finally {
-    rmSync(cwd, { recursive: true });
-  }
+  copyFileSync(join(import.meta.dirname, promelaFile), join(directory, promelaFile));
+  runProgram(["spin", `-DN=${size}`, "-a", promelaFile], directory);
+  runProgram(["gcc", "-O2", "-w", "-DSAFETY", "-o", "pan", "pan.c"], directory);
+  return (expectedStates) => {
+    // On a small model, clearing the default table of 2^24 slots takes longer than the search.
+    const table = expectedStates ? [`-w${Math.ceil(Math.log2(expectedStates)) + 1}`] : [];
+    return parseStateCount(runProgram([join(directory, "pan"), "-n", ...table], directory));
+  };
 }
 
 function parseStateCount(report: string): number {

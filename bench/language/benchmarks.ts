@@ -1,10 +1,5 @@
 import type { BenchmarkDefinition } from "../harness/definition.ts";
-import { evaluatorBenchmark } from "./evaluator.ts";
 import { checkoutBenchmark, startupBenchmark } from "./startup.ts";
 
-/** The language benchmarks: evaluation and command startup. */
-export const benchmarks: readonly BenchmarkDefinition[] = [
-  evaluatorBenchmark,
-  startupBenchmark,
-  checkoutBenchmark,
-];
+/** The start-up of `yichus`, which includes compiling a Bosatsu program. */
+export const benchmarks: readonly BenchmarkDefinition[] = [startupBenchmark, checkoutBenchmark];

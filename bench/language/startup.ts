@@ -1,6 +1,6 @@
 import { inRoot } from "../../scripts/common/paths.ts";
-import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
 import type { BenchmarkDefinition, Measurements, Sample } from "../harness/definition.ts";
+import { bundleCommand } from "../harness/programs.ts";
 import { measureCommandCpuTime } from "../harness/timing.ts";
 
 const nodeBaselineFields = {
@@ -19,8 +19,7 @@ export const startupBenchmark: BenchmarkDefinition = {
     },
   ],
   async measure(rounds): Promise<Measurements> {
-    const bundle = (await bundlePrograms(["yichus"])).get("yichus");
-    if (bundle === undefined) throw new Error("there is no bundle of yichus");
+    const bundle = await bundleCommand("yichus");
     const files = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"];
     const command = [process.execPath, bundle, "admit", ...files, "--batch", "batch-sample.json"];
     const demoDirectory = inRoot("content", "demos", "admission");

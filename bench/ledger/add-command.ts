@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { inRoot } from "../../scripts/common/paths.ts";
-import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
 import type { BenchmarkDefinition, Measurements } from "../harness/definition.ts";
+import { bundleCommand } from "../harness/programs.ts";
 import { measureCommandCpuTime } from "../harness/timing.ts";
 
 /** The V8 flags of the `evenly` command. Without them, the baseline would spend most of its time optimizing WebAssembly. */
@@ -31,8 +31,7 @@ export const addCommandBenchmark: BenchmarkDefinition = {
     },
   ],
   async measure(rounds): Promise<Measurements> {
-    const bundle = (await bundlePrograms(["evenly"])).get("evenly");
-    if (bundle === undefined) throw new Error("there is no bundle of evenly");
+    const bundle = await bundleCommand("evenly");
     const directory = mkdtempSync(join(tmpdir(), "evenly-adding-"));
     const timeNode = (...args: readonly string[]) =>
       measureCommandCpuTime([process.execPath, ...args], inRoot());

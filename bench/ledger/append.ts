@@ -1,75 +1,87 @@
-import { appendJournal } from "../../ledger/journal/append.ts";
-import { appendAll } from "../../ledger/journal/append-all.ts";
-import { tryTransaction } from "../../ledger/store/try-transaction.ts";
-import type {
-  BenchmarkDefinition,
-  FigurePlan,
-  Measurements,
-  Sample,
+import { randomInt, randomUUID } from "node:crypto";
+import { add, type Ledger, orThrow, record } from "evenly";
+import {
+  type BenchmarkDefinition,
+  type FigurePlan,
+  type Measurements,
+  MissingRequirementError,
+  type Sample,
 } from "../harness/definition.ts";
 import { measureWallTime } from "../harness/timing.ts";
-import { assertOk, createInitialDrafts, createRandomDraft, idsAndClock } from "./drafts.ts";
-import { openPgledger } from "./pgledger.ts";
+import { installPgledger } from "./pgledger.ts";
 import { type BenchServer, withLedgerServer } from "./server.ts";
 
 const clientCounts = [1, 8, 16] as const;
+
+/** Each write chooses one group at random, so this number sets the lock contention of evenly and of pgledger. */
+const groupCount = 2000;
+
 /** How long each workload runs in a round. */
 const trialSeconds = 1.5;
 
 /**
- * Compares appending a journal (one double-entry transaction) with a transfer in pgledger, another PostgreSQL ledger.
- * Each takes one function call and one durable commit. The environment variable PGLEDGER gives the path
- * of a pgledger checkout.
+ * Compares the library's `add` with a transfer in pgledger, another PostgreSQL ledger. Each takes one durable commit.
+ * The environment variable PGLEDGER gives the path of a pgledger checkout.
  */
 export const appendBenchmark: BenchmarkDefinition = {
   name: "appending",
   slow: true,
   figures: clientCounts.map(
     (clients): FigurePlan => ({
-      id: `ledger/append-transfer-${clients}`,
+      id: `ledger/add-clients-${clients}`,
       unit: "per second",
       better: "more",
-      target: { of: "ratio", limit: 1.3 },
+      target: { of: "ratio", limit: 0.25 },
     }),
   ),
-  measure: (rounds) => withLedgerServer((server) => measureAppend(server, rounds)),
+  measure(rounds) {
+    const checkout = process.env["PGLEDGER"];
+    if (!checkout) throw new MissingRequirementError("no-pgledger");
+    return withLedgerServer((server) => measureAdd(server, checkout, rounds));
+  },
 };
 
-/** A call that writes one journal or transfer. */
+/** A call that writes one expense or transfer. */
 type Workload = () => Promise<unknown>;
 
-async function measureAppend({ ledger, url }: BenchServer, rounds: number): Promise<Measurements> {
-  // The CLI and the library both append inside a transaction, so the measurement includes BEGIN and COMMIT.
-  const append = () =>
-    assertOk(
-      tryTransaction(ledger, "append", (session) =>
-        appendJournal(session, createRandomDraft(), idsAndClock),
-      ),
-    );
-  // Create the balance rows before measuring, because pgledger's accounts also exist beforehand.
-  await assertOk(
-    tryTransaction(ledger, "append", (session) =>
-      appendAll(session, createInitialDrafts(), idsAndClock),
-    ),
-  );
-  const pgledgerCheckout = process.env["PGLEDGER"];
-  const pgledger = pgledgerCheckout ? await openPgledger(pgledgerCheckout, url) : undefined;
-  const transfer = pgledger?.transfer;
-  try {
-    for (const workload of [transfer, append])
-      if (workload !== undefined) await measureRate(workload, 8);
-    await ledger.transaction("owner", (owner) => owner.script("analyze"));
-    const figures: Record<string, Measurements["figures"][string]> = {};
-    for (const clients of clientCounts) {
-      figures[`ledger/append-transfer-${clients}`] =
-        transfer === undefined
-          ? { why: "no-pgledger", detail: null }
-          : await compareWorkloads(append, transfer, { clients, rounds });
-    }
-    return { figures };
-  } finally {
-    await pgledger?.close();
-  }
+async function measureAdd(
+  { ledger, pool }: BenchServer,
+  checkout: string,
+  rounds: number,
+): Promise<Measurements> {
+  const transfer = await installPgledger(checkout, pool, groupCount);
+  const groups = await createGroups(ledger);
+  let expenseCount = 0;
+  const addExpense = async (group = groups[randomInt(groupCount)] ?? "") => {
+    const expense = { group, title: "Tea", amount: "6.00 EUR", paid: "Ann" };
+    orThrow(await add(ledger, expense, { at: new Date().toISOString(), seed: randomUUID() }));
+    expenseCount += 1;
+  };
+  // A first expense creates the group's balance rows, because pgledger's accounts also exist beforehand.
+  for (const group of groups) await addExpense(group);
+  await measureRate(transfer, 8);
+  await pool.query("analyze");
+  const figures: Record<string, readonly Sample[]> = {};
+  for (const clients of clientCounts)
+    figures[`ledger/add-clients-${clients}`] = await compareWorkloads(addExpense, transfer, {
+      clients,
+      rounds,
+    });
+  const { rows } = await pool.query("select count(*)::int as count from journals");
+  if (rows[0].count !== expenseCount)
+    throw new Error(`${expenseCount} expenses wrote ${rows[0].count} journals`);
+  return { figures };
+}
+
+/** Creates groups of three members, and returns their ids. */
+async function createGroups(ledger: Ledger): Promise<readonly string[]> {
+  const groups = Array.from({ length: groupCount }, (_, index) => ({
+    id: randomUUID(),
+    name: `Group ${index}`,
+    members: ["Ann", "Bea", "Cal"].map((name) => ({ id: randomUUID(), name })),
+  }));
+  orThrow(await record(ledger, { groups }));
+  return groups.map(({ id }) => id);
 }
 
 /**
@@ -91,7 +103,7 @@ async function compareWorkloads(
   return samples.slice(1);
 }
 
-/** Returns the throughput in journals or transfers per second. */
+/** Returns the throughput in expenses or transfers per second. */
 async function measureRate(run: Workload, clients: number): Promise<number> {
   let completedItems = 0;
   const elapsedMs = await measureWallTime(async () => {

@@ -1,11 +1,7 @@
-import { execFileSync, spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { devNull, tmpdir } from "node:os";
+import { spawnSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { devNull } from "node:os";
 import { join } from "node:path";
-import { applyEventsFile } from "../../ledger/delivery/apply.ts";
-import { testIdsAndClock } from "../../ledger/testing/event-fixtures.ts";
-import { generateLargeGroups } from "../../ledger/testing/large-groups.ts";
-import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
 import {
   type BenchmarkDefinition,
   type FigurePlan,
@@ -13,7 +9,10 @@ import {
   MissingRequirementError,
   pairSamples,
 } from "../harness/definition.ts";
+import { bundleCommand, runProgram } from "../harness/programs.ts";
+import { withTemporaryDirectory } from "../harness/temporary-directory.ts";
 import { timeAlternatingWallClock } from "../harness/timing.ts";
+import { storeExpenses } from "./prepare.ts";
 import { type BenchServer, withLedgerServer } from "./server.ts";
 
 const size = { journals: 200_000, groups: 500, members: 20 };
@@ -34,13 +33,11 @@ export const largeGroupsBenchmark: BenchmarkDefinition = {
     if (["hledger", "ledger", "psql"].some((name) => spawnSync(name, ["--version"]).status !== 0)) {
       throw new MissingRequirementError("no-hledger");
     }
-    const directory = mkdtempSync(join(tmpdir(), "evenly-large-groups-"));
-    try {
-      const textFile = join(directory, "all.journal");
-      return await withLedgerServer((server) => measureVerification(server, textFile, rounds));
-    } finally {
-      rmSync(directory, { recursive: true, force: true });
-    }
+    return withTemporaryDirectory((directory) =>
+      withLedgerServer((server) =>
+        measureVerification(server, join(directory, "all.journal"), rounds),
+      ),
+    );
   },
 };
 
@@ -59,15 +56,14 @@ const plainTextQuery = `
 const copySql = "copy journals to stdout; copy postings to stdout; copy outbox to stdout";
 
 async function measureVerification(
-  { ledger, url }: BenchServer,
+  { url }: BenchServer,
   textFile: string,
   rounds: number,
 ): Promise<Measurements> {
-  const bundle = (await bundlePrograms(["evenly"])).get("evenly");
-  if (bundle === undefined) throw new Error("there is no bundle of evenly");
+  const bundle = await bundleCommand("evenly");
   const runSql = (sql: string, ...flags: readonly string[]) =>
-    run("psql", "-XqAt", ...flags, "-c", sql, url);
-  await applyEventsFile(ledger, generateLargeGroups(size), { live: testIdsAndClock("bench") });
+    runProgram(["psql", "-XqAt", ...flags, "-c", sql, url]);
+  await storeExpenses(url, size);
   runSql("vacuum analyze");
   runSql("checkpoint");
   const text = runSql(plainTextQuery);
@@ -76,10 +72,10 @@ async function measureVerification(
   writeFileSync(textFile, text);
   const timings = await timeAlternatingWallClock(
     [
-      () => run(process.execPath, bundle, "verify-ledger", "--database", url),
+      () => runProgram([process.execPath, bundle, "verify-ledger", "--database", url]),
       () => runSql(copySql, "-o", devNull),
-      () => run("hledger", "-f", textFile, "check"),
-      () => run("ledger", "--args-only", "-f", textFile, "bal"),
+      () => runProgram(["hledger", "-f", textFile, "check"]),
+      () => runProgram(["ledger", "--args-only", "-f", textFile, "bal"]),
     ],
     rounds,
   );
@@ -91,9 +87,4 @@ async function measureVerification(
       "ledger/verify-ledger-bal": pairSamples(verify, ledgerBal),
     },
   };
-}
-
-/** Returns a program's output. Throws if it fails, as each of the three checks does on an unbalanced journal. */
-function run(program: string, ...args: readonly string[]): string {
-  return execFileSync(program, args, { encoding: "utf8", stdio: "pipe", maxBuffer: Infinity });
 }

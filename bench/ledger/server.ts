@@ -1,11 +1,17 @@
-import { migrationSources } from "../../ledger/migrations/sources.ts";
-import type { Database } from "../../ledger/store/database.ts";
-import { migrate } from "../../ledger/store/migrate.ts";
-import { openPostgres } from "../../ledger/store/postgres.ts";
+import { type Ledger, migrate, open, orThrow } from "evenly";
+import pg from "pg";
 import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
 import { type Measurements, MissingRequirementError } from "../harness/definition.ts";
 
-export type BenchServer = { readonly ledger: Database; readonly url: string };
+export type BenchServer = {
+  readonly ledger: Ledger;
+  /** Plain connections of the superuser, for baselines and for preparing data. */
+  readonly pool: pg.Pool;
+  readonly url: string;
+};
+
+/** The size of evenly's own pool. */
+const poolSize = 20;
 
 /**
  * Runs a measurement on a new server with durable commits and an empty ledger. Throws `MissingRequirementError` if
@@ -27,18 +33,15 @@ export async function withLedgerServer(
       max_wal_size: "4GB",
     },
   });
-  const ledger = await openPostgres(server.url());
+  const url = server.url();
+  // The server may stop before an idle connection has closed.
+  const pool = new pg.Pool({ connectionString: url, max: poolSize }).on("error", () => undefined);
   try {
-    await migrateOrThrow(ledger);
-    return await measure({ ledger, url: server.url() });
+    orThrow(await migrate({ server: url }));
+    const ledger = orThrow(await open({ server: url }));
+    return await measure({ ledger, pool, url }).finally(() => ledger.close());
   } finally {
-    await ledger.close();
+    await pool.end();
     await server.stop();
   }
-}
-
-/** Creates an empty ledger. Throws if the migration fails. */
-async function migrateOrThrow(database: Database): Promise<void> {
-  const migrated = await migrate(database, migrationSources);
-  if (!migrated.ok) throw new Error(migrated.error.code);
 }

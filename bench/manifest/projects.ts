@@ -1,6 +1,5 @@
 import { spawnSync } from "node:child_process";
 import fs from "node:fs";
-import os from "node:os";
 import path from "node:path";
 import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { bundleEngine } from "../../scripts/pack/engine-bundle.ts";
@@ -12,6 +11,7 @@ import {
   type Sample,
 } from "../harness/definition.ts";
 import { measurePeakMemory } from "../harness/memory.ts";
+import { withTemporaryDirectory } from "../harness/temporary-directory.ts";
 import { timeAlternatingWallClock } from "../harness/timing.ts";
 
 // Benchmarks the packaged `receipts` command in projects of a realistic size.
@@ -40,10 +40,11 @@ export const stepsBenchmark: BenchmarkDefinition = {
       better: "less",
       target: { of: "ratio", limit: 0.15 },
     },
+    { id: "manifest/all-executed", unit: "ms", better: "less", target: null },
   ],
   async measure(rounds): Promise<Measurements> {
     if (spawnSync("dvc", ["--version"]).status !== 0) throw new MissingRequirementError("no-dvc");
-    return withTempDirectory(async (root) => {
+    return withTemporaryDirectory(async (root) => {
       const program = await writeReceiptsBundle(root);
       const [receiptsProject, dvcProject] = [
         createStepsProject(root, "ours"),
@@ -76,9 +77,16 @@ export const stepsBenchmark: BenchmarkDefinition = {
         ],
         rounds,
       );
+      // The edited result is accepted, so that `rerun` exits with code 0 only if it reproduces every output.
+      runReceipts(0, "accept");
+      const executedTimes = await timeAlternatingWallClock(
+        [() => runReceipts(0, "rerun", "--all"), () => runDvc("repro", "--force")],
+        rounds,
+      );
       const figures = {
         "manifest/no-change": pairSamples(unchangedTimes[0], unchangedTimes[1]),
         "manifest/one-change": pairSamples(changedTimes[0], changedTimes[1]),
+        "manifest/all-executed": pairSamples(executedTimes[0], executedTimes[1]),
       };
       return { figures };
     });
@@ -102,7 +110,7 @@ export const largeInputBenchmark: BenchmarkDefinition = {
     },
   ],
   async measure(rounds): Promise<Measurements> {
-    return withTempDirectory(async (root) => {
+    return withTemporaryDirectory(async (root) => {
       const program = await writeReceiptsBundle(root);
       const measurePeak = (bytes: number) => {
         fs.writeFileSync(path.join(root, "large.bin"), "");
@@ -214,15 +222,4 @@ async function writeReceiptsBundle(root: string): Promise<string> {
   for (const [name, bytes] of (await bundleEngine()).files)
     fs.writeFileSync(path.join(root, "bin", name), bytes);
   return path.join(root, "bin", "receipts.mjs");
-}
-
-async function withTempDirectory(
-  callback: (root: string) => Promise<Measurements>,
-): Promise<Measurements> {
-  const root = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), "receipts-bench-")));
-  try {
-    return await callback(root);
-  } finally {
-    fs.rmSync(root, { recursive: true, force: true });
-  }
 }

@@ -6,6 +6,7 @@ import {
   formatMeasurement,
 } from "@receipts/formats/site/benchmark-format.ts";
 import { expect, test } from "vitest";
+import { readConnections } from "../../site/i18n/benchmark-titles.ts";
 
 // Compares what the pages say about speed with the published results. If new results fail a test, rewrite the sentence.
 
@@ -157,6 +158,37 @@ test.for([
   const cells = rates.map((rate) => formatMeasurement(rate?.median ?? Number.NaN));
   expect(readProse("docs/why.md")).toContain(`| ${label} | ${cells.join(" | ")} |`);
 });
+
+const hotConnections = readReport("admission")
+  .figures.filter(({ id }) => id === "admission/postgres-funds-paying-100")
+  .map(readConnections)[0];
+
+test.for(["README.md", "docs/why.md"])(
+  "%s gives the connections of the hot account's baseline",
+  (file) => {
+    expect(readProse(file)).toContain(`one statement each on ${hotConnections} connection`);
+  },
+);
+
+test.for([
+  "README.md",
+  "docs/why.md",
+  "docs/ja/why.md",
+  "content/posts/en/admission-without-locks.mdx",
+  "content/posts/ja/admission-without-locks.mdx",
+  "site/i18n/en/benchmark.ts",
+  "site/i18n/ja/benchmark.ts",
+  "bench/README.md",
+])(
+  "%s says that fewer connections are faster exactly if the hot account's baseline had 16",
+  (file) => {
+    const hasCaveat =
+      /Fewer connections are faster|results predate this|接続が少ないほうが速い/.test(
+        readProse(file),
+      );
+    expect(hasCaveat).toBe(hotConnections === 16);
+  },
+);
 
 test.for(["README.md", "docs/ja/why.md"])("%s has only speeds that why.md gives", (file) => {
   const speeds = readProse(file).match(/[\d.,]+(?= times|倍|分の1| m?s\b)/g) ?? [];

@@ -2,12 +2,16 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { benchmarkSubjects, decodeBenchmark } from "@receipts/formats/site/benchmark.ts";
 import { expect, test } from "vitest";
+import packageJson from "../../package.json" with { type: "json" };
+import { createRate } from "../../site/data/benchmark.testing.ts";
+import { formerAnchors } from "../../site/data/benchmark-anchors.ts";
+import { selectHeadlines } from "../../site/data/benchmark-headlines.ts";
 import { omitRecorded } from "../harness/result-files.ts";
 import { loadBenchmarks } from "../harness/subjects.ts";
 
 const readReport = (name: string) =>
   decodeBenchmark(readFileSync(path.join(import.meta.dirname, name), "utf8"));
-const { figures: ownFigures, curves } = readReport("published.json");
+const { figures: ownFigures, curves, version } = readReport("published.json");
 const { figures: recordedFigures } = readReport("admission.json");
 const figures = [...ownFigures, ...recordedFigures];
 
@@ -17,29 +21,36 @@ test("no figure is in two result files", () => {
 });
 
 test("publishing measures every admission benchmark except those of the recorded run", async () => {
-  const benchmarks = await loadBenchmarks("admission");
-  const [kept] = omitRecorded([{ subject: "admission", benchmarks }]);
+  const all = await loadBenchmarks("admission");
+  const [kept] = omitRecorded([{ subject: "admission", benchmarks: all }]);
   expect(kept?.benchmarks).toEqual(
-    benchmarks.filter(({ name }) => !/^postgres-(history-|funds)/.test(name)),
+    all.filter(({ name }) => !/^postgres-(history-|funds)/.test(name)),
   );
 });
 
-/**
- * The published results may omit whole benchmarks, but must not contain figures (measured quantities) that have since
- * been removed.
- */
-test("the published results list exactly the measurements that their benchmarks currently define", async () => {
-  const publishedIds = new Set(figures.map(({ id }) => id));
-  const benchmarks = (await Promise.all(benchmarkSubjects.map(loadBenchmarks))).flat();
-  const publishedBenchmarks = benchmarks.filter((benchmark) =>
-    benchmark.figures.some(({ id }) => publishedIds.has(id)),
-  );
-  const plannedIds = publishedBenchmarks.flatMap((benchmark) =>
-    benchmark.figures.map(({ id }) => id),
-  );
-  expect(plannedIds.sort()).toEqual([...publishedIds].sort());
+const benchmarks = (await Promise.all(benchmarkSubjects.map(loadBenchmarks))).flat();
+const plannedIds = benchmarks.flatMap((benchmark) => benchmark.figures.map(({ id }) => id));
+
+test("every published figure and curve is still measured, and the results of this version have every figure", () => {
+  const publishedIds = figures.map(({ id }) => id);
+  const isCurrent = version === packageJson.version;
+  const expectedIds = plannedIds.filter((id) => isCurrent || publishedIds.includes(id));
+  expect(publishedIds.toSorted()).toEqual(expectedIds.toSorted());
   const plannedCurveIds = benchmarks
     .flatMap((benchmark) => benchmark.curves ?? [])
     .map(({ id }) => id);
   expect(plannedCurveIds).toEqual(expect.arrayContaining(curves.map(({ id }) => id)));
 });
+
+test("no figure takes the anchor of a removed one", () => {
+  const former = Object.values(formerAnchors).flat();
+  expect(plannedIds.filter((id) => former.includes(id.replace("/", "-")))).toEqual([]);
+});
+
+test.for(["interleaving/outbox-6", "ledger/add-clients-1", "manifest/all-executed"])(
+  "%s gets a bar once it is measured, whether it wins or loses",
+  (id) => {
+    expect(plannedIds).toContain(id);
+    expect(selectHeadlines([createRate(id, 1, 2)])).toHaveLength(1);
+  },
+);

@@ -5,9 +5,10 @@ import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
 /** The ids of the results that are always shown as bars, in order. */
 const headlinePatterns = [
   /^interleaving\/race-doctors$/,
-  /^interleaving\/(seven-different|outbox-)/,
-  /^ledger\/append-transfer-[18]$/,
-  /^manifest\/(no|one)-change$/,
+  /^interleaving\/(counter|outbox)-/,
+  /^ledger\/add-clients-[18]$/,
+  /^ledger\/verify-(hledger|ledger-bal)$/,
+  /^manifest\/(no-change|one-change|all-executed)$/,
 ];
 
 /** The opening table shows only throughput, so the worst of these latencies also gets a bar. */

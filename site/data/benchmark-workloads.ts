@@ -1,10 +1,13 @@
 import { isDeepStrictEqual } from "node:util";
 import type { BenchmarkFigure, BenchmarkMeasurement } from "@receipts/formats/site/benchmark.ts";
+import { readConnections } from "../i18n/benchmark-titles.ts";
 
 /** The throughput of `yichus/postgres` at one number in flight, beside each baseline of the same rounds. */
 export type WorkloadRow = {
   readonly inFlight: number;
   readonly besideStatements: BenchmarkMeasurement | undefined;
+  /** The number of connections of those statements. */
+  readonly connections: number | undefined;
   readonly besideBatch: BenchmarkMeasurement | undefined;
 };
 
@@ -22,14 +25,15 @@ export function groupWorkloads(
   const measurements = new Map(
     figures.flatMap(({ id, outcome }) => (outcome.status === "measured" ? [[id, outcome]] : [])),
   );
-  const rows = figures.flatMap(({ id }) => {
+  const rows = figures.flatMap(({ id, reference }) => {
     const [, name, inFlight] = throughputPattern.exec(id) ?? [];
     if (name === undefined) return [];
     const besideStatements = measurements.get(id);
     const batch = measurements.get(getBatchId(id));
     const isSameRounds = isDeepStrictEqual(batch?.value, besideStatements?.value);
     const besideBatch = isSameRounds ? batch : undefined;
-    return [{ name, inFlight: Number(inFlight), besideStatements, besideBatch }];
+    const connections = readConnections({ reference });
+    return [{ name, inFlight: Number(inFlight), besideStatements, connections, besideBatch }];
   });
   return [...new Set([...order, ...rows.map(({ name }) => name)])]
     .map((name) => ({

@@ -4,7 +4,7 @@ import {
   decodeBenchmark,
 } from "@receipts/formats/site/benchmark.ts";
 import type { Language } from "@receipts/formats/site/languages.ts";
-import { getCurveLabels, getFigureLabels } from "../i18n/benchmark-titles.ts";
+import { getCurveLabels, getFigureLabels, readConnections } from "../i18n/benchmark-titles.ts";
 import { fileLink } from "../i18n/links.ts";
 import { selectHeadlines } from "./benchmark-headlines.ts";
 import { combineReports, publishedFile, recordedFile } from "./benchmark-reports.ts";
@@ -28,7 +28,7 @@ export function loadBenchmark(): BenchmarkReport {
 /** Replaces a report's labels with those of the catalogue, where it has them. They become the default text. */
 export function translateLabels(report: BenchmarkReport, language: Language): BenchmarkReport {
   const figures = report.figures.map((figure) => {
-    const labels = getFigureLabels(figure.id, language);
+    const labels = getFigureLabels(figure.id, language, readConnections(figure));
     if (labels === undefined) return figure;
     return { ...figure, title: { en: labels.title }, reference: { en: labels.reference } };
   });
@@ -79,8 +79,8 @@ export function groupBenchmarkSections({ figures, curves }: BenchmarkReport) {
  */
 export function loadSpinModels() {
   const models = [
-    { name: "outbox.pml", figures: ["interleaving/outbox-five", "interleaving/outbox-six"] },
-    { name: "counter.pml", figures: ["interleaving/seven-different"] },
+    { name: "outbox.pml", figures: ["interleaving/outbox-5", "interleaving/outbox-6"] },
+    { name: "counter.pml", figures: ["interleaving/counter-7"] },
   ];
   return models.flatMap((model) => {
     const text = readRepositoryFile(`bench/interleaving/${model.name}`);

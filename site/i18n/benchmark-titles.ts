@@ -1,3 +1,4 @@
+import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
 import type { Language } from "@receipts/formats/site/languages.ts";
 import { type BenchmarkTitles, benchmarkTitles as english } from "./en/benchmark-titles.ts";
 import { benchmarkTitles as japanese } from "./ja/benchmark-titles.ts";
@@ -16,13 +17,25 @@ const catalogues: Readonly<Partial<Record<Language, BenchmarkTitles>>> = {
   ja: japanese,
 };
 
-/** The most connections that the baseline of one statement for each transfer opens. */
-const connectionsMax = 16;
-
-/** Returns the labels of a figure, or `undefined` for an unknown id. A language without a catalogue gets English. */
-export function getFigureLabels(id: string, language: Language): FigureLabels | undefined {
+/**
+ * Returns the labels of a figure, or `undefined` for an unknown id. A language without a catalogue gets English.
+ * `connections` is the size of the pool on which one statement per transfer was measured.
+ */
+export function getFigureLabels(
+  id: string,
+  language: Language,
+  connections?: number,
+): FigureLabels | undefined {
   const { figures, postgres } = catalogues[language] ?? english;
-  return lookUp(figures, id) ?? getPostgresLabels(id, postgres);
+  return lookUp(figures, id) ?? getPostgresLabels(id, postgres, connections);
+}
+
+/** Returns the number of connections that a measured figure's baseline had, if its stored label names one. */
+export function readConnections({
+  reference,
+}: Pick<BenchmarkFigure, "reference">): number | undefined {
+  const digits = /, (\d+) connections?$/.exec(reference.en)?.[1];
+  return digits === undefined ? undefined : Number(digits);
 }
 
 /** Returns the labels of a curve, or `undefined` for an unknown id. A language without a catalogue gets English. */
@@ -34,6 +47,7 @@ export function getCurveLabels(id: string, language: Language): CurveLabels | un
 function getPostgresLabels(
   id: string,
   messages: BenchmarkTitles["postgres"],
+  connections: number | undefined,
 ): FigureLabels | undefined {
   const [, loop, name, digits] = /^admission\/postgres-(loop-)?(.+)-(\d+)$/.exec(id) ?? [];
   if (name === undefined) return undefined;
@@ -44,7 +58,7 @@ function getPostgresLabels(
     if (workload === undefined) return undefined;
     return { title: messages.loopTitle(workload, count), reference: messages.loop(count) };
   }
-  const statement = messages.statement(Math.min(inFlight, connectionsMax));
+  const statement = messages.statement(connections);
   const workload = lookUp(messages.workloads, name);
   if (workload !== undefined)
     return { title: messages.title(workload, count), reference: statement };

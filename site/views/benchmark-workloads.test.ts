@@ -40,6 +40,13 @@ test.for([
   expect(renderRows({ ...figure, outcome })[1]).toContain(`|8,311 no clear difference ${range}|`);
 });
 
+test("a row gives the number of connections that its statements were measured on", () => {
+  const reference = { en: "one hand-tuned SQL statement per transfer, 4 connections" };
+  expect(renderRows({ ...rate("history-hot-100", 3000, 1000), reference })[1]).toBe(
+    "100|3,000|1,000 yichus 3.0× faster 4 connections|not measured|",
+  );
+});
+
 test("a workload's rows are its throughputs beside SQL, by number in flight", () => {
   const rows = renderRows(
     rate("unnamed-1", 10, 20, 1),

@@ -48,19 +48,23 @@ function renderTable(workloads: readonly Workload[], messages: BenchmarkMessages
 }
 
 function renderRow(
-  { inFlight, besideStatements, besideBatch }: WorkloadRow,
+  { inFlight, besideStatements, connections, besideBatch }: WorkloadRow,
   messages: BenchmarkMessages,
 ): Markup {
   const rate = besideStatements && [
     formatMeasurement(besideStatements.value.median),
     besideStatements.rounds === 1 ? [" ", element("small", {}, messages.rounds(1))] : undefined,
   ];
-  const baselines = [besideStatements, besideBatch].map(
-    (measurement) => measurement && renderBaseline(measurement, messages),
-  );
+  const statements = besideStatements && [
+    renderBaseline(besideStatements, messages),
+    connections === undefined
+      ? undefined
+      : [" ", element("small", {}, messages.workloads.connections(connections))],
+  ];
+  const batch = besideBatch && renderBaseline(besideBatch, messages);
   return row(
     rowHead(formatMeasurement(inFlight)),
-    [rate, ...baselines].map((content) =>
+    [rate, statements, batch].map((content) =>
       numberCell(content ?? element("small", {}, messages.unavailable)),
     ),
   );

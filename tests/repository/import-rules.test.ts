@@ -100,10 +100,20 @@ const violations = [
   ["engine/runs/cache/a.ts", "../pipeline.ts", "only in the order"],
   ["ledger/commands/a.ts", "yichus", "does not import the solver"],
   ["solver/bosatsu/evaluate/hosts/a.ts", "../../parse/parse.ts", "A host function"],
+  ["bench/ledger/a.ts", "../../ledger/journal/append.ts", "A benchmark times"],
+  ["bench/ledger/b.ts", "evenly/journal/append.ts", "A benchmark times"],
+  ["bench/admission/a.ts", "../../solver/admission/postgres/index.ts", "A benchmark times"],
+  ["bench/interleaving/a.ts", "../../race/database/start-server.ts", "A benchmark times"],
+  ["bench/manifest/a.ts", "receipts/runs/index.ts", "A benchmark times"],
+  ["bench/harness/a.ts", "../../engine/runs/index.ts", "A benchmark times"],
+  ["bench/command.ts", "../engine/runs/index.ts", "A benchmark times"],
 ] as const;
 
 const allowedImports = [
   ["engine/a.test.ts", "yichus"],
+  ["bench/ledger/c.ts", "evenly"],
+  ["bench/admission/b.ts", "yichus/postgres"],
+  ["bench/ledger/prepare.ts", "../../ledger/journal/append.ts"],
   ["race/sql/a.testing.ts", "../race-task.ts"],
   ["race/database/rows/a.ts", "../session.ts"],
   ["race/front-ends/b.ts", "./scan/scan.ts"],

@@ -1,10 +1,8 @@
 import { formatCount } from "@receipts/formats/text/plural.ts";
 
 const emptyNode = "an empty process, `node -e 0`";
-const greedyLoop = "a greedy loop over typed arrays";
-const countingLoop = "a specialized counting loop over typed arrays";
-const spin = "SPIN's compiled verifier, without reduction";
-const pgledger = "pgledger's transfer function, with the same lock contention";
+const spin = "SPIN's verifier, without the time to compile it";
+const pgledger = "pgledger's transfer function, which writes two entries and no event";
 const columnSum = "summing one column of the postings table";
 const dvc = "`dvc repro` on the same steps";
 const astro = "`astro build` alone";
@@ -12,10 +10,6 @@ const astro = "`astro build` alone";
 /** The labels of the benchmarks, by id. Read them through `../benchmark-titles.ts`, which explains their imports. */
 export const benchmarkTitles = {
   figures: {
-    "language/programs": {
-      title: "six Bosatsu programs (recursion, sorting, maps, strings), geometric mean",
-      reference: "the same programs in TypeScript",
-    },
     "language/cold-start": {
       title: "`yichus admit` on the sample batch, CPU time",
       reference: emptyNode,
@@ -24,29 +18,14 @@ export const benchmarkTitles = {
       title: "`yichus --help` in a checkout, called by name without npx, CPU time",
       reference: emptyNode,
     },
-    "admission/batch-50": {
-      title: "8,190 transfers over 50 accounts, replayed in one order",
-      reference: greedyLoop,
-    },
-    "admission/batch-10000": {
-      title: "8,190 transfers over 10,000 accounts, replayed in one order",
-      reference: greedyLoop,
+    "admission/batch-command": {
+      title: "`yichus admit`: 8,190 transfers over 50 accounts, with Bosatsu handlers, CPU time",
+      reference:
+        "a Node script with a greedy loop, which neither explains nor replays its decisions",
     },
     "admission/network-round-trip": {
       title: "a round trip to PostgreSQL across the simulated network",
       reference: "the same round trip on a Unix socket",
-    },
-    "admission/component-table": {
-      title: "witness search over 20 operations, counting safe orders",
-      reference: countingLoop,
-    },
-    "admission/million": {
-      title: "a million transfers over 10,000 accounts, replayed in one order",
-      reference: greedyLoop,
-    },
-    "admission/million-memory": {
-      title: "peak memory for a million transfers",
-      reference: "size of the batch file",
     },
     "admission/payouts": {
       title: "`yichus admit`: 80,000 sorted payouts from one account, CPU time",
@@ -56,56 +35,56 @@ export const benchmarkTitles = {
       title: "`yichus verify-certificate`: 80,000 sorted payouts from one account, CPU time",
       reference: "the same command with 20,000 payouts",
     },
-    "interleaving/outbox-five": {
-      title: "`yichus interleave`: an outbox with 5 writers and a relay",
+    "interleaving/outbox-5": {
+      title: "`yichus interleave --bound 100000000`: an outbox with 5 writers and a relay",
       reference: spin,
     },
-    "interleaving/outbox-six": {
-      title: "`yichus interleave`: an outbox with 6 writers and a relay",
+    "interleaving/outbox-6": {
+      title: "`yichus interleave --bound 100000000`: an outbox with 6 writers and a relay",
       reference: spin,
     },
-    "interleaving/seven-different": {
-      title: "`yichus interleave`: 7 distinct operations of 3 steps",
+    "interleaving/counter-7": {
+      title: "`yichus interleave --bound 100000000`: 7 distinct operations of 3 steps",
       reference: spin,
     },
     "interleaving/race-scan": {
-      title: "`yichus race --scan`: ten distinct requests",
-      reference: "a separate `yichus race` command for each request",
+      title: "`yichus race --scan` without its sandbox: ten distinct requests",
+      reference: "a separate `yichus race --preemptions 1 --first` for each request",
     },
     "interleaving/race-scan-twenty": {
-      title: "`yichus race --scan`: twenty distinct requests",
+      title: "`yichus race --scan` without its sandbox: twenty distinct requests",
       reference: "the same scan of ten requests",
     },
     "interleaving/race-doctors": {
-      title: "`yichus race` on 1,680 interleavings, with the start of its server",
-      reference: "PostgreSQL's `isolationtester`",
+      title:
+        "`yichus race`: 1,680 interleavings at read committed in about 75 runs, with the start of its server",
+      reference: "PostgreSQL's `isolationtester`, which takes 1,680 runs",
     },
-    "ledger/append-transfer-1": {
-      title: "evenly: appending journals, 1 client",
+    "ledger/add-clients-1": {
+      title:
+        "evenly's `add`: splitting an expense and writing it with its event and journal, 1 client",
       reference: pgledger,
     },
-    "ledger/append-transfer-8": {
-      title: "evenly: appending journals, 8 clients",
+    "ledger/add-clients-8": {
+      title:
+        "evenly's `add`: splitting an expense and writing it with its event and journal, 8 clients",
       reference: pgledger,
     },
-    "ledger/append-transfer-16": {
-      title: "evenly: appending journals, 16 clients",
+    "ledger/add-clients-16": {
+      title:
+        "evenly's `add`: splitting an expense and writing it with its event and journal, 16 clients",
       reference: pgledger,
     },
-    "ledger/relay": {
-      title: "relaying events to a no-op consumer, in batches of 1,000",
-      reference: "reading the same rows in batches of 1,000",
+    "ledger/consume": {
+      title: "evenly's `consume`: reading events with a handler that does nothing",
+      reference: "a polling loop that reads the same batches and stores its position",
     },
-    "ledger/audit-sums": {
-      title: "the four main verification checks, 3 million postings",
+    "ledger/verify-million": {
+      title: "`evenly verify-ledger`: 3 million postings",
       reference: columnSum,
     },
-    "ledger/audit-whole": {
-      title: "full verification, including the structural checks, 3 million postings",
-      reference: columnSum,
-    },
-    "ledger/audit-rebuild": {
-      title: "rebuilding all balances, with no drift, 3 million postings",
+    "ledger/rebuild-million": {
+      title: "`evenly rebuild-balances`: 3 million postings, no wrong balance",
       reference: columnSum,
     },
     "ledger/memory-client": {
@@ -129,18 +108,21 @@ export const benchmarkTitles = {
       reference:
         "a script that opens the same directory with PGlite's default settings and runs one query",
     },
-    "manifest/overhead": {
-      title: "executing and comparing one run",
-      reference: "the bundled program alone",
-    },
     "manifest/all-once": {
       title: "`npm run rerun` on the whole manifest, CPU time",
       reference: "the same number of empty Node processes, run in sequence",
     },
-    "manifest/no-change": { title: "`receipts rerun`: 200 runs, no change", reference: dvc },
-    "manifest/one-change": {
-      title: "`receipts rerun`: 200 runs, one changed input",
+    "manifest/no-change": {
+      title: "`receipts rerun`: 200 runs, no change, all cached",
       reference: dvc,
+    },
+    "manifest/one-change": {
+      title: "`receipts rerun`: 200 runs, one changed input, the others cached",
+      reference: dvc,
+    },
+    "manifest/all-executed": {
+      title: "`receipts rerun --all`: 200 runs, all executed",
+      reference: "`dvc repro --force` on the same steps",
     },
     "manifest/large-input": {
       title: "`receipts rerun`: peak memory with a 2 GiB input",
@@ -155,20 +137,10 @@ export const benchmarkTitles = {
     },
   },
   curves: {
-    "admission/component-size": {
-      title: "Witness search",
-      along: "operations in the component",
-      series: ["yichus", countingLoop],
-    },
-    "interleaving/operations": {
-      title: "Exploring interleavings",
+    "interleaving/counter": {
+      title: "`yichus interleave --bound 100000000`, with its start",
       along: "distinct operations of 3 steps",
       series: ["yichus", "SPIN"],
-    },
-    "ledger/postings": {
-      title: "Verifying a ledger",
-      along: "postings",
-      series: ["verify", "rebuild", columnSum],
     },
   },
   /** The parts from which the labels of admission on PostgreSQL are composed. */
@@ -212,8 +184,8 @@ export const benchmarkTitles = {
       `\`yichus/postgres\`: ${quantity} when ${trouble}, ${inFlight} in flight`,
     effectTitle: (quantity: string, trouble: string, inFlight: string) =>
       `\`yichus/postgres\`: effect on ${quantity} when ${trouble}, ${inFlight} in flight`,
-    statement: (connections: number) =>
-      `one hand-tuned SQL statement per transfer, ${formatCount(connections, "connection")}`,
+    statement: (connections: number | undefined) =>
+      `one hand-tuned SQL statement per transfer${connections ? `, ${formatCount(connections, "connection")}` : ""}`,
     loop: (batchSize: string) => `a hand-written PL/pgSQL loop over batches of ${batchSize}`,
     untroubled: "`yichus/postgres` when no transfer is deferred, fails or is blocked",
   },

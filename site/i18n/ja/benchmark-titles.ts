@@ -1,20 +1,14 @@
 import type { BenchmarkTitles } from "../en/benchmark-titles.ts";
 
 const emptyNode = "何もしないプロセス（`node -e 0`）";
-const greedyLoop = "型付き配列を使った貪欲法のループ";
-const countingLoop = "型付き配列で順序を数える専用のループ";
-const spin = "SPINのコンパイル済み検証器（半順序簡約なし）";
-const pgledger = "pgledgerの振替関数（ロックの競合は同じ条件）";
+const spin = "SPINの検証器（コンパイルの時間を除く）";
+const pgledger = "pgledgerの振替関数（明細2件を書き込み、イベントはなし）";
 const columnSum = "明細テーブルの1列を合計するクエリ";
 const dvc = "同じステップに対する`dvc repro`";
 const astro = "`astro build`のみ";
 
 export const benchmarkTitles: BenchmarkTitles = {
   figures: {
-    "language/programs": {
-      title: "Bosatsuのプログラム6本（再帰、ソート、マップ、文字列）の幾何平均",
-      reference: "同じ処理を手書きしたTypeScript",
-    },
     "language/cold-start": {
       title: "サンプルのバッチに対する`yichus admit`（CPU時間）",
       reference: emptyNode,
@@ -23,29 +17,13 @@ export const benchmarkTitles: BenchmarkTitles = {
       title: "チェックアウトでnpxを使わずに名前で起動した`yichus --help`（CPU時間）",
       reference: emptyNode,
     },
-    "admission/batch-50": {
-      title: "50口座間の振替8,190件（1通りの順序でリプレイ）",
-      reference: greedyLoop,
-    },
-    "admission/batch-10000": {
-      title: "10,000口座間の振替8,190件（1通りの順序でリプレイ）",
-      reference: greedyLoop,
+    "admission/batch-command": {
+      title: "`yichus admit`：50口座間の振替8,190件（Bosatsuのハンドラー、CPU時間）",
+      reference: "貪欲法のループだけのNodeスクリプト（理由の説明とリプレイなし）",
     },
     "admission/network-round-trip": {
       title: "模擬ネットワーク経由でのPostgreSQLとの1往復",
       reference: "Unixソケットでの同じ往復",
-    },
-    "admission/component-table": {
-      title: "操作20件での証拠の探索（安全な順序の数え上げを含む）",
-      reference: countingLoop,
-    },
-    "admission/million": {
-      title: "10,000口座間の振替100万件（1通りの順序でリプレイ）",
-      reference: greedyLoop,
-    },
-    "admission/million-memory": {
-      title: "振替100万件での最大メモリ使用量",
-      reference: "バッチファイルのサイズ",
     },
     "admission/payouts": {
       title: "`yichus admit`：1口座からの金額順の支払い8万件（CPU時間）",
@@ -55,53 +33,53 @@ export const benchmarkTitles: BenchmarkTitles = {
       title: "`yichus verify-certificate`：1口座からの金額順の支払い8万件（CPU時間）",
       reference: "支払い2万件での同じコマンド",
     },
-    "interleaving/outbox-five": {
-      title: "`yichus interleave`：書き込み5件とリレーからなるアウトボックス",
+    "interleaving/outbox-5": {
+      title: "`yichus interleave --bound 100000000`：書き込み5件とリレーからなるアウトボックス",
       reference: spin,
     },
-    "interleaving/outbox-six": {
-      title: "`yichus interleave`：書き込み6件とリレーからなるアウトボックス",
+    "interleaving/outbox-6": {
+      title: "`yichus interleave --bound 100000000`：書き込み6件とリレーからなるアウトボックス",
       reference: spin,
     },
-    "interleaving/seven-different": {
-      title: "`yichus interleave`：互いに異なる3ステップの操作7件",
+    "interleaving/counter-7": {
+      title: "`yichus interleave --bound 100000000`：互いに異なる3ステップの操作7件",
       reference: spin,
     },
     "interleaving/race-scan": {
-      title: "`yichus race --scan`：10種類のリクエスト",
-      reference: "リクエストごとに`yichus race`を実行した場合",
+      title: "`yichus race --scan`：10種類のリクエスト（サンドボックスなし）",
+      reference: "リクエストごとに`yichus race --preemptions 1 --first`を実行した場合",
     },
     "interleaving/race-scan-twenty": {
-      title: "`yichus race --scan`：20種類のリクエスト",
+      title: "`yichus race --scan`：20種類のリクエスト（サンドボックスなし）",
       reference: "同じスキャンでリクエストが10種類の場合",
     },
     "interleaving/race-doctors": {
-      title: "`yichus race`：1,680通りのインターリービング（サーバーの起動を含む）",
-      reference: "PostgreSQLの`isolationtester`",
+      title:
+        "`yichus race`：read committedでの1,680通りのインターリービングを約75回の実行で検査（サーバーの起動を含む）",
+      reference: "PostgreSQLの`isolationtester`（1,680回の実行）",
     },
-    "ledger/append-transfer-1": {
-      title: "evenly：仕訳の追記（クライアント数1）",
+    "ledger/add-clients-1": {
+      title: "evenlyの`add`：支出の分割と、支出、イベント、仕訳の書き込み（クライアント数1）",
       reference: pgledger,
     },
-    "ledger/append-transfer-8": {
-      title: "evenly：仕訳の追記（クライアント数8）",
+    "ledger/add-clients-8": {
+      title: "evenlyの`add`：支出の分割と、支出、イベント、仕訳の書き込み（クライアント数8）",
       reference: pgledger,
     },
-    "ledger/append-transfer-16": {
-      title: "evenly：仕訳の追記（クライアント数16）",
+    "ledger/add-clients-16": {
+      title: "evenlyの`add`：支出の分割と、支出、イベント、仕訳の書き込み（クライアント数16）",
       reference: pgledger,
     },
-    "ledger/relay": {
-      title: "何もしないコンシューマーへのイベントのリレー（1,000件ずつ）",
-      reference: "同じ行を1,000件ずつ読むだけの処理",
+    "ledger/consume": {
+      title: "evenlyの`consume`：何もしないハンドラーでのイベントの読み取り",
+      reference: "同じバッチを読み、位置を保存するポーリングのループ",
     },
-    "ledger/audit-sums": { title: "主要4項目の検証（明細300万件）", reference: columnSum },
-    "ledger/audit-whole": {
-      title: "構造の検査を含む全項目の検証（明細300万件）",
+    "ledger/verify-million": {
+      title: "`evenly verify-ledger`：明細300万件",
       reference: columnSum,
     },
-    "ledger/audit-rebuild": {
-      title: "全残高の再構築（明細300万件、不一致なし）",
+    "ledger/rebuild-million": {
+      title: "`evenly rebuild-balances`：明細300万件（残高の不一致なし）",
       reference: columnSum,
     },
     "ledger/memory-client": {
@@ -124,18 +102,21 @@ export const benchmarkTitles: BenchmarkTitles = {
       title: "ローカル台帳への`evenly add`1回（CPU時間）",
       reference: "同じディレクトリをPGliteのデフォルト設定で開き、クエリを1つ実行するスクリプト",
     },
-    "manifest/overhead": {
-      title: "コマンド1件の再実行と出力の比較",
-      reference: "バンドル済みのプログラムを直接実行した場合",
-    },
     "manifest/all-once": {
       title: "マニフェスト全体の`npm run rerun`（CPU時間）",
       reference: "何もしないNodeのプロセスを同じ数だけ順に起動した場合",
     },
-    "manifest/no-change": { title: "`receipts rerun`：コマンド200件、変更なし", reference: dvc },
-    "manifest/one-change": {
-      title: "`receipts rerun`：コマンド200件、入力を1つ変更",
+    "manifest/no-change": {
+      title: "`receipts rerun`：コマンド200件、変更なし（すべてキャッシュを使用）",
       reference: dvc,
+    },
+    "manifest/one-change": {
+      title: "`receipts rerun`：コマンド200件、入力を1つ変更（残りはキャッシュを使用）",
+      reference: dvc,
+    },
+    "manifest/all-executed": {
+      title: "`receipts rerun --all`：コマンド200件をすべて実行",
+      reference: "同じステップに対する`dvc repro --force`",
     },
     "manifest/large-input": {
       title: "`receipts rerun`：入力が2GiBのときの最大メモリ使用量",
@@ -150,20 +131,10 @@ export const benchmarkTitles: BenchmarkTitles = {
     },
   },
   curves: {
-    "admission/component-size": {
-      title: "証拠の探索",
-      along: "連結成分に含まれる操作の数",
-      series: ["yichus", countingLoop],
-    },
-    "interleaving/operations": {
-      title: "インターリービングの探索",
+    "interleaving/counter": {
+      title: "`yichus interleave --bound 100000000`（起動を含む）",
       along: "互いに異なる3ステップの操作の数",
       series: ["yichus", "SPIN"],
-    },
-    "ledger/postings": {
-      title: "台帳の検証",
-      along: "明細の件数",
-      series: ["検証", "再構築", columnSum],
     },
   },
   postgres: {
@@ -201,7 +172,8 @@ export const benchmarkTitles: BenchmarkTitles = {
       `\`yichus/postgres\`：${quantity}（${trouble}、同時${inFlight}件）`,
     effectTitle: (quantity, trouble, inFlight) =>
       `\`yichus/postgres\`：${quantity}への影響（${trouble}、同時${inFlight}件）`,
-    statement: (connections) => `手作業で最適化したSQLを振替ごとに1文（接続数${connections}）`,
+    statement: (connections) =>
+      `手作業で最適化したSQLを振替ごとに1文${connections ? `（接続数${connections}）` : ""}`,
     loop: (batchSize) => `${batchSize}件ずつ処理する手書きのPL/pgSQLループ`,
     untroubled: "見送り、失敗、ロック待ちがないときの`yichus/postgres`",
   },
