@@ -9,7 +9,7 @@ import {
   formatOutcome,
   type MutationOutcome,
 } from "./mutation/outcome.ts";
-import { digestInputs, saveOutcome } from "./mutation/results.ts";
+import { countLines, digestInputs, saveOutcome } from "./mutation/results.ts";
 import { runStryker } from "./mutation/stryker.ts";
 import { type LoadedTarget, loadTarget, mutationTargets } from "./mutation/targets.ts";
 
@@ -47,13 +47,14 @@ function testTargets(requested: readonly string[]): number {
   for (const target of (requested.length === 0 ? names : requested).map(loadTarget)) {
     // The files may be edited while Stryker tests its copy of them.
     const digests = digestInputs(target);
+    const lines = countLines(target);
     const result = testTarget(target);
     if (!result.ok) {
       printError(`mutation: ${result.error}.`);
       return 2;
     }
     printLine(formatOutcome(result.value));
-    saveOutcome(result.value, digests);
+    saveOutcome(result.value, digests, lines);
     const problem = checkScore(result.value);
     if (problem === undefined) continue;
     printError(problem);

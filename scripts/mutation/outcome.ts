@@ -1,8 +1,8 @@
 import type { MutationCounts } from "@receipts/formats/site/stress-tests.ts";
 import type { StrykerReport } from "./stryker.ts";
 
-/** A target's row in `results.json`: `kernel` is the target, `faults` counts its mutants and `endless` the timeouts. */
-export type MutationOutcome = MutationCounts[number];
+/** A target's counts in `results.json`: `kernel` is the target, `faults` counts its mutants and `endless` the timeouts. */
+export type MutationOutcome = Omit<MutationCounts[number], "version" | "lines">;
 
 /** The percentage of mutants that the tests must detect. */
 const detectedPercentMin = 90;

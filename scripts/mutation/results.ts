@@ -6,6 +6,7 @@ import {
   encodeMutation,
   encodeMutationInputs,
 } from "@receipts/formats/site/stress-tests.ts";
+import packageJson from "../../package.json" with { type: "json" };
 import { inRoot } from "../common/paths.ts";
 import type { MutationOutcome } from "./outcome.ts";
 import { type LoadedTarget, mutationTargets } from "./targets.ts";
@@ -24,10 +25,17 @@ export function digestInputs({ files, tests }: LoadedTarget): FileDigests {
   return Object.fromEntries([...files, ...tests].map((file) => [file, digest(file)]));
 }
 
+/** Returns the number of lines in a target's source files. */
+export function countLines({ files }: LoadedTarget): number {
+  const lineCounts = files.map((file) => readFileSync(inRoot(file), "utf8").split("\n").length - 1);
+  return lineCounts.reduce((sum, count) => sum + count, 0);
+}
+
 /** Replaces a target's counts in `results.json`, and the digests of the measured files in `inputs.json`. */
-export function saveOutcome(outcome: MutationOutcome, digests: FileDigests): void {
+export function saveOutcome(outcome: MutationOutcome, digests: FileDigests, lines: number): void {
   const rows = decodeMutation(readFileSync(resultsPath, "utf8"));
-  writeFileSync(resultsPath, encodeMutation(replaceRow(rows, outcome)));
+  const counts = { ...outcome, version: packageJson.version, lines };
+  writeFileSync(resultsPath, encodeMutation(replaceRow(rows, counts)));
   const inputs = decodeMutationInputs(readFileSync(inputsPath, "utf8"));
   const row = { kernel: outcome.kernel, digests };
   writeFileSync(inputsPath, encodeMutationInputs(replaceRow(inputs, row)));

@@ -2,6 +2,7 @@ import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { writeFileAtomic } from "@receipts/disk/write.ts";
 import { encodeFaults } from "@receipts/formats/site/stress-tests.ts";
+import packageJson from "../../package.json" with { type: "json" };
 import { runAsScript } from "../../scripts/common/run-command.ts";
 import { listInstallations } from "../../scripts/servers/postgres.ts";
 import { FAULTS } from "./fault-catalog.ts";
@@ -84,7 +85,7 @@ function reportOutcomes(
   }
   printLine(`${server}\n\n${formatOutcomeTable(outcomes)}`);
   if (outputPath !== undefined) {
-    const counts = { server, faults: outcomes.map(countFailures) };
+    const counts = { version: packageJson.version, server, faults: outcomes.map(countFailures) };
     const writeError = writeFileAtomic(outputPath, [encodeFaults(counts)]);
     if (writeError !== undefined) return fail(`${outputPath} cannot be written: ${writeError}`);
   }

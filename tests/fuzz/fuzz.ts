@@ -2,6 +2,7 @@ import { command } from "@receipts/command-line/command-table.ts";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { writeFileAtomic } from "@receipts/disk/write.ts";
 import { encodeFuzz } from "@receipts/formats/site/stress-tests.ts";
+import packageJson from "../../package.json" with { type: "json" };
 import { runAsScript } from "../../scripts/common/run-command.ts";
 import { type FuzzResult, type FuzzSubject, fuzz } from "./subject.ts";
 
@@ -64,7 +65,9 @@ async function fuzzAll(
   const writeError =
     outputPath === undefined
       ? undefined
-      : writeFileAtomic(outputPath, [encodeFuzz({ seed, readers: results })]);
+      : writeFileAtomic(outputPath, [
+          encodeFuzz({ version: packageJson.version, seed, readers: results }),
+        ]);
   if (writeError === undefined) return failed === 0 ? 0 : 1;
   throw new CannotRunError(`${outputPath} cannot be written: ${writeError}.`);
 }

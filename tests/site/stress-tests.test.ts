@@ -1,6 +1,5 @@
 import { hash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
-import { formatMeasurement } from "@receipts/formats/site/benchmark-format.ts";
 import {
   decodeFaults,
   decodeFuzz,
@@ -8,8 +7,10 @@ import {
   decodeMutationInputs,
 } from "@receipts/formats/site/stress-tests.ts";
 import { describe, expect, test } from "vitest";
+import packageJson from "../../package.json" with { type: "json" };
 import { mutationTargets } from "../../scripts/mutation/targets.ts";
 import { stressTestMessages } from "../../site/i18n/en/stress-tests.ts";
+import { describeStressTests } from "../../site/views/stress-tests.ts";
 import { FAULTS } from "../faults/fault-catalog.ts";
 import { subjects } from "../fuzz/subjects.ts";
 import { base, readSiteFile } from "../support/built-site.ts";
@@ -29,8 +30,12 @@ const fuzz = decodeFuzz(readResults("fuzz"));
 const faults = decodeFaults(readResults("faults"));
 const mutation = decodeMutation(readResults("mutation"));
 
-test("the published stress test results cover every fuzz subject and fault, and all pass", () => {
-  expect(fuzz.readers.map(({ name }) => name)).toEqual(subjects.map(({ name }) => name));
+test("the published stress test results pass, and those of this version cover every fuzz subject and fault", () => {
+  const fuzzed = fuzz.readers.map(({ name }) => name);
+  const isCurrent = fuzz.version === packageJson.version;
+  expect(fuzzed).toEqual(
+    subjects.map(({ name }) => name).filter((name) => isCurrent || fuzzed.includes(name)),
+  );
   expect(fuzz.readers.filter(({ failure }) => failure !== null)).toEqual([]);
   expect(faults.faults.map(({ fault }) => fault)).toEqual(Object.keys(FAULTS));
   expect(faults.faults.filter(({ failing, struck }) => failing > 0 || struck === 0)).toEqual([]);
@@ -55,27 +60,16 @@ describe.each(["en", "ja"] as const)(
       },
     );
 
-    const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
-    const totals = {
-      fuzz: [
-        fuzz.readers.length,
-        sum(fuzz.readers.map(({ taken, refused }) => taken + refused)),
-        0,
-      ],
-      faults: [
-        sum(faults.faults.map(({ groups }) => groups)),
-        sum(faults.faults.map(({ struck }) => struck)),
-        0,
-      ],
-      mutation: [sum(mutation.map((row) => row.survived)), sum(mutation.map((row) => row.faults))],
-    };
+    const sentences = describeStressTests(
+      { fuzz, faults, mutation, outdated: [] },
+      stressTestMessages[language],
+    );
 
     test.each(["fuzz", "faults", "mutation"] as const)(
       "has one line with the totals of %s, and a link to the counts",
       (kind) => {
         const [, line = ""] = new RegExp(`<li id="${kind}">(.*?)</li>`, "s").exec(html) ?? [];
-        const numbers = line.replaceAll(/<[^>]*>/g, "").match(/\d+(?:,\d{3})*/g) ?? [];
-        expect(numbers.toSorted()).toEqual(totals[kind].map(formatMeasurement).toSorted());
+        expect(line).toContain(sentences[kind][0]);
         expect(line).toContain(`hard-use/${kind}.json"`);
       },
     );

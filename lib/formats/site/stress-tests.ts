@@ -6,8 +6,12 @@ import { encodeWith } from "../json/encode-with.ts";
 
 const count = z.int().nonnegative();
 
+/** The version of the programs that were tested. */
+const version = z.string().min(1);
+
 /** The outcomes of fuzzing each parser with almost valid inputs. */
 const fuzzSchema = z.strictObject({
+  version,
   /** Equal seeds give equal inputs. */
   seed: z.int(),
   // One item per parser.
@@ -30,6 +34,7 @@ const fuzzSchema = z.strictObject({
 
 /** The outcomes of fault injection, in which simulated expense groups write to a ledger while a fault occurs. */
 const faultsSchema = z.strictObject({
+  version,
   server: z.string(),
   faults: z.array(
     z.strictObject({
@@ -65,6 +70,9 @@ const faultsSchema = z.strictObject({
 const mutationSchema = z.array(
   z.strictObject({
     kernel: z.string(),
+    version,
+    /** The length of the mutated source files, with their comments and blank lines. */
+    lines: count,
     faults: count,
     /** Mutants that made at least one test fail. */
     killed: count,

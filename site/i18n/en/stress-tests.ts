@@ -9,13 +9,26 @@ const messages = {
     "These counts depend on randomness and timing, so they are checked in and not audited.",
   fuzz: {
     title: "Fuzzing.",
-    summary: ({ parsers, inputs, failing }: Counts<"parsers" | "inputs" | "failing">) =>
-      `${parsers} parsers read ${inputs} damaged inputs, and ${failing} of the parsers failed.`,
+    summary: ({
+      version,
+      parsers,
+      inputs,
+      failing,
+    }: Counts<"version" | "parsers" | "inputs" | "failing">) =>
+      `In version ${version}, ${parsers} parsers read ${inputs} damaged inputs, and ${failing} of the parsers failed.`,
+    names: (names: readonly string[]) => `They were: ${names.join("; ")}.`,
   },
   faults: {
     title: "Fault injection.",
-    summary: ({ injected, groups, failing }: Counts<"injected" | "groups" | "failing">) =>
-      `${groups} simulated groups used the ledger during ${injected} faults, and ${failing} of the groups failed.`,
+    summary: ({
+      version,
+      groups,
+      faults,
+      jumps,
+      redeliveries,
+      failing,
+    }: Counts<"version" | "groups" | "faults" | "jumps" | "redeliveries" | "failing">) =>
+      `In version ${version}, ${groups} simulated groups used the ledger during ${faults} failures of a client, a connection, the server or the disk, ${jumps} clock jumps, and ${redeliveries} repeated or early deliveries. Of these groups, ${failing} failed.`,
   },
   mutation: {
     title: "Mutation testing.",
@@ -25,6 +38,8 @@ const messages = {
       survived,
     }: Counts<"mutants" | "survived"> & { targets: readonly string[] }) =>
       `The tests missed ${survived} of ${mutants} small changes to these modules: ${targets.join(", ")}.`,
+    target: ({ name, lines, version }: Counts<"name" | "lines" | "version">) =>
+      `${name} (${lines} lines in version ${version})`,
     outdated: (names: readonly string[]) =>
       `Sources or tests have changed since these counts were measured: ${names.join(", ")}.`,
     unmeasured: (names: readonly string[]) => `Not measured yet: ${names.join(", ")}.`,

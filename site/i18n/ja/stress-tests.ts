@@ -6,18 +6,20 @@ export const messages: StressTestMessages = {
     "これらの数は乱数と時刻に左右されるため、リポジトリに保存したものを表示しており、監査の対象ではありません。",
   fuzz: {
     title: "ファジング：",
-    summary: ({ parsers, inputs, failing }) =>
-      `${parsers}個のパーサーに壊れた入力を${inputs}件渡し、失敗したパーサーは${failing}個でした。`,
+    summary: ({ version, parsers, inputs, failing }) =>
+      `バージョン${version}で、${parsers}個のパーサーに壊れた入力を${inputs}件渡し、失敗したパーサーは${failing}個でした。`,
+    names: (names) => `対象：${names.join("、")}。`,
   },
   faults: {
     title: "障害注入：",
-    summary: ({ injected, groups, failing }) =>
-      `${groups}個の模擬グループが台帳を使う間に障害を${injected}回起こし、失敗したグループは${failing}個でした。`,
+    summary: ({ version, groups, faults, jumps, redeliveries, failing }) =>
+      `バージョン${version}で、${groups}個の模擬グループが台帳を使う間に、クライアント、接続、サーバー、ディスクの障害を${faults}回、時計のずれを${jumps}回、重複した配信や早すぎる配信を${redeliveries}回起こしました。失敗したグループは${failing}個でした。`,
   },
   mutation: {
     title: "ミューテーションテスト：",
     summary: ({ targets, mutants, survived }) =>
       `次の対象に加えた小さな変更${mutants}件のうち、テストが見逃したのは${survived}件でした：${targets.join("、")}。`,
+    target: ({ name, lines, version }) => `${name}（バージョン${version}の${lines}行）`,
     outdated: (names) =>
       `次の対象は、測定した後にソースまたはテストが変更されています：${names.join("、")}。`,
     unmeasured: (names) => `次の対象は、まだ測定していません：${names.join("、")}。`,
