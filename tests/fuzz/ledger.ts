@@ -38,10 +38,21 @@ const splitwiseCsv = `Date,Description,Category,Cost,Currency,Ann,Bea,Cal
 2026-10-31,Total balance, , ,EUR,0.00,-1120.00,1120.00
 `;
 
-function createImportSubject(app: string, csv: string, testRunCount: number): FuzzSubject {
+/** Plain sheets, as spreadsheets save them. They go through the reader of tables that other commands share. */
+const sheets = [
+  'Date,Description,Amount,Currency,Payer,Shared by\n2026-10-13,Rent,"1,200.00",EUR,Ann,"Ann, Bea"\n2026-10-14,"Tea\n""green""",4.50,EUR,Bea,Bea\n,,,,,\nTotal,,"1,204.50",EUR,,\n',
+  "\ufeffsep=;\nFlat\n\nDatum;Beschreibung;Betrag;Bezahlt von\n13.10.2026;Rent;1.200,00 €;Ann\n14.10.26;Tea;4€50;Bea",
+  "Who paid?\tWHAT\tAmount (EUR)\tDate\tNotes\nAnn\tRent\t1,200.00\t10/13/2026\tlate\nBea\tRefund\t(4.5)\t10/14/2026\t\n",
+];
+
+function createImportSubject(
+  app: string,
+  files: readonly string[],
+  testRunCount: number,
+): FuzzSubject {
   return {
     name: `${app} import`,
-    inputs: mutatedTexts([csv, csv.replaceAll("\n", "\r\n")]),
+    inputs: mutatedTexts(files.flatMap((csv) => [csv, csv.replaceAll("\n", "\r\n")])),
     testRunCount,
     check: checkImport,
   };
@@ -95,8 +106,9 @@ const dateSubject: FuzzSubject = {
 
 export const ledgerSubjects: readonly FuzzSubject[] = [
   eventsSubject,
-  createImportSubject("Splitwise", splitwiseCsv, 1000),
-  ...Object.entries(appExports).map(([app, csv]) => createImportSubject(app, csv, 300)),
+  createImportSubject("Splitwise", [splitwiseCsv], 1000),
+  ...Object.entries(appExports).map(([app, csv]) => createImportSubject(app, [csv], 300)),
+  createImportSubject("sheet", sheets, 600),
   amountSubject,
   dateSubject,
 ];
