@@ -4,7 +4,7 @@
 
 export { sha256, tryParseJson } from "../bytes.ts";
 export { readAcceptedOutputs } from "../runs/comparison/accepted-files.ts";
-export { compareExecution, type RunComparison } from "../runs/comparison/compare.ts";
+export type { RunComparison } from "../runs/comparison/compare.ts";
 export { execute } from "../runs/execution/execute.ts";
 export {
   type Execution,

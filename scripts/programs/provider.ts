@@ -26,6 +26,6 @@ export const runtimeProvider: RunProvider = {
 };
 
 /** Returns the engine's description of a bundled program: its entry module and the directories that it may read. */
-export function toNodeProgram(module: string): NodeProgram {
+function toNodeProgram(module: string): NodeProgram {
   return { kind: "node", module, reads: getReadableDirectories() };
 }
