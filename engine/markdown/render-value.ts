@@ -24,6 +24,9 @@ const braces = /[{}]/g;
 /** The first colon of a possible emoji name, such as `:100:`. The minutes of a time are none, and a URL must stay whole. */
 const emojiStart = /:(?=(?:[+-]1|\d{3,4}|[\d_+-]*[a-z][\w+-]*):)(?<!:\/\/\S*)/g;
 
+/** A bare URL from its `://` or `www.` to the next space, which GitHub, Astro and MDX turn into a link. */
+const bareUrl = /(?::\/\/|\bwww\.)\S*/gi;
+
 const delimiters = { left: ":---", right: "---:", center: ":---:", none: "---" };
 
 /**
@@ -31,7 +34,7 @@ const delimiters = { left: ":---", right: "---:", center: ":---:", none: "---" }
  * previous one: the language of its fence, the alignment of its columns, and a `prettier-ignore` comment.
  */
 export function renderContent(content: MarkerContent, marker: Marker, page: string): string {
-  if (content.kind === "value") return escapeBraces(renderValue(content.text, marker));
+  if (content.kind === "value") return renderValue(content.text, marker);
   const { block, indentation, start } = marker;
   if (content.kind === "markdown") return renderBlock(content.text.split("\n"), indentation);
   const source = block === undefined ? "" : page.slice(block.start, block.end);
@@ -69,19 +72,21 @@ function toReference(sign: string): string {
 }
 
 /** Returns a value on one line. In HTML, MkDocs can render Markdown, but GitHub would show a backslash. */
-function renderValue(value: string, { isInHtml }: Marker): string {
+function renderValue(value: string, { isInHtml, isMdx }: Marker): string {
   const text = toOneLine(value);
-  if (isInHtml) return escapeHtmlOpeners(text).replaceAll(markup, toReference);
+  if (isInHtml) return escapeBraces(escapeHtmlOpeners(text).replaceAll(markup, toReference));
   const escaped = text
     .replaceAll(ampersand, "&amp;")
     .replaceAll(emojiStart, toReference)
     .replaceAll(markup, escapeSign)
     .replaceAll(text.includes("<") && text.includes(">") ? /[<>]/g : /<(?![ \t])/g, escapeSign);
-  return withoutMath(escaped);
+  const rendered = escapeBraces(withoutMath(escaped));
+  // In MDX, a link would also take in the closing comment.
+  return isMdx ? rendered.replaceAll(bareUrl, hideUrl) : withoutBrokenLinks(rendered);
 }
 
 function renderTable(table: readonly (readonly string[])[], { block }: Marker): readonly string[] {
-  const [heading = [], ...rows] = table.map((row) => row.map(renderCell).map(escapeBraces));
+  const [heading = [], ...rows] = table.map((row) => row.map(renderCell));
   const alignments = block?.node.type === "table" ? block.node.align : chooseAlignments(table);
   const delimiterRow = heading.map((_, column) => delimiters[alignments?.[column] ?? "none"]);
   return [heading, delimiterRow, ...rows].map((row) => `| ${row.join(" | ")} |`);
@@ -105,7 +110,18 @@ function renderCode(text: string, previous: string, { fenceSign }: Marker): read
 
 function renderCell(cell: string): string {
   const text = toOneLine(cell).replaceAll(ampersand, "&amp;").replaceAll(emojiStart, toReference);
-  return withoutMath(text.replaceAll(markup, escapeSign).replaceAll(/[<>]/g, escapeSign));
+  const escaped = text.replaceAll(markup, escapeSign).replaceAll(/[<>]/g, escapeSign);
+  return withoutBrokenLinks(escapeBraces(withoutMath(escaped)));
+}
+
+/** Hides each bare URL that has an escape, because a link would keep the escape in its text and its address. */
+function withoutBrokenLinks(text: string): string {
+  return text.replaceAll(bareUrl, (url) => (/\\|&#?\w+;/.test(url) ? hideUrl(url) : url));
+}
+
+/** Makes a parser read a URL as text: `https&#58;//a.org/\_b`. Some renderers then link the unescaped text. */
+function hideUrl(url: string): string {
+  return url.replaceAll(/:(?=\/\/)|(?<=\bwww)\./gi, toReference);
 }
 
 /** GitHub renders the text between two dollar signs as a formula. */
