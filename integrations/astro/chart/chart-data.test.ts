@@ -44,6 +44,14 @@ test.for([
   expect(() => parse(rows)).toThrow(message);
 });
 
+test("a chart takes exactly six series and 2,000 rows, and refuses one more row", () => {
+  const listRows = (length: number) =>
+    Array.from({ length }, (_, row) => `${row},1,${row % 6}`).join(" ");
+  const { series, points } = parse(listRows(2000));
+  expect([series.length, points.length]).toEqual([6, 2000]);
+  expect(() => parse(listRows(2001))).toThrow("takes 2000 rows, not 2001");
+});
+
 test("a logarithmic axis refuses zero instead of dropping it", () => {
   expect(() => drawChart(parse("1,0 2,3"), { ...options, type: "line", yScale: "log" })).toThrow(
     "positive numbers",
@@ -232,12 +240,18 @@ test.for([
   ["log", "a,0.03 b,0.08", ["0.03", "0.04", "0.05", "0.06", "0.07", "0.08"]],
   ["log", "a,0.91 b,1.3", ["0.9", "1", "1.1", "1.2", "1.3"]],
   ["linear", "a,7 b,7", ["7"]],
-  ["log", "a,9e-26 b,0.02", ["1e−26", "1e−22", "1e−18", "1e−14", "1e−10", "1e−6", "1e−2"]],
+  ["log", "a,9e-26 b,0.02", ["1e−26", "1e−22", "1e−18", "1e−14", "1e−10", "0.000001", "0.01"]],
   ["log", "a,1e24 b,1e26", ["1e24", "1e25", "1e26"]],
   ["linear", "a,0 b,2e-9", ["0", "5e−10", "1e−9", "1.5e−9", "2e−9"]],
 ] as const)("the %s axis of a line through %s has the labels %j", ([yScale, rows, labels]) => {
   const svg = drawChart(parse(rows), { ...options, type: "line", yScale });
   expect(listLabels(svg).filter((label) => /^\d/.test(label ?? ""))).toEqual(labels);
+});
+
+test("a tiny tick does not change the notation of the others on a logarithmic axis", () => {
+  const settings = { type: "line", yScale: "log", yFormat: { style: "percent" } } as const;
+  const svg = drawChart(parse("a,0.5 b,0.0000001"), { ...options, ...settings, width: 640 });
+  expect(listLabels(svg)).toEqual(expect.arrayContaining(["1%", "100%"]));
 });
 
 test("the labels of a narrow range of large values fit beside the axis", () => {

@@ -1,14 +1,7 @@
 import * as Plot from "@observablehq/plot";
 import { parseHTML } from "linkedom";
 import { failBuild } from "receipts/presentation/fail-build.ts";
-import {
-  formatDates,
-  formatLogTick,
-  formatTick,
-  getLabelStep,
-  measure,
-  spaceLogTicks,
-} from "./axis-labels.ts";
+import { formatDates, formatTick, getLabelStep, measure, spaceLogTicks } from "./axis-labels.ts";
 import type { ChartData, ChartType } from "./chart-data.ts";
 import type { XScale, yScales } from "./x-values.ts";
 
@@ -114,7 +107,7 @@ function labelEveryTick(
   const scale = { ticks, label, labelAnchor, labelArrow };
   return {
     ...(scale as Plot.AxisOptions),
-    text: (tick: number) => formatLogTick(tick, format, ticks as number[]),
+    text: (tick: number) => formatTick(tick, format),
   };
 }
 
@@ -147,11 +140,7 @@ function getPositionAxis(
     formatTick(value, xFormat, ticks);
   if (xScale === "log") {
     if (values.length > 2 * count) return { axis: { type: "log", ...getLogTicks(values, count) } };
-    const ticks = spaceLogTicks(
-      values,
-      (value) => formatLogTick(value, xFormat, values),
-      room - 16,
-    );
+    const ticks = spaceLogTicks(values, (value) => formatTick(value, xFormat), room - 16);
     return { axis: { type: "log", ticks } };
   }
   const tickFormat = labelTicks((ticks: readonly number[]) => ticks.map(format), room);
