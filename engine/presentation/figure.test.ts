@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { formatFigureValue } from "../results/figure-format.ts";
-import { type FigureKind, type FigureSelector, findFigure } from "./figure.ts";
+import { type FigureKind, type FigureSelector, findFigure, findFigureOnce } from "./figure.ts";
 
 const files = {
   "summary.json": '{"people": 1818353, "cities": ["Kyoto", "Osaka"], "by/name": {"Kyoto": -2.5}}',
@@ -111,3 +111,29 @@ test.each([
     expect(formatFigureValue(value, language, format)).toBe(expected);
   },
 );
+
+test.for<[FigureSelector, FigureSelector]>([
+  [{ at: "/0/a" }, { at: "/1/a" }],
+  [
+    { row: "x", column: "a" },
+    { row: "y", column: "a" },
+  ],
+  [
+    { row: "x", column: "a" },
+    { row: "x", column: "b" },
+  ],
+  [
+    { row: { a: 1 }, column: "b" },
+    { row: { a: 3 }, column: "b" },
+  ],
+  [{ at: "/0/b" }, { at: "/0/b", headerLine: 2 }],
+  [
+    { at: "/0/b", decimalMark: "." },
+    { at: "/0/b", decimalMark: "," },
+  ],
+])("the cache gives the selectors %j and %j their own values", (selectors) => {
+  const file = { name: "t.csv", bytes: Buffer.from("name;a;b\nx;1;2.500\ny;3;4\n") };
+  const [first, second] = selectors.map((selector) => findFigureOnce(file, selector, "value"));
+  expect(first).not.toEqual(second);
+  expect([first, second]).toEqual(selectors.map((selector) => findFigure(file, selector)));
+});
