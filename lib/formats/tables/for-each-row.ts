@@ -1,4 +1,4 @@
-import { type CellSeparator, readRow } from "./split-rows.ts";
+import { type CellSeparator, createQuoteCheck, readRow } from "./split-rows.ts";
 
 /** `emptyStrings` has the indexes of the cells that are written as `""`. */
 export type RowVisitor = (
@@ -19,6 +19,7 @@ export function forEachRow(
 ): number | undefined {
   const findQuote = createCharFinder(text, '"');
   const findCarriageReturn = createCharFinder(text, "\r");
+  const findDoubtfulQuote = createQuoteCheck();
   let offset = text.startsWith("\ufeff") ? 1 : 0;
   for (let row = 1; offset < text.length; row += 1) {
     const index = text.indexOf("\n", offset);
@@ -32,6 +33,8 @@ export function forEachRow(
     }
     const split = readRow(text, offset, separator, trimCells);
     if (split === undefined) return row;
+    const doubtfulRow = findDoubtfulQuote(split, row);
+    if (doubtfulRow !== undefined) return doubtfulRow;
     onRow(split.cells, row, split.emptyStrings);
     offset = split.next;
   }

@@ -130,6 +130,20 @@ test.each(formats)("reads and round-trips a state from %s", async (_, text) => {
 });
 
 test.each([
+  ["Account;Balance, EUR\nA;12,00\nB;7,00\n", "A;11\nB;8\n"],
+  ["Account;Balance, EUR\nA;1 200,00\nB;7,00\n", "A;1199\nB;8\n"],
+  ["Account;Balance\nDoe, Ann;1\nA;12,00\nB;7,00\n", "Doe, Ann;1\n"],
+])("the commas in the state %j do not separate its cells", async (text, saved) => {
+  const { nextState } = await admitAndVerify({
+    sources: ledger,
+    batch: [transfer("a", "A", "B", 1)],
+    state: { path: "state", text },
+    nextState: "next",
+  });
+  expect(nextState).toContain(saved);
+});
+
+test.each([
   ["", "state: the file is empty."],
   ["A,200\nB,60\n", "state: row 1: the header row is missing."],
   ["account,balance\nA,5\nA,6\n", 'state: row 3: the key "A" appears twice.'],
@@ -147,6 +161,8 @@ test.each([
     'the key could be any of "account", "owner"; choose one with --key-column',
   ],
   ['account,balance\nA,"5\n', "state: row 2: unclosed quote"],
+  ['account,balance\nA 27",1\n"B 24,2\nC 32",3\n', "state: row 2: unclosed quote"],
+  ["bank;account;balance, EUR\nX;A;12,00\n", 'found "bank", "account", "balance, EUR"'],
   ['{"A": 1.5}', "state: at /A: expected an integer"],
   ['{"A": 1', "state:1:8: expected"],
   ["[1]", "state: at /0: "],
