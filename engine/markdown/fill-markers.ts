@@ -78,14 +78,18 @@ const rest = {
   isIntact: () => true,
 };
 
-/** Updates the content of the markers in a page, and nothing else. */
+/**
+ * Updates the content of the markers in a page, and nothing else. `warned` collects the warnings about the files that
+ * are shown, so that each is reported once, however many markers and pages show the file.
+ */
 export function fillMarkers(
   text: string,
   getOutputs: OutputGetter,
   format: PageFormat = "markdown",
+  warned = new Set<string>(),
 ): Promise<FillResult> {
-  if (format === "rest") return fillPage(text, getOutputs, rest);
-  return fillPage<Marker>(text, getOutputs, {
+  if (format === "rest") return fillPage(text, getOutputs, warned, rest);
+  return fillPage<Marker>(text, getOutputs, warned, {
     find: (page) => findMarkers(page, { isMdx: format === "mdx" }),
     takesMarkdown: ({ outer }, page) =>
       /^[\s>]*$/.test(page.slice(findLineStart(page, outer.start), outer.start)),
@@ -101,6 +105,7 @@ export function fillMarkers(
 async function fillPage<Found extends CommentPair>(
   text: string,
   getOutputs: OutputGetter,
+  warned: Set<string>,
   dialect: Dialect<Found>,
 ): Promise<FillResult> {
   const found = dialect.find(text);
@@ -132,7 +137,10 @@ async function fillPage<Found extends CommentPair>(
     }
     const value = dialect.render(content.value, marker, text);
     const shown = text.slice(start, end).replaceAll(/\r\n?/g, "\n");
-    if (content.warning !== undefined) warnings.push({ line, message: content.warning });
+    if (content.warning !== undefined && !warned.has(content.warning)) {
+      warned.add(content.warning);
+      warnings.push({ line, message: content.warning });
+    }
     const control = describeControlCharacter(marker, value);
     if (control !== undefined) errors.push({ line, message: control });
     else if (value !== shown && !dialect.shows(content.value, marker, text)) {
@@ -210,7 +218,7 @@ function readFile(marker: CommentPair, outputs: RunFiles | "unknown run"): ReadR
 function selectCheckedContent(marker: CommentPair, bytes: Uint8Array): ReadResult {
   if (marker.isMarkdown) return readMarkdown(marker.file, bytes);
   const longRow = findLongRow(marker, bytes);
-  const warning = longRow ?? describeDoubtfulRows(marker.file, bytes, marker.csv);
+  const warning = longRow ?? describeDoubtfulRows(marker.file, bytes, marker.csv, "marker");
   if (warning === undefined) return selectContent(marker, bytes);
   // A misread table is the likely cause of a missing cell or column.
   const refuse = (reason: string): ReadResult => ({
