@@ -126,6 +126,11 @@ async function fillPage<Found extends CommentPair>(
     causes.add(cause);
     (isStale ? stale : errors).push({ line, message: reason });
   };
+  const warn = (line: number, message: string | undefined) => {
+    if (message === undefined || warned.has(message)) return;
+    warned.add(message);
+    warnings.push({ line, message });
+  };
   const changed = new Map<Found, ContentKind>();
   let [filled, copied] = ["", 0];
   for (const marker of found.markers) {
@@ -137,10 +142,7 @@ async function fillPage<Found extends CommentPair>(
     }
     const value = dialect.render(content.value, marker, text);
     const shown = text.slice(start, end).replaceAll(/\r\n?/g, "\n");
-    if (content.warning !== undefined && !warned.has(content.warning)) {
-      warned.add(content.warning);
-      warnings.push({ line, message: content.warning });
-    }
+    warn(line, content.warning);
     const control = describeControlCharacter(marker, value);
     if (control !== undefined) errors.push({ line, message: control });
     else if (value !== shown && !dialect.shows(content.value, marker, text)) {
