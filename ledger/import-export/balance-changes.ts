@@ -1,6 +1,7 @@
 import type { Balances } from "@receipts/formats/ledger/balances.ts";
 import type { GroupMember } from "../operations/groups.ts";
 import { readBalances } from "../reads/balances.ts";
+import { compareNames } from "../report/name-order.ts";
 import type { Session } from "../store/database.ts";
 import { withinTransaction } from "../store/savepoints.ts";
 
@@ -27,7 +28,7 @@ export function listBalanceChanges(
   later: GroupBalances,
 ): readonly BalanceChange[] {
   const currencies = new Set([...earlier, ...later].map(({ currency }) => currency));
-  const byName = members.toSorted((one, other) => (one.name < other.name ? -1 : 1));
+  const byName = members.toSorted((one, other) => compareNames(one.name, other.name));
   return [...currencies].sort().flatMap((currency) =>
     byName.flatMap(({ id, name, isRemoved, left }) => {
       const findAmount = (balances: GroupBalances) =>

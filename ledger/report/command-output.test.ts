@@ -11,6 +11,6 @@ test("balances are aligned after names with wide characters, emoji and combining
   }));
   const groups = [{ group: "trip", name: "Trip", balances }];
   expect(await formatBalances({ asOf: null, recordedUntil: null, groups })).toBe(
-    "Trip\n  山田太郎  5 JPY\n  Ann 🙂    5 JPY\n  Zoe\u0301       5 JPY\n",
+    "Trip\n  Ann 🙂    5 JPY\n  Zoe\u0301       5 JPY\n  山田太郎  5 JPY\n",
   );
 });

@@ -11,6 +11,7 @@ import { formatCount } from "@receipts/formats/text/plural.ts";
 import type { ApplyResult } from "../delivery/apply.ts";
 import type { BalanceChange } from "../import-export/balance-changes.ts";
 import type { NameLookup } from "../reads/names.ts";
+import { compareNames } from "./name-order.ts";
 import { formatLedgerProblem, formatMoney } from "./problem-messages.ts";
 
 /** Converts the outcomes to an `evenly.application/1` document. */
@@ -86,6 +87,7 @@ export function formatRebuild({ groups, rows, changed }: RebuildReport, names: N
   ].join("\n");
 }
 
+/** Lists each group's balances by currency, and then by name. */
 export async function formatBalances({
   asOf,
   recordedUntil,
@@ -97,10 +99,10 @@ export async function formatBalances({
   const lines = groups.flatMap(({ group, name, balances }) => [
     name ?? group,
     ...alignColumns(
-      balances.map((balance) => [
-        balance.name ?? balance.member,
-        formatMoney(balance.minor, balance.currency),
-      ]),
+      balances
+        .map((balance) => ({ ...balance, name: balance.name ?? balance.member }))
+        .sort((a, b) => compareNames(a.currency, b.currency) || compareNames(a.name, b.name))
+        .map((balance) => [balance.name, formatMoney(balance.minor, balance.currency)]),
       measure,
     ).map((line) => `  ${line}`),
   ]);

@@ -290,7 +290,7 @@ describe("reconciling an import with the file's totals", () => {
     const { run, importCsv, balances } = await createEmptyLedger();
     const { out, err } = await run("import a.csv --group Flat", { csv: settledCsv });
     expect(err).toContain("added “Rounding of fractional JPY”");
-    expect(err).toMatch(/nothing was stored in a ledger: pass --own.*\n$/);
+    expect(err).toMatch(/nothing was stored in a ledger: pass --own.* or --database URL\n$/);
     await run("apply a.csv --data own", { csv: out });
     expect(await balances()).toEqual([]);
     expect((await importCsv(settledCsv)).out).toContain("0 new entries, 7 already imported");

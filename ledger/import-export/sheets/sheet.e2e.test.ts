@@ -83,10 +83,20 @@ describe("importing a plain sheet", () => {
   const command = "import a.csv --own --group Flat --currency EUR";
   const amongThree = ["Ann 798.50 EUR", "Bea -397.00 EUR", "Cal -401.50 EUR"];
 
+  test.each([
+    ["a dry run", `${command} --dry-run`],
+    ["an import without a ledger", command.replace(" --own", "")],
+  ])("%s warns of the payers, but advises neither undo nor apply", async (_, line) => {
+    const { err } = await createTestShell(await ledgers.fresh()).run(line, { csv: sheet });
+    expect(err).toContain("name all members with `evenly group add`");
+    expect(err).not.toMatch(/undo|apply/);
+  });
+
   test("a new group consists of the payers, and the warning's advice adds another member", async () => {
     const { run, write, balances } = createTestShell(await ledgers.fresh());
     const { err } = await run(command, { csv: `${sheet}2026-10-15,Bus,2, ann. ` });
     expect(err).toContain('split equally among the payers: "Ann", "Bea".');
+    expect(err).toContain("run `evenly undo --group Flat` now");
     expect(await balances()).toEqual(["Ann 598.75 EUR", "Bea -598.75 EUR"]);
     await write("undo", "group add Flat Cal");
     expect((await run(command, { csv: sheet })).err).toContain(

@@ -95,6 +95,18 @@ describe("a sheet with a column that has no role", () => {
     });
   });
 
+  test.each([
+    ["sharers", ["Ann 300.00 EUR", "Bea -150.00 EUR", "葵 -150.00 EUR"]],
+    ["other-sharers", ["Ann 200.00 EUR", "Bea -100.00 EUR", "葵 -100.00 EUR"]],
+  ])("that omits the payer can take the advised role %s", async (role, expected) => {
+    const { run, balances } = await createFlat();
+    const owed = { csv: sheet("Owed by", '"Bea, 葵"') };
+    const flag = `--column "Owed by=${role}"`;
+    expect((await run(command, owed)).err).toContain(flag);
+    await run(`${command} ${flag}`, owed);
+    expect(await balances()).toEqual(expected);
+  });
+
   test("only warns while it writes nothing, and --column corrects the earlier import", async () => {
     const { run, balances } = await createFlat();
     await run(`${command} --column Teilnehmer=ignore`, { csv });
