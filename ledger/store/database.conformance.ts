@@ -1,6 +1,7 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import { inSchema } from "../testing/fresh-ledger.ts";
-import type { Database } from "./database.ts";
+import type { Database, Session } from "./database.ts";
+import { withinTransaction } from "./savepoints.ts";
 import { getSqlState, SQL_STATE } from "./sql-state.ts";
 
 /** Tests the behavior that every database adapter must have, whatever its engine. */
@@ -82,6 +83,54 @@ export function databaseConformance(engine: () => Database): void {
       });
       await expect(work).rejects.toThrow();
       expect(await selectValue("(select count(*) from kept)")).toBe(0n);
+    });
+
+    test.each(["returns", "throws"])("refuses statements once the work %s", async (ending) => {
+      const useEnded = async (scope: Database) => {
+        let ended: Session | undefined;
+        const work = scope.transaction("append", async (session) => {
+          ended = session;
+          if (ending === "throws") throw new Error("stop");
+        });
+        await work.catch(() => undefined);
+        const insert = "insert into kept values (6, 6)";
+        await expect(ended?.query(insert)).rejects.toThrow("after the end of its transaction");
+        await expect(ended?.script(insert)).rejects.toThrow("after the end of its transaction");
+      };
+      await useEnded(database);
+      await database.transaction("append", async (outer) => {
+        await useEnded(withinTransaction(outer));
+        expect(await outer.query("select 1 as one")).toEqual([{ one: 1 }]);
+      });
+      expect(await selectValue("(select count(*) from kept)")).toBe(0n);
+    });
+
+    test("rolls back the statements that were queued when the work threw, and sends no later one", async () => {
+      const fail = (session: Session) => {
+        const insert = (id: number) => session.query("insert into kept values ($1, 7)", [id]);
+        return Promise.all([
+          insert(7),
+          insert(8).then(() => insert(9)),
+          Promise.reject(new Error("stop")),
+        ]);
+      };
+      await expect(database.transaction("append", fail)).rejects.toThrow("stop");
+      await database.transaction("append", (outer) =>
+        expect(withinTransaction(outer).transaction("append", fail)).rejects.toThrow("stop"),
+      );
+      expect(await selectValue("(select count(*) from kept)")).toBe(0n);
+    });
+
+    test("reports the first error of statements that were sent together, even if the work ignores it", async () => {
+      const awaitLater = database.transaction("append", (session) => {
+        session.query("select 1 / 0").catch(() => undefined);
+        return session.query("select 1");
+      });
+      await expect(awaitLater).rejects.toThrow("division by zero");
+      const awaitNone = database.transaction("append", async (session) => {
+        session.query("select 1 / 0").catch(() => undefined);
+      });
+      await expect(awaitNone).rejects.toThrow("division by zero");
     });
 
     test("isolates concurrent transactions from each other", async () => {

@@ -36,9 +36,4 @@ describe("openPglite", () => {
     await engine.transaction("append", (session) => session.script("deallocate all"));
     expect(await read()).toHaveLength(1);
   });
-
-  test("a session rejects queries after its transaction has ended", async () => {
-    const session = await engine.transaction("append", async (openSession) => openSession);
-    await expect(session.query("select $1::integer", [1])).rejects.toThrow("closed");
-  });
 });
