@@ -6,6 +6,7 @@ import { proposeRun } from "../add/propose-run.ts";
 import { bareSettings } from "../add/record-run.ts";
 import { withPostLines } from "../blocks/post-lines.ts";
 import type { JoinedBlock } from "../blocks/project-blocks.ts";
+import { formatRecordingStep, isNotebook } from "../paths/block-scripts.ts";
 import { withNewFilesWithheld } from "../privacy/new-files.ts";
 import { findFailures } from "../runs/comparison/compare.ts";
 import type { Execution } from "../runs/execution/execution.ts";
@@ -40,7 +41,7 @@ export async function recordAgain(
   const other = named.find(({ recorded }) => !recorded);
   if (other !== undefined) {
     throw new CannotRunError(
-      `accept: ${other.id} is not a recorded run. Leave out --record, or add it again with --recorded.`,
+      `accept: ${other.id} is not a recorded run. Leave out --record, or ${formatRecordingStep(other)}.`,
     );
   }
   const graph = createRunGraph(runs, unsaved);
@@ -72,7 +73,7 @@ function explainFailure(entry: Run, error: unknown, runs: readonly Run[]): strin
   const move = formatMoveAdvice(entry, runs);
   if (move !== undefined)
     return `${problem.split("\n")[0]?.replace(/:$/, ".")}\n${entry.id} ${move}`;
-  if (!entry.observed) return problem;
+  if (!entry.observed || isNotebook(entry)) return problem;
   return `${problem}\nOnly \`add\` changes a run's command and flags. To change them, ${formatAddAgain(entry)}`;
 }
 

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
+import { isNotebook } from "../paths/block-scripts.ts";
 import { inRoot } from "../project.ts";
 import { CannotRecordError } from "../runs/discovery/observe.ts";
 import type { ExecutionGuard } from "../runs/execution/executor.ts";
@@ -11,14 +12,22 @@ import { type ProjectSnapshot, takeSnapshot } from "./project-snapshot.ts";
 // Without bubblewrap, a command can reach the real project by an absolute path. The user may be editing it at the same
 // time, so a change is undone only if it is the command's, and no version of a file is ever discarded.
 
-const advice = [
+const notebookAdvice = [
+  "Use relative paths in the cells. If another program keeps changing such a file, stop it.",
+];
+
+const commandAdvice = [
   "Make it write relative to its working directory. A Python package that is installed in editable mode finds the real project: pass its parent directory, as in --env PYTHONPATH=src.",
   "If another program keeps changing such a file, stop it, or pass --temporary PATH.",
 ];
 
 export type ProjectGuard = { readonly guard: ExecutionGuard; readonly close: () => void };
 
-type Context = { readonly snapshot: ProjectSnapshot; readonly warn: (line: string) => void };
+type Context = {
+  readonly advice: readonly string[];
+  readonly snapshot: ProjectSnapshot;
+  readonly warn: (line: string) => void;
+};
 
 /**
  * Watches the project during the executions of `add`; returns undefined if the sandbox protects it. The guard throws
@@ -31,7 +40,7 @@ export function createProjectGuard(
 ): ProjectGuard | undefined {
   if (hasBubblewrap() && !isBare) return undefined;
   const snapshot = takeSnapshot(run.temporary ?? []);
-  const context = { snapshot, warn };
+  const context = { snapshot, warn, advice: isNotebook(run) ? notebookAdvice : commandAdvice };
   const guard: ExecutionGuard = async (execute, getAccesses) => {
     // No command ran since the last execution, so these changes are the user's.
     for (const name of snapshot.findChanges()) snapshot.adopt(name);
@@ -83,7 +92,7 @@ function wasWritten(name: string, { project }: Accesses): boolean {
 
 /** Leaves the changes that are not the command's `own` in place. Restores its own, and then throws. */
 function settle(own: readonly string[], changed: readonly string[], context: Context): void {
-  const { snapshot, warn } = context;
+  const { snapshot, warn, advice } = context;
   for (const name of changed.filter((each) => !own.includes(each))) {
     if (!snapshot.isIntact(name)) {
       const saved = snapshot.saveOriginal(name);

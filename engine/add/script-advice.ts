@@ -1,6 +1,7 @@
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
+import { isNotebook } from "../paths/block-scripts.ts";
 import { listParents } from "../paths/globs.ts";
 import type { Observation } from "../runs/discovery/observe.ts";
 import { isUpgradable } from "../runs/recorded/upgrades.ts";
@@ -9,6 +10,7 @@ const scriptRunner = /\b(?:npm|pnpm|yarn|bun run|node --run)\b/;
 
 /** Returns the advice to declare `package.json` if a recorded command seems to start one of its scripts. */
 export function formatScriptAdvice(run: Run, { accesses }: Observation): readonly string[] {
+  if (isNotebook(run)) return [];
   const programs = [...(accesses?.machine ?? [])]
     .filter(([, { uses }]) => uses.has("execute"))
     .map(([file]) => path.basename(file));

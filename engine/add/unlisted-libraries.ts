@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
+import { isFromPost } from "../paths/block-scripts.ts";
 import { listParents } from "../paths/globs.ts";
 import { inRoot } from "../project.ts";
 import type { Accesses } from "../runs/execution/tracing/accesses.ts";
@@ -47,14 +48,14 @@ export async function findUnlistedLibraries(
 }
 
 /** Returns the warning about the result of `findUnlistedLibraries`. */
-export function formatUnlistedLibraries(pins: readonly string[] = []): readonly string[] {
+export function formatUnlistedLibraries(run: Run, pins: readonly string[] = []): readonly string[] {
   if (pins.length === 0) return [];
   const problem =
     "warning: the command imports libraries that no requirements file lists, so a deploy will lack them.";
   if (pins.every((pin) => pin.includes("==")))
     return [`${problem} Add to requirements.txt: ${pins.join(" ")}`];
   return [
-    `${problem} System packages cannot be pinned, so create a virtualenv, and add the run again with .venv/bin/python:`,
+    `${problem} System packages cannot be pinned, so create a virtualenv, and ${isFromPost(run) ? "activate it" : "add the run again with .venv/bin/python"}:`,
     `  python3 -m venv .venv && .venv/bin/pip install ${pins.map(quoteArgument).join(" ")} && .venv/bin/pip freeze >> requirements.txt`,
   ];
 }

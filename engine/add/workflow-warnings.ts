@@ -1,5 +1,6 @@
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { formatRecordingStep } from "../paths/block-scripts.ts";
 import type { Execution } from "../runs/execution/execution.ts";
 import { isVirtualenv } from "../runs/inputs/dependencies.ts";
 import { hasWord, listInvokedTools } from "./invoked-tools.ts";
@@ -10,7 +11,10 @@ import { isStandardTool } from "./standard-tools.ts";
 export function formatWorkflowWarnings(run: Run, execution: Execution): readonly string[] {
   const workflow = readPagesWorkflow();
   if (workflow === undefined || run.recorded) return [];
-  return [...formatVirtualenvs(run, workflow), ...formatTools(listInvokedTools(run, execution))];
+  return [
+    ...formatVirtualenvs(run, workflow),
+    ...formatTools(run, listInvokedTools(run, execution)),
+  ];
 }
 
 function formatVirtualenvs({ dependencies = [] }: Run, workflow: string): readonly string[] {
@@ -26,7 +30,7 @@ function formatVirtualenvs({ dependencies = [] }: Run, workflow: string): readon
 }
 
 /** A workflow is taken to install each tool that it names outside its comments. */
-function formatTools(tools: readonly string[]): readonly string[] {
+function formatTools(run: Run, tools: readonly string[]): readonly string[] {
   const special = tools.filter((name) => !isStandardTool(name));
   const lacking = readGeneratedWorkflows().flatMap(({ file, text }) => {
     const code = text.replaceAll(/(?<!\S)#.*/g, "");
@@ -38,6 +42,6 @@ function formatTools(tools: readonly string[]): readonly string[] {
   const names = [...new Set(lacking.flatMap((each) => each.names))];
   const pronoun = names.length === 1 ? "it" : "them";
   return [
-    `warning: the workflows do not install ${names.join(", ")}, so a deploy may lack ${pronoun} or use another version. Add a step that names and installs ${pronoun} at ${lacking.map(({ place }) => place).join(" and ")}, or add the run again with --recorded.`,
+    `warning: the workflows do not install ${names.join(", ")}, so a deploy may lack ${pronoun} or use another version. Add a step that names and installs ${pronoun} at ${lacking.map(({ place }) => place).join(" and ")}, or ${formatRecordingStep(run)}.`,
   ];
 }

@@ -14,6 +14,7 @@ export type FindingCode =
   | "missing-output"
   | "new-output"
   | "stale-copy"
+  | "unshowable-output"
   | "unwritable-copy"
   | "wrong-accepted-file"
   // The checkout

@@ -1,4 +1,6 @@
 import { discardsStderr, type Run } from "@receipts/formats/engine/manifest.ts";
+import { isNotebook } from "../../paths/block-scripts.ts";
+import { describeCellError, locateVaryingCell } from "../../results/notebook-problems.ts";
 import type { WorkspaceResult } from "../execution/execute.ts";
 import { fixedSeconds } from "../execution/fixed-settings.ts";
 import { formatDifferingLines, isEquivalent, normalizeOutput } from "../variation.ts";
@@ -17,7 +19,8 @@ export function findResultDifferences(
   latestSeconds = fixedSeconds,
 ): readonly string[] {
   if (one.exitCode !== other.exitCode) {
-    const error = other.stderr.toString().trim();
+    const hasFailed = isNotebook(run) && other.exitCode !== 0;
+    const error = hasFailed ? describeCellError(run, other) : other.stderr.toString().trim();
     const codes = `the exit code is ${other.exitCode} instead of ${one.exitCode}`;
     return error === "" ? [codes] : [`${codes}:`, ...indent(error.split("\n"))];
   }
@@ -28,7 +31,10 @@ export function findResultDifferences(
     // The outputs of a recorded run may vary.
     if (run.recorded || isEquivalent(run, before, after)) return [];
     if (differsOnlyInFileTimes(before, after, latestSeconds)) return [];
-    return [`${name} differs:`, ...indent(formatDifferingLines(before, after, run))];
+    const file = name === "standard output" ? "stdout.txt" : name;
+    const cell = locateVaryingCell(run, file, [one.stdout, other.stdout]);
+    const subject = cell ? `${cell}: the cell's output` : name;
+    return [`${subject} differs:`, ...indent(formatDifferingLines(before, after, run))];
   });
 }
 

@@ -2,6 +2,7 @@ import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
 import { memoizeByName } from "../../memoize-by-name.ts";
+import { isNotebook } from "../../paths/block-scripts.ts";
 import { isWithin, listParents } from "../../paths/globs.ts";
 import { acceptedDirectory } from "../../project.ts";
 
@@ -18,8 +19,10 @@ export function namesAcceptedCopies(run: Run): boolean {
 }
 
 /** Returns the error for a command that needs a path in `accepted/`, which is hidden from it. */
-export function formatHiddenCopyError({ directory }: Run, name: string): string {
-  const argument = quoteArgument(path.posix.relative(directory, name));
+export function formatHiddenCopyError(run: Run, name: string): string {
+  if (isNotebook(run))
+    return `a cell looks for ${name}, but ${acceptedDirectory}/ is hidden from cells. Read the file where its run writes it.`;
+  const argument = quoteArgument(path.posix.relative(run.directory, name));
   return `the command looks for ${name}, but ${acceptedDirectory}/ is hidden from a run that does not name it. Add the run with --reads ${argument}.`;
 }
 
