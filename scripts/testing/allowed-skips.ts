@@ -51,6 +51,12 @@ export const allowedSkips: readonly AllowedSkip[] = [
     reason: "Debian does not package actionlint, and conda-forge needs micromamba.",
     when: ({ hasProgram }: Machine) => !hasProgram("actionlint") && !hasProgram("micromamba"),
   })),
+  ...["mypy", "ruff"].map((linter) => ({
+    file: "tests/repository/python-driver.e2e.test.ts",
+    title: new RegExp(`^${linter} `),
+    reason: "The pinned version comes from conda-forge, which needs micromamba.",
+    when: ({ hasProgram }: Machine) => !hasProgram(linter) && !hasProgram("micromamba"),
+  })),
   {
     file: "race/front-ends/files/race-transactions.e2e.test.ts",
     title: /^another installed PostgreSQL version gives byte-identical results$/,

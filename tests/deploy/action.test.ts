@@ -15,7 +15,7 @@ import { decodeManifest, encodeManifest, type Run } from "@receipts/formats/engi
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import type { State } from "../../engine/workflow/mock-github.testing.ts";
-import { findActionlint, lintWorkflows } from "../../scripts/install/actionlint.ts";
+import { findLinter, lintWorkflows } from "../../scripts/install/linters.ts";
 import { runAction } from "../../scripts/workflow/steps.ts";
 import { readAction } from "../../scripts/workflow/workflow-file.ts";
 import { installedPackages } from "../release/installed-packages.ts";
@@ -293,11 +293,14 @@ function readDocumentedWorkflow(): string {
   return /```yaml\n(.*?)```/s.exec(manual)?.[1] ?? "";
 }
 
-test.skipIf(findActionlint() === undefined)("actionlint accepts the documented workflow", () => {
-  const file = path.join(scratch, "manual.yml");
-  writeFileSync(file, readDocumentedWorkflow());
-  expect(lintWorkflows([file])).toEqual({ status: 0, output: "" });
-});
+test.skipIf(findLinter("actionlint") === undefined)(
+  "actionlint accepts the documented workflow",
+  () => {
+    const file = path.join(scratch, "manual.yml");
+    writeFileSync(file, readDocumentedWorkflow());
+    expect(lintWorkflows([file])).toEqual({ status: 0, output: "" });
+  },
+);
 
 test("the documented workflow has the permissions, history, tools and sandbox that the action needs", () => {
   const { permissions, jobs } = parse(readDocumentedWorkflow());

@@ -237,3 +237,17 @@ test("a reader can rerun a draft's block, even after another command has cleared
   await page?.waitForSelector(".receipts-verdict");
   expect(await page?.textContent(".receipts-outputs")).toContain("as published4242\n");
 });
+
+test("a saved notebook shows its new value, or the line of its failed cell", async () => {
+  for (const [code, shown] of [
+    ["n=6", /^It is 42\./],
+    ["echo more; n=7", /^It is 49\./],
+    ["false", /cells\.mdx:4: the cell failed/],
+  ] as const) {
+    write(
+      "src/posts/cells.mdx",
+      `---\nreceipt: cells\n---\n~~~{sh}\n#| include: false\n${code}\n~~~\n\nIt is \`{sh} echo $((n * 7))\`.\n`,
+    );
+    await expectPage("posts/cells", shown);
+  }
+});

@@ -44,6 +44,8 @@ const hiddenRows = 6, rows = hiddenRows;
 
 <Notes />
 `,
+  "src/pages/cells.mdx":
+    "---\nreceipt: cells\n---\n\n~~~{sh}\nn=6; echo $((n * 101))\n~~~\n\nIt is `{sh} echo $((n * 7))`.\n",
   "sum.mjs": "console.log(31 + 94);\n",
   "src/pages/index.mdx": `import { ${components.join(", ")} } from "@receipts/astro/components";
 
@@ -63,7 +65,7 @@ There are <Figure run="trees" row="oak" column="value" /> oaks.
 };
 
 test.for(versions)(
-  "pages with every component and a code block build on Astro $astro",
+  "pages with every component, a code block and a notebook build on Astro $astro",
   async ({ astro, mdx }) => {
     const project = fs.mkdtempSync(path.join(tmpdir(), "astro-versions-"));
     onTestFinished(() => fs.rmSync(project, { recursive: true, force: true }));
@@ -89,6 +91,8 @@ test.for(versions)(
     expect(page).toMatch(/<textarea[^>]*>\nconsole\.log\(31 \+ 94\);\n<\/textarea>/);
     const [script = ""] = /_astro\/rerun-script-\w+\.js/.exec(page) ?? [];
     expect(read(`dist/${script}`)).toContain("receipts-rerun");
+
+    expect(read("dist/cells/index.html")).toMatch(/>606<\/samp>.*It is <a[^>]*>42<\/a>\./s);
 
     const post = read("dist/block/index.html");
     expect(post).toMatch(/<blockquote>.*707<\/span>.*>4242<\/samp>.*<\/blockquote>/s);
