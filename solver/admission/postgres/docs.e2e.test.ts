@@ -72,6 +72,34 @@ test("the quick start commits a batch, and the service example then runs on the 
   expect(await db.readBalances()).toEqual({ ann: "100", bo: "140", cy: "60" });
 });
 
+test("the further examples of the service guide print the output that they show, and end on SIGTERM", async () => {
+  const cwd = createProject();
+  const db = await createDatabase(`${readCodeBlock("quick-start", "sql")}
+    update accounts set balance = 160 where account = 'bo'; create table outbox (event jsonb)`);
+  await (await db.connect()).query("begin; select from accounts where account = 'ann' for update");
+  const blocks = readCodeBlocks("services").filter(
+    ({ section }) => section !== "Without a database",
+  );
+  const listTexts = (language: string) =>
+    blocks.filter((block) => block.language === language).map(({ text }) => text);
+  const [first = "", ...others] = listTexts("ts");
+  const close = "await admitter.close();";
+  const scoped = others.map((text) => {
+    const use = text.includes("write:")
+      ? 'await admitter.submit(transfer("w", "bo", "cy", 5));'
+      : "";
+    return `{ ${text} ${use} ${text.includes("openAdmitter") ? close : ""} }`;
+  });
+  const script = [first.replace(close, ""), ...scoped, 'process.kill(process.pid, "SIGTERM");'];
+  writeFileSync(join(cwd, "rules.json"), readCodeBlock("quick-start", "json"));
+  writeFileSync(join(cwd, "service.mts"), script.join("\n"));
+  const env = { ...process.env, DATABASE_URL: db.url };
+  const service = spawnSync(process.execPath, ["service.mts"], { cwd, env, encoding: "utf8" });
+  expect(service).toMatchObject({ status: 0, stdout: `admitted\n${listTexts("text").join("")}` });
+  const [leg = ""] = listTexts("json");
+  expect(await db.sql("select event -> 'legs' -> 0 from outbox")).toEqual([[JSON.parse(leg)]]);
+});
+
 test("the monitoring guide exports a lock wait, finds its holder, and prunes only old ids", async () => {
   const file = join(createProject(), "metrics.mjs");
   writeFileSync(file, readCodeBlock("monitoring", "js"));
