@@ -282,3 +282,16 @@ test("a command definition can be copied with structuredClone once its run funct
   const { run: _, ...rest } = parsed.command;
   expect(structuredClone(rest)).toEqual(rest);
 });
+
+test("help lists the commands in their groups' order, and then those without a group", async () => {
+  const program = { ...sampleProgram, commandGroups: { Everyday: ["list", "copy"] } };
+  const { stdout } = await runInMemory(program, { args: ["--help"], files: [] }, {});
+  expect(stdout).toContain(`
+Everyday:
+  list  lists of things
+  copy  copy files
+
+Other commands:
+  go  go somewhere
+`);
+});

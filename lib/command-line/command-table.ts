@@ -18,6 +18,8 @@ export type Program<Extra extends object = object> = {
 type CommandTexts = {
   /** The arguments of each example, without the command itself. A line break continues the command line. */
   readonly examples?: readonly string[];
+  /** The names of the subcommands under each heading of the help. Any that are not listed follow them. */
+  readonly commandGroups?: Readonly<Record<string, readonly string[]>>;
   /** Short text that help and the man page print after the options. */
   readonly notes?: string | undefined;
   /** Text that only the man page and the generated reference have. */

@@ -64,10 +64,12 @@ export function describeFlag({
 
 type HelpRow = readonly [name: string, description: string];
 
+type HelpSection = readonly [title: string, rows: readonly HelpRow[]];
+
 function listSections<Extra extends object>(
-  { operands, flags, commonFlags = Object.keys(flags), commands }: Command<Extra>,
+  { operands, flags, commonFlags = Object.keys(flags), commands, commandGroups }: Command<Extra>,
   isProgram: boolean,
-): readonly (readonly [title: string, rows: readonly HelpRow[]])[] {
+): readonly HelpSection[] {
   const toRows = (names: readonly string[]) =>
     names.flatMap((name): HelpRow[] =>
       flags[name] === undefined ? [] : [[formatFlag(name, flags[name]), describeFlag(flags[name])]],
@@ -82,9 +84,29 @@ function listSections<Extra extends object>(
       "Arguments",
       Object.entries(operands).map(([name, it]) => [it.valueName ?? name, it.description]),
     ],
-    ["Commands", commands.map(({ name, description }) => [name, description])],
+    ...groupCommands(commands, commandGroups),
     ["Options", others.length === 0 ? [...common, ...builtIns] : common],
     ["Other options", others.length === 0 ? [] : [...others, ...builtIns]],
+  ];
+}
+
+function groupCommands(
+  commands: readonly Pick<Command, "name" | "description">[],
+  groups: Command["commandGroups"] = {},
+): readonly HelpSection[] {
+  const rows = commands.map(({ name, description }): HelpRow => [name, description]);
+  const grouped = Object.values(groups).flat();
+  return [
+    ...Object.entries(groups).map(
+      ([title, names]): HelpSection => [
+        title,
+        names.flatMap((each) => rows.filter(([name]) => name === each)),
+      ],
+    ),
+    [
+      grouped.length === 0 ? "Commands" : "Other commands",
+      rows.filter(([name]) => !grouped.includes(name)),
+    ],
   ];
 }
 
