@@ -10,7 +10,7 @@ export function git(...args: readonly string[]): Buffer {
   return runGit(args, { stdio: ["ignore", "pipe", "pipe"], maxBuffer: fileBytesMax });
 }
 
-/** Does the same with lines on standard input. The caller must limit the size of the output. */
+/** Runs git in the project, with lines on standard input. The caller must limit the size of the output. */
 export function gitWithInput(args: readonly string[], lines: readonly string[]): Buffer {
   return runGit(args, { input: `${lines.join("\n")}\n`, stdio: "pipe", maxBuffer: Infinity });
 }

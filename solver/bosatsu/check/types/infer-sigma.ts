@@ -70,8 +70,8 @@ export function checkSigma(
 }
 
 /**
- * Does the same as `checkSigma`, but as a step of the trampoline, so that a long chain of expressions cannot overflow
- * the stack.
+ * Checks against a type that may be polymorphic. Unlike `checkSigma`, it is a step of the trampoline, so that a long
+ * chain of expressions cannot overflow the stack.
  */
 export function checkSigmaStep(
   inference: InferenceState,
