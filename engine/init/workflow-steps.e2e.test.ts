@@ -49,6 +49,15 @@ test("the workflows fetch Git LFS files and submodules, and create the project's
   expect(fs.existsSync("my env/bin/python")).toBe(true);
 });
 
+test("the deploy builds with the whole history, and keeps the packed site for a week", async () => {
+  newProject({ "a.md": "" });
+  await runReceipts(root, ["init", "--site"]);
+  const [pages = "", check = ""] = workflows.map(read);
+  const getFirstDepth = (text: string) => /fetch-depth: (\d+)/.exec(text)?.[1];
+  expect([getFirstDepth(pages), getFirstDepth(check)]).toEqual(["0", "2"]);
+  expect(pages).toMatch(/name: github-pages, path: .* retention-days: 7 /);
+});
+
 const pythonRun = (version: string) => ({ tools: [{ name: "python", version }] });
 
 test.for([
