@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { copyFileSync, existsSync, symlinkSync } from "node:fs";
 import path from "node:path";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { includesNightly } from "../../../tests/support/nightly.ts";
 import { inRoot } from "../../project.ts";
 import { findWorkingTracer } from "../execution/tracing/strace.ts";
@@ -33,6 +33,21 @@ test.skipIf(isUntraced || !hasPandas)(
     const run = await added("demo/salt", [".venv/bin/python", "salt.py"]);
     expect([listNames(run.materials), run.dependencies]).toEqual([["salt.py"], [".venv"]]);
     expect(read(".receipts/artifacts/demo/salt/stdout.txt")).toBe("receipts\n");
+  },
+);
+
+test.skipIf(!hasPandas).for([
+  ["the user's settings", "../settings/matplotlibrc", "agg\n"],
+  ["the project", "matplotlibrc", "svg\n"],
+] as const)(
+  "only a project can replace matplotlib's backend Agg: a choice in %s",
+  async ([, file, backend]) => {
+    newProject({ [file]: "backend: svg\n" });
+    vi.stubEnv("MPLCONFIGDIR", inRoot("../settings"));
+    // `get_backend` would fall back to Agg on a machine without a display.
+    const code = "import matplotlib; print(dict.get(matplotlib.rcParams, 'backend'))";
+    await added("demo/a", [python, "-c", code]);
+    expect(read(".receipts/artifacts/demo/a/stdout.txt")).toBe(backend);
   },
 );
 

@@ -39,8 +39,8 @@ export function getNetworkVariables({ recorded }: Run): Environment {
 }
 
 /**
- * Returns matplotlib's settings, with a salt that fixes the IDs in SVG files. The user's own settings come first when
- * the command runs as the user's would, so that a result which depends on them is noticed.
+ * Returns matplotlib's settings: a backend that opens no window, and a salt that fixes the IDs in SVG files. The user's
+ * other settings come first when the command runs as the user's would, so that a result which depends on them is noticed.
  */
 export function getMatplotlibSettings(asUser: boolean): string {
   const { MATPLOTLIBRC: named = "", MPLCONFIGDIR: directory } = process.env;
@@ -51,5 +51,7 @@ export function getMatplotlibSettings(asUser: boolean): string {
   ];
   const candidates = directories.filter(Boolean).map((each) => path.join(each, "matplotlibrc"));
   const own = asUser ? [...candidates, named].find(existsSync) : undefined;
-  return `${own === undefined ? "" : readFileSync(own, "utf8")}\nsvg.hashsalt: receipts\n`;
+  const text = own === undefined ? "" : readFileSync(own, "utf8");
+  // matplotlib warns of a repeated key.
+  return `${text.replaceAll(/^[ \t]*backend[ \t]*:.*/gm, "")}\nbackend: Agg\nsvg.hashsalt: receipts\n`;
 }
