@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { parseCall } from "../../front-ends/applications/parse-call.ts";
 import { renderRaceText } from "../text/text.ts";
 import { isPassingRace } from "../verdict.ts";
@@ -46,9 +46,12 @@ test("the HTML report of a race without a title is titled with the names of its 
 });
 
 test("the HTML report shows an application's requests as text, without headers or absolute paths", () => {
+  // The real directory may have a space, which would split the command's word.
+  const cwd = vi.spyOn(process, "cwd").mockReturnValue("/usr/shop");
+  onTestFinished(() => cwd.mockRestore());
   const calls = [
     parseCall("ana", 'POST /buy {"note": "<b>{{TOKEN}}"}', [["authorization", "secret"]]),
-    parseCall("ben", `$ /usr/bin/env ${process.cwd()}/bin/buy /shop/orders > /dev/null`, []),
+    parseCall("ben", "$ /usr/bin/env /usr/shop/bin/buy /shop/orders > /dev/null", []),
   ];
   const page = renderRacePage(sampleResults.broken, false, { calls });
   expect(page).toContain('<code>ana: POST /buy {"note": "&lt;b&gt;{{TOKEN}}"}</code>');
