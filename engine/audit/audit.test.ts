@@ -141,16 +141,20 @@ describe("the audit detects a change and names the file", () => {
     }
   });
 
-  test.for(["more.html", "artifacts/test/one/more.json", "sources/x", "schemas/x.json", "en/.x"])(
-    "when %s is added",
-    async (name) => {
-      const { report } = await auditAfter((directory) =>
-        writeFileSync(path.join(directory, name), "x"),
-      );
-      expect(report.problems).toMatchObject([{ kind: "extra", name }]);
-      expect(report.status).toBe(1);
-    },
-  );
+  test.for([
+    "more.html",
+    "artifacts/test/one/more.json",
+    "sources/x",
+    "schemas/x.json",
+    "en/.x",
+    "x.DS_Store",
+  ])("when %s is added", async (name) => {
+    const { report } = await auditAfter((directory) =>
+      writeFileSync(path.join(directory, name), "x"),
+    );
+    expect(report.problems).toMatchObject([{ kind: "extra", name }]);
+    expect(report.status).toBe(1);
+  });
 
   test("in the comparable fields of execution.json, and lists the others as not checked", async () => {
     for (const [from, to] of [

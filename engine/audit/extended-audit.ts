@@ -19,7 +19,12 @@ import { createProblem } from "./published-copy.ts";
 import { compareWithRebuild } from "./rebuild/compare-rebuild.ts";
 import { rememberDigests } from "./rebuild/digested-copy.ts";
 import { openRebuild } from "./rebuild/rebuild.ts";
-import { findUnpublishedRequirement, rerunPublished } from "./rerun-published.ts";
+import {
+  findUnpublishedRequirement,
+  type PublishedRerun,
+  rerunPublished,
+  withoutUnpublishedLibraries,
+} from "./rerun-published.ts";
 import { checkSignatures, type SignatureOptions } from "./signatures.ts";
 import { readOrReport } from "./standalone/copy.ts";
 import {
@@ -232,7 +237,7 @@ type RerunContext = AuditedCopy & {
 
 async function auditRerun(
   run: Run,
-  { copy, scratch, programs, requirements }: RerunContext,
+  context: RerunContext,
   { log, allowPartial = false }: ExtendedAuditOptions,
 ): Promise<RunFindings> {
   const skip = (reason: string): RunFindings => ({
@@ -256,25 +261,39 @@ async function auditRerun(
     return { ...noFindings, problems: [problem] };
   }
   const unpublished = findUnpublishedRequirement(run);
-  if (unpublished !== undefined) return skip(unpublished);
+  if (unpublished !== undefined) {
+    const reduced = withoutUnpublishedLibraries(run);
+    // Any failure or difference may be due to the missing libraries.
+    const result = reduced && (await rerunInScratch(reduced, context).catch(() => undefined));
+    return result?.problems.length === 0 ? reportRerun(run, result, log) : skip(unpublished);
+  }
   try {
-    // Encoding keeps the directory of `a/b` out of that of `a`.
-    const directory = path.join(scratch, "sources", encodeURIComponent(run.id));
-    const means = { program: programs.get(run), directory, requirements };
-    const { isExecuted, problems, isClose = false } = await rerunPublished(copy, run, means);
-    log(
-      `${formatOutcome(problems).padEnd(10)} ${run.id}${isClose && problems.length === 0 ? " (not byte for byte)" : ""}`,
-    );
-    return {
-      ...noFindings,
-      problems: problems.map((each) => withToolChanges(each, run)),
-      reran: Number(isExecuted),
-      reproduced: Number(isExecuted && problems.length === 0),
-    };
+    return reportRerun(run, await rerunInScratch(run, context), log);
   } catch (error) {
     if (!(error instanceof UnavailableError)) throw error;
     return { ...skip(error.message.replace(/\.$/, "")), unavailable: 1 };
   }
+}
+
+async function rerunInScratch(run: Run, { copy, scratch, programs, requirements }: RerunContext) {
+  // Encoding keeps the directory of `a/b` out of that of `a`.
+  const directory = path.join(scratch, "sources", encodeURIComponent(run.id));
+  return rerunPublished(copy, run, { program: programs.get(run), directory, requirements });
+}
+
+function reportRerun(
+  run: Run,
+  { isExecuted, problems, isClose = false }: PublishedRerun,
+  log: ExtendedAuditOptions["log"],
+): RunFindings {
+  const note = isClose && problems.length === 0 ? " (not byte for byte)" : "";
+  log(`${formatOutcome(problems).padEnd(10)} ${run.id}${note}`);
+  return {
+    ...noFindings,
+    problems: problems.map((each) => withToolChanges(each, run)),
+    reran: Number(isExecuted),
+    reproduced: Number(isExecuted && problems.length === 0),
+  };
 }
 
 function formatOutcome(problems: readonly Problem[]): string {

@@ -46,7 +46,7 @@ const rebuild = { place: "dist", files: 9, differing: 0, commit: null, claimedCo
 
 test.for<readonly [Partial<AuditReport>, string, string]>([
   [{ reran: 3 }, "digests", "passed    3 of 3 runs reproduced"],
-  [{ reran: 1 }, "; 2 of 3 runs were not repeated", "not done  1 of 3 runs reproduced"],
+  [{ reran: 1 }, "; 2 of 3 runs were not repeated", "partly    1 of 3 runs reproduced"],
   [
     { reran: 2, recorded: 1 },
     "; 1 of 3 runs was not repeated (1 recorded)",
@@ -55,7 +55,7 @@ test.for<readonly [Partial<AuditReport>, string, string]>([
   [
     { reran: 1, recorded: 1 },
     "; 2 of 3 runs were not repeated (1 recorded)",
-    "not done  1 of 3 runs reproduced (1 recorded)",
+    "partly    1 of 3 runs reproduced (1 recorded)",
   ],
   [
     { reran: 1, rebuild: { ...rebuild, reproduced: 3, hints: [] } },

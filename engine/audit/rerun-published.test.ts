@@ -10,12 +10,18 @@ import { withDigests } from "../runs/execution/execution.ts";
 const scratch = mkdtempSync(path.join(os.tmpdir(), "receipts-partial-"));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
+const libraries: Partial<Run> = { observed: true, dependencies: [".venv"] };
+
 const kinds = {
   repeatable: {},
   different: { command: ["echo", "other"] },
   "missing-program": { command: ["no-such-program"] },
   "missing-server": { requires: ["postgres"] },
-  "unpublished-libraries": { observed: true, dependencies: [".venv"] },
+  "unused-libraries": libraries,
+  "unpublished-libraries": { ...libraries, command: ["cat", ".venv/done.txt"] },
+  "optional-libraries": { ...libraries, command: ["echo", "other"] },
+  "unpublished-program": { ...libraries, command: [".venv/bin/python"] },
+  secret: { ...libraries, environment: [{ name: "TOKEN", inherit: true }] },
 } as const satisfies Record<string, Partial<Run>>;
 
 /** Publishes one run of each kind, and audits the copy with the command line. */
@@ -55,10 +61,14 @@ async function auditRuns(names: readonly (keyof typeof kinds)[], ...flags: reado
 test.for([
   [["repeatable"], "passed    1 of 1 run", 0],
   [["missing-program"], "not done  0 of 1 run", 2],
-  [["missing-program", "repeatable"], "not done  1 of 2 runs", 2],
-  [["missing-server", "repeatable"], "not done  1 of 2 runs", 2],
-  [["repeatable", "unpublished-libraries"], "not done  1 of 2 runs", 0],
+  [["missing-program", "repeatable"], "partly    1 of 2 runs", 2],
+  [["missing-server", "repeatable"], "partly    1 of 2 runs", 2],
+  [["repeatable", "unpublished-libraries"], "partly    1 of 2 runs", 0],
   [["unpublished-libraries"], "not done  0 of 1 run", 2],
+  [["unused-libraries"], "passed    1 of 1 run", 0],
+  [["repeatable", "optional-libraries"], "partly    1 of 2 runs", 0],
+  [["repeatable", "unpublished-program"], "partly    1 of 2 runs", 0],
+  [["repeatable", "secret"], "partly    1 of 2 runs", 0],
   [["different", "missing-program"], "failed    0 of 2 runs", 1],
 ] as const)("audit --rerun of %j reports %j and exits with %i", async ([names, count, code]) => {
   const { stdout, status } = await auditRuns(names, "--rerun");
@@ -66,7 +76,7 @@ test.for([
   expect(status, stdout).toBe(code);
   expect(stdout.includes("--allow-partial")).toBe(code !== 0);
   expect(stdout.startsWith("clean")).toBe(code === 0);
-  const skipped = names.filter((name) => name !== "repeatable" && name !== "different").length;
+  const skipped = names.filter((name) => !/repeatable|different|unused/.test(name)).length;
   expect(/^.*; (\d) of \d runs? was not repeated\n/.exec(stdout)?.[1] ?? "0").toBe(`${skipped}`);
 });
 

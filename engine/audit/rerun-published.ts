@@ -27,14 +27,14 @@ type RerunContext = {
 };
 
 /** The result of rerunning one run. `isExecuted` is false if its inputs could not be read. */
-type PublishedRerun = {
+export type PublishedRerun = {
   readonly isExecuted: boolean;
   readonly problems: readonly Problem[];
   /** Whether an output was normalized, or matched without having the same bytes. */
   readonly isClose?: boolean;
 };
 
-/** Returns the reason why no reader can repeat a run whose inputs are published, if there is one. */
+/** Returns the reason why a reader may be unable to repeat a run whose inputs are published, if there is one. */
 export function findUnpublishedRequirement(run: Run): string | undefined {
   const unpublished = (run.dependencies ?? []).filter((name) => !homeLibraries.includes(name));
   if (unpublished.length > 0) {
@@ -42,6 +42,16 @@ export function findUnpublishedRequirement(run: Run): string | undefined {
   }
   const secret = run.environment?.find(isSecret);
   return secret === undefined ? undefined : `the value of ${secret.name} is withheld`;
+}
+
+/**
+ * Returns a run without the project's libraries, or undefined if it needs a secret. A run that was added without a
+ * tracer lists them whether or not it uses them.
+ */
+export function withoutUnpublishedLibraries(run: Run): Run | undefined {
+  if (run.environment?.some(isSecret)) return undefined;
+  const dependencies = (run.dependencies ?? []).filter((name) => homeLibraries.includes(name));
+  return { ...run, dependencies };
 }
 
 /**

@@ -31,6 +31,17 @@ test("a changed, a missing and an extra file fail, although their digests agree"
   }
 });
 
+test("Finder's unlisted files fail neither the audit nor the comparison, and a listed one is extra", async () => {
+  await publishBoth({ "post/.DS_Store": "listed" });
+  for (const name of [
+    "live/.DS_Store",
+    "live/artifacts/.DS_Store",
+    "rebuilt/artifacts/a/.DS_Store",
+  ])
+    write(name, "unlisted");
+  expect((await compare()).found).toEqual(["extra post/.DS_Store"]);
+});
+
 test("a host with intact files fails if it answers otherwise at a page's address or a linked URL", async () => {
   await publishBoth({}, {}, { "s.css": '@import "b.css";' });
   for (const [url, answer, status, found] of [

@@ -6,6 +6,7 @@ import { isHtml } from "../standalone/find-figures.ts";
 import { manifestRows } from "../standalone/manifest.ts";
 import {
   executionName,
+  isFinderFile,
   isGeneratorDotfile,
   isHostConfiguration,
   manifestName,
@@ -56,6 +57,7 @@ export async function openRebuild(directory: string): Promise<Rebuild> {
   const digests = new Map<string, string>();
   for (const name of (await copy.list?.()) ?? []) {
     if (publishedRecords.includes(name) || record.records.includes(name)) continue;
+    if (isFinderFile(name) && !record.files.some((file) => file.name === name)) continue;
     const bytes = await copy.read(name);
     if (bytes === undefined) {
       throw new CannotRunError(

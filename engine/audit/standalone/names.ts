@@ -22,6 +22,13 @@ export function isGeneratorDotfile(name: string): boolean {
   return dotfile.test(name) && !/^(?:artifacts|sources)\//.test(name);
 }
 
+/** On macOS, Finder creates and rewrites this file in any directory that it shows. */
+export const finderFileName = ".DS_Store";
+
+export function isFinderFile(name: string): boolean {
+  return `/${name}`.endsWith(`/${finderFileName}`);
+}
+
 /** Files that many hosts use as configuration and do not serve. */
 const hostFiles =
   /^\/?(?:_headers|_redirects|_routes\.json|_worker\.js(?:\/.*\.m?js)?|CNAME|404\.html)$/;
