@@ -1,9 +1,9 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { isPackageFileName } from "@receipts/formats/engine/package-files.ts";
 import { compareRun } from "../runs/comparison/compare-run.ts";
+import { listPossiblyListed } from "../runs/inputs/possibly-listed.ts";
 import { resolveRun } from "../runs/inputs/resolve-run.ts";
 import type { Pipeline } from "../runs/pipeline.ts";
-import { listPossiblyListed } from "../runs/recorded/listings.ts";
 import { readLastReport } from "../runs/report/artifacts.ts";
 
 /**

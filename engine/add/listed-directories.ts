@@ -5,8 +5,9 @@ import { CannotRecordError, type Observation } from "../runs/discovery/observe.t
 import { withoutGitAccesses } from "../runs/discovery/unread-inputs.ts";
 import type { Placeholders } from "../runs/execution/settings.ts";
 import { resolveLinks } from "../runs/inputs/links.ts";
+import { listPossiblyListed } from "../runs/inputs/possibly-listed.ts";
 import { isNeverInput, type ProjectView } from "../runs/inputs/project-view.ts";
-import { listOtherEntries, listPossiblyListed } from "../runs/recorded/listings.ts";
+import { listOtherEntries } from "../runs/recorded/listings.ts";
 
 /** Returns the directories of the project that the command listed, or may have. Throws `CannotRecordError`. */
 export function findListedDirectories(run: Run, observation: Observation, view: ProjectView) {

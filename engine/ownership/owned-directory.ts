@@ -3,6 +3,7 @@ import path from "node:path";
 import { describeFsError } from "@receipts/disk/fs-error.ts";
 import { withoutCarriageReturns } from "../audit/standalone/index.ts";
 import { sha256 } from "../bytes.ts";
+import { foldCase, isCaseAlias } from "../paths/letter-case.ts";
 import { UnusableFileError } from "../unusable-file.ts";
 import {
   deleteFile,
@@ -73,7 +74,8 @@ export function changeFiles(directory: OwnedDirectory, change: FileChanges): rea
     log([...adopted, ...digests.map((each): RecordLine => ["writing", ...each])]);
     log([...unchanged].map((name): RecordLine => ["deleting", "", name]));
     deleteTemporaryFiles(base);
-    for (const name of unchanged) deleteFile(base, name);
+    // The record may have two names of one file.
+    for (const name of unchanged) if (existsSync(path.join(base, name))) deleteFile(base, name);
     for (const [name, bytes] of write) replaceFile(base, name, bytes);
     log(digests.map((each): RecordLine => ["written", ...each]));
     if (remove !== undefined && existsSync(record)) {
@@ -115,15 +117,28 @@ function planChange(
   const { base, advice = defaultAdvice } = directory;
   const { entries, adopted } = listOwnedFiles(directory);
   const [unchanged, edited] = [new Set<string>(), [] as string[]];
+  // A file that is renamed by letter case is in its own way, so it is deleted first.
+  const written = new Map([...write.keys()].map((name) => [foldCase(name), name]));
+  const findNewName = (name: string) => {
+    const other = written.get(foldCase(name));
+    return other !== undefined && isCaseAlias(base, name, other) ? other : undefined;
+  };
+  const renamed = new Set<string | undefined>();
   for (const [name, entry] of entries) {
-    const bytes = remove?.(name) && !write.has(name) ? readInside(base, name) : undefined;
+    const newName = findNewName(name);
+    const isRemoved = (newName !== undefined || remove?.(name)) && !write.has(name);
+    const bytes = isRemoved ? readInside(base, name) : undefined;
     if (bytes === undefined) continue;
-    if (matches(bytes, entry)) unchanged.add(name);
-    else edited.push(name);
+    if (matches(bytes, entry)) {
+      unchanged.add(name);
+      renamed.add(newName);
+    } else if (newName === undefined) edited.push(name);
   }
-  const state = [...write].flatMap(
-    ([name, bytes]) => findConflict(directory, { name, bytes }, { entries, unchanged }) ?? [],
-  );
+  const state = [...write]
+    .filter(([name]) => !renamed.has(name))
+    .flatMap(
+      ([name, bytes]) => findConflict(directory, { name, bytes }, { entries, unchanged }) ?? [],
+    );
   const conflicts = [...new Set(state)];
   if (conflicts.length === 0) return { entries, adopted, unchanged, edited };
   const more = conflicts.length > shownMax ? [`… and ${conflicts.length - shownMax} more.`] : [];

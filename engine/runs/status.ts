@@ -12,7 +12,7 @@ import {
   isStale,
 } from "./comparison/output-copies.ts";
 import { findInstalledTracer } from "./execution/tracing/strace.ts";
-import { hasAssumedInputs, isPackageFile, withAssumedInputs } from "./inputs/assumed-inputs.ts";
+import { hasAssumedInputs, isIncidentalInput, withAssumedInputs } from "./inputs/assumed-inputs.ts";
 import { type InputContent, readContent } from "./inputs/content.ts";
 import { type ResolvedRun, resolveRun } from "./inputs/resolve-run.ts";
 import { createRunGraph, type RunGraph, runInDependencyOrder } from "./inputs/run-graph.ts";
@@ -114,14 +114,14 @@ function getStatus(resolved: ResolvedRun, pipeline: Pipeline, text: string): Omi
   return { state: verdict === "good" ? "current" : "stale", reasons };
 }
 
-/** Returns whether an input changed that is neither assumed nor a package file. */
+/** Returns whether an input changed that is neither assumed nor incidental. */
 function hasChangedSource(resolved: ResolvedRun, graph: RunGraph): boolean {
   const { entry, run } = resolved;
   if (hasAssumedInputs(entry)) return false;
   if (findEntryChanges(entry, run).length > 0) return true;
   const sources = {
     ...entry,
-    materials: entry.materials.filter((it) => !isPackageFile(entry, it)),
+    materials: entry.materials.filter((it) => !isIncidentalInput(entry, it)),
   };
   return describeChangedInputs({ ...resolved, entry: sources, run: sources }, graph).length > 0;
 }

@@ -31,7 +31,7 @@ export async function rerunEdited(
   const { text: manifestText, manifest } = await readManifest();
   const graph = createRunGraph(manifest.runs);
   const affected = withReaders(ids, graph);
-  const pipeline = await openPipeline(graph, provider, affected);
+  const pipeline = await openPipeline(graph, provider, affected, { isPreview: true });
   const requirements = provider.requirements();
   const context = { ...pipeline, requirements, manifestText, keepsLastGood: true };
   const save = (comparisons: readonly RunComparison[]) => {
@@ -96,7 +96,8 @@ export async function findStaleRuns({ runs }: Manifest, provider: RunProvider) {
   const known = new Set(reproduced.map(({ id }) => id));
   // Identifying a program may mean bundling it, which is slow.
   if (known.size === 0) return new Set(runs.map(({ id }) => id));
-  const { graph, cache } = await openPipeline(createRunGraph(runs), provider);
+  const graph = createRunGraph(runs);
+  const { cache } = await openPipeline(graph, provider, undefined, { isPreview: true });
   const stale = runs.filter((run) => !known.has(run.id) || !cache.get(resolveRun(run, graph)));
   return new Set(stale.map(({ id }) => id));
 }

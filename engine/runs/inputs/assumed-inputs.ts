@@ -5,14 +5,19 @@ import { everyFile, matchesGlob } from "../../paths/globs.ts";
 
 // If `add` cannot find a command's inputs, it assumes that it reads every file. A change in one of them is then a reason
 // to execute the run, but only its outputs decide the verdict. The same holds for Node's package files, which change
-// with every version and dependency.
+// with every version and dependency, and for the files that an untraced command may only have examined.
 
-/** Returns whether an input of an observed run is a `package.json` or a lock file that no run writes. */
-export function isPackageFile(
-  { observed }: Run,
-  { name, from }: Run["materials"][number],
-): boolean {
-  return observed === true && from === undefined && isPackageFileName(name);
+type Input = Run["materials"][number];
+
+/** Returns whether an input is a package file or an examined one, whose change alone does not fail a run. */
+export function isIncidentalInput(run: Run, input: Input): boolean {
+  const isPackageFile = run.observed && input.from === undefined && isPackageFileName(input.name);
+  return isPackageFile || isExaminedInput(run, input);
+}
+
+/** Returns whether a run that was added without a tracer has an input that it is not known to read. */
+export function isExaminedInput(run: Run, { name }: Input): boolean {
+  return getRunPolicy(run).limitsAssumedInputs && (run.unread?.includes(name) ?? false);
 }
 
 /** Returns whether a run's inputs are all files of the project, most of which it never reads. */
@@ -39,11 +44,11 @@ export function listGuessedInputs(run: Run, runs: readonly Run[]): ReadonlySet<s
   return new Set(inputs.map(({ name }) => name));
 }
 
-/** Returns a run with the package files of another version of it, or with all inputs and links if they are assumed. */
+/** Returns a run with the incidental inputs of another version of it, or with all inputs and links if they are assumed. */
 export function withAssumedInputs(run: Run, { materials, links }: Run): Run {
   if (!hasAssumedInputs(run)) {
     const inputs = run.materials.map((input) => {
-      const other = isPackageFile(run, input)
+      const other = isIncidentalInput(run, input)
         ? materials.find(({ name }) => name === input.name)
         : undefined;
       return other?.digest ? { ...input, digest: other.digest, bytes: other.bytes } : input;

@@ -1,11 +1,12 @@
 import { lstatSync } from "node:fs";
 import path from "node:path";
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
+import { finderFileName } from "../../audit/standalone/names.ts";
 import { sha256 } from "../../bytes.ts";
-import { isGlob, isWithin, listParents } from "../../paths/globs.ts";
+import { isWithin, listParents } from "../../paths/globs.ts";
 import { findGitIgnored } from "../../privacy/git-ignored.ts";
 import { inRoot, root } from "../../project.ts";
-import { isSearchable, type ProjectView } from "../inputs/project-view.ts";
+import { isSearchable, type PathKind, type ProjectView } from "../inputs/project-view.ts";
 
 // A command that lists a directory may depend on any name in it. A listing has the digests of the names that are
 // not inputs, so that a report can warn when they change.
@@ -45,6 +46,8 @@ export function describeListingChanges(run: Run, view: ProjectView): readonly st
       .filter((name) => !known.has(hashName(name, view)) && !isEmptyDirectory(name, view))
       .map((name) => `${name} is new`);
     const present = new Set(view.listEntries(directory).map((name) => hashName(name, view)));
+    // A listing of an earlier release may have Finder's file.
+    present.add(hashEntry("file", path.posix.join(directory, finderFileName)));
     const isComplete = entries.every((digest) => present.has(digest));
     return isComplete ? added : [...added, `${directory}/ has lost an entry`];
   });
@@ -58,18 +61,6 @@ export function listOtherEntries(run: Run, directory: string, view: ProjectView)
     .filter((name) => !inputs.has(name) && name !== attributesFile)
     .filter((name) => !run.dependencies?.includes(name))
     .filter((name) => view.getKind(name) === "file" || isSearchable(name));
-}
-
-/**
- * Returns the directories to pin if no trace shows which ones were listed: the run's own, those that its entry names,
- * and those that lead to them. One above the run's own counts only if it has an input or a glob itself.
- */
-export function listPossiblyListed(run: Run): readonly string[] {
-  const { directory, materials, globs = [], directories = [] } = run;
-  const bases = globs.map((glob) => listParents(glob).findLast((it) => !isGlob(it)) ?? ".");
-  const named = [...materials.map(({ name }) => path.posix.dirname(name)), ...bases];
-  const all = [directory, ...named, ...directories];
-  return [...all, ...all.flatMap(listParents).filter((name) => !isWithin(directory, name))];
 }
 
 /** Keeps the entries that git ignores apart, because a clone lacks them. */
@@ -97,5 +88,9 @@ function isAbsentPrivateData({ materials }: Run, directory: string, view: Projec
 }
 
 function hashName(name: string, view: ProjectView): string {
-  return sha256(Buffer.from(`${view.getKind(name)} ${name.normalize()}`)).slice(0, 16);
+  return hashEntry(view.getKind(name), name);
+}
+
+function hashEntry(kind: PathKind | undefined, name: string): string {
+  return sha256(Buffer.from(`${kind} ${name.normalize()}`)).slice(0, 16);
 }
