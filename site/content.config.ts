@@ -26,6 +26,8 @@ const posts = defineCollection({
     /** The introduction below the title. */
     standfirst: z.string(),
     date,
+    /** The date of the last revision that changed a result or a claim. */
+    updated: date.optional(),
     /** The reading order among articles of the same date. */
     order: z.int().min(1).default(1),
     figures,

@@ -48,7 +48,7 @@ test.each(languages)(
       expect(sizes.filter((size) => size < 60)).toEqual([40]);
       expect(svg).not.toMatch(/undefined|NaN/);
     }
-    expect(scenes["blog-why-the-watermark"]?.lines.join()).toMatch(/\b1 of 56\b|56通り中1通り/);
+    expect(scenes["blog-why-the-watermark"]?.lines.join()).toMatch(/\b28 of 98\b|98通り中28通り/);
     expect(scenes["home"]?.illustration).toContain(">Ana<");
     expect(scenes["blog-the-append-only-ledger"]?.illustration).toContain(">1,600<");
   },

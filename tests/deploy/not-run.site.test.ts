@@ -7,7 +7,7 @@ import { findFreePort } from "../../scripts/servers/free-port.ts";
 import { nightly } from "../support/nightly.ts";
 import { copyRepository, getInheritedEnv, root } from "../support/repository-copy.ts";
 
-// Tests the pages of a build that did not execute the runs of two race players and of a post's opening figure.
+// Tests the pages of a build that did not execute the runs of three race players.
 
 const notRunIds = ["race/last-ticket", "race/relay-by-number", "race/shop/last-ticket"];
 const copy = copyRepository("checkout");

@@ -1,4 +1,3 @@
-import { decodeInterleaving } from "@receipts/formats/solver/interleaving.ts";
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { readSiteFile } from "../support/built-site.ts";
@@ -32,7 +31,6 @@ async function open(
  * the hero's control, and the selector of the element that states the page's main conclusion.
  */
 const heroes = [
-  ["blog/why-the-watermark/", "orders-here input[type=range]", ".lede"],
   ["demos/admission/", ".workbench [name=hotShare]", ".workbench .counts"],
   ["audit/", "forge-file textarea", ".lede"],
 ] as const;
@@ -57,72 +55,14 @@ describe.each(heroes)(
   },
 );
 
-describe("the relay interleavings widget", () => {
-  const model = readSiteFile("artifacts/interleaving/overtaking/interleaving.json").toString();
-  const { explored, properties } = decodeInterleaving(model);
-  const interleavingCount = Number(explored?.interleavings);
-  const failingCount = Number(properties[0]?.interleavings);
-
-  test("steps through all of the model's interleavings, and responds to the keyboard", async () => {
-    const page = await open("en/blog/why-the-watermark/");
-    expect(await page.locator("h1").textContent()).toContain(
-      `outbox fix still fails in ${failingCount} of ${interleavingCount} interleavings`,
-    );
-    const slider = page.locator("orders-here input[type=range]");
-    const status = page.locator("orders-here [data-part=says]");
-    expect(await status.textContent()).toContain("The correction arrives first.");
-    await slider.press("Home");
-    await expect.poll(() => status.textContent()).toContain("Correct.");
-    expect(await slider.getAttribute("aria-valuetext")).toBe(
-      `interleaving 1 of ${interleavingCount}: passes`,
-    );
-    await slider.press("ArrowRight");
-    // The remaining steps are taken inside the page, because each key press from outside is slow.
-    const valueTexts = await slider.evaluate(async (input: HTMLInputElement) => {
-      const texts = [input.getAttribute("aria-valuetext") ?? ""];
-      while (input.value !== input.max) {
-        await new Promise((resolve) => {
-          new MutationObserver(resolve).observe(input, { attributeFilter: ["aria-valuetext"] });
-          input.stepUp();
-          input.dispatchEvent(new Event("input", { bubbles: true }));
-        });
-        texts.push(input.getAttribute("aria-valuetext") ?? "");
-      }
-      return texts;
-    });
-    expect(new Set(valueTexts).size).toBe(interleavingCount - 1);
-    expect(valueTexts.filter((text) => text.endsWith("fails"))).toHaveLength(failingCount);
-    const checked = page.locator("orders-here input[type=radio]:checked");
-    await checked.press("ArrowLeft");
-    await expect.poll(() => status.textContent()).toContain("Correct.");
-    await checked.press("ArrowLeft");
-    await expect.poll(() => status.textContent()).toContain("An event is lost.");
-    expect(await page.locator("orders-here .wrong").textContent()).toContain("never read");
-  });
-
-  test("compares each fix with the same writers and the same failure", async () => {
-    const page = await open("en/blog/why-the-watermark/");
-    const readCounts = (name: string) =>
-      page.getByRole("group", { name }).locator("label b").allTextContents();
-    expect(await readCounts("Loses an event")).toEqual(["10 of 90", "0 of 90"]);
-    expect(await readCounts("Reorders events")).toEqual(["1 of 56", "0 of 14"]);
-  });
-
-  test("shows the failing interleaving without JavaScript", async () => {
-    const page = await open("ja/blog/why-the-watermark/", { javaScriptEnabled: false });
-    expect(await page.locator("orders-here .wrong").isVisible()).toBe(true);
-    expect(await page.locator("orders-here input").first().isVisible()).toBe(false);
-  });
-});
-
 test.each(["ja", "en"])(
   "the outbox article shows the writer's statements before and after the fix, outside its folds, in %s",
   async (language) => {
     const page = await open(`${language}/blog/why-the-watermark/`);
     expect(await page.locator("article > .excerpt pre").allTextContents()).toEqual([
-      expect.stringMatching(/begin;\s*insert into requests .*select append\(.*commit;/s),
+      expect.stringMatching(/begin;\s*insert into requests .*select edit\(.*commit;/s),
       expect.stringMatching(
-        /begin;\s*select pg_advisory_xact_lock\(.*insert into events .*commit;/s,
+        /begin;\s*select pg_advisory_xact_lock\(.*insert into requests .*commit;/s,
       ),
     ]);
   },
@@ -139,18 +79,17 @@ test("the recorded load test reorders events only with the locks that the outbox
   ]);
 });
 
-describe("the ledger article's opening figure", () => {
+describe("the ledger article's balances", () => {
   const stored = ["−15,867", "−13,867", "+29,734"];
 
   test.each(["ja", "en"])(
-    "deletes and rebuilds the balances by keyboard on a phone's first screen, in %s",
+    "are deleted and rebuilt by keyboard on a phone, in %s",
     async (language) => {
       const viewport = { width: 390, height: 844 };
       const page = await open(`${language}/blog/the-append-only-ledger/`, { viewport });
       const balances = page.locator("rebuild-balances dd");
       const status = page.locator("rebuild-balances [role=status]");
       expect(await balances.allTextContents()).toEqual(stored);
-      expect((await status.boundingBox())?.y).toBeLessThan(viewport.height - 44);
       await page.locator("rebuild-balances [name=delete]").press("Enter");
       expect((await balances.allTextContents()).join()).not.toMatch(/\d/);
       await page.locator("rebuild-balances [name=rebuild]").press("Enter");
@@ -160,7 +99,7 @@ describe("the ledger article's opening figure", () => {
     },
   );
 
-  test("computes a rebuilt balance from the postings", async () => {
+  test("are computed from the postings", async () => {
     const page = await open("en/blog/the-append-only-ledger/");
     await page
       .locator('rebuild-balances [data-minor="48000"]')
@@ -214,17 +153,19 @@ describe("the widget that demonstrates ledger tampering", () => {
     expect(await page.locator("forgery-steps samp:visible").count()).toBe(5);
     expect(await page.locator("forgery-steps button:visible").count()).toBe(0);
     const readVisible = (selector: string) => page.locator(`${selector}:visible`).allTextContents();
-    // Asha's balance continues from the opening figure through a correction, and then through a payment and a
+    // Asha's balance continues from the rebuilt balances through a correction, and then through a payment and a
     // write-off. The last two amounts are the total repaid.
     expect((await readVisible("rebuild-balances dd"))[0]).toBe("−15,867");
     expect((await readVisible(".journal-picture text")).join(" ")).toBe(
       "−15,867 +133 −17,867 −17,867 −867 0 +17,000 +17,000",
     );
-    expect(await readVisible(".orders .mark")).toEqual(["Correct."]);
+    expect(await readVisible(".race.example .mark")).toEqual([
+      "An event is lost: no later poll finds it.",
+    ]);
     // The evidence for the safeguards, the idempotency keys and parking.
     expect(await readVisible(".attempt .mark")).toEqual([
       ...["rejected", "rejected", "rejected", "rejected", "rejected at COMMIT"],
-      ...["done", "done", "waiting", "parked"],
+      ...["done", "done", "rejected", "waiting", "parked"],
     ]);
     expect(await readVisible(".verification .has-reason")).toHaveLength(5);
   });
@@ -301,6 +242,11 @@ test("in the admission article, a deferred transfer can be forced and its amount
 /** Former section anchors, which other sites may link to. */
 const formerAnchors = {
   "en/blog/why-the-watermark/": [
+    "one-line-of-sql-loses-an-event",
+    "sequence-order-is-not-commit-order",
+    "a-later-correction-can-have-a-lower-id",
+    "schedule-interleaving-outbox-by-id",
+    "schedule-interleaving-overtaking",
     "a-table-that-others-read",
     "the-event-that-nobody-delivered",
     "below-the-watermark",
@@ -309,6 +255,9 @@ const formerAnchors = {
     "what-this-does-not-show",
   ],
   "ja/blog/why-the-watermark/": [
+    "1行のsqlがイベントを失います",
+    "シーケンスの順序はコミット順ではありません",
+    "後から行う訂正のidが小さいことがあります",
     "ほかの誰かが読む表",
     "誰も届けなかった出来事",
     "ウォーターマークより下",
@@ -355,6 +304,9 @@ const formerAnchors = {
     "hot-accounts-with-and-without-a-fixed-schema",
     "a-lock-makes-every-transfer-wait-in-case-the-money-runs-out",
     "safety-in-every-order-costs-some-transfers",
+    "a-deferral-says-what-would-fit",
+    "the-whole-batch-in-one-statement",
+    "credited_twice.bosatsu",
     "waiting-in-case",
     "the-worst-that-can-happen",
     "a-refusal-is-an-answer-too",
@@ -368,6 +320,8 @@ const formerAnchors = {
     "ホット口座の問題と固定スキーマによる解決",
     "ロックは残高が足りない場合に備えて全員を待たせます",
     "どの順序でも安全にすると実行できる件数が減ります",
+    "見送るときはいくらなら実行できるかを示します",
+    "バッチ全体を1つのsql文で書き込みます",
     "念のために待つ",
     "起こりうる最悪",
     "断ることも答えのうち",

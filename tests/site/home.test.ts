@@ -47,19 +47,11 @@ describe.each(["en", "ja"])("the home page in %s", (language) => {
     expect(await page.locator(".race").textContent()).not.toMatch(/recorded|事前に計測/);
   });
 
-  test("shows each outbox failure before and after its fix", async () => {
+  test("draws the interleavings that lose an event beside the outbox article", async () => {
     const page = await open(`${language}/`);
-    const counts = await page
-      .locator(".posts .comparison")
-      .evaluateAll((all) =>
-        all.map((it) =>
-          [...it.querySelectorAll("a")].map((a) => a.textContent.match(/\d+/g)?.join("/")),
-        ),
-      );
-    expect(counts).toEqual([
-      ["10/90", "0/90"],
-      ["1/56", "0/14"],
-    ]);
+    const picture = page.locator('.posts > li:has(a[href$="/why-the-watermark/"]) figure');
+    expect(await picture.locator(".way").count()).toBe(30);
+    expect(await picture.locator(".way.bad").count()).toBe(2);
   });
 
   test("links every number to a run that prints it", async () => {
@@ -74,7 +66,7 @@ describe.each(["en", "ja"])("the home page in %s", (language) => {
     const unsupported = numbered.filter(({ pathname, text }) => {
       const runDirectory = pathname.slice(`${base}${language}/runs/`.length);
       const lines = readSiteFile(`artifacts/${runDirectory}stdout.txt`).toString().split("\n");
-      // Both numbers of "1 of 56" must be in one line, because most outputs have a 1 somewhere.
+      // Both numbers of "1 of 30" must be in one line, because most outputs have a 1 somewhere.
       return !lines.some((line) => listNumbers(text).every((it) => listNumbers(line).includes(it)));
     });
     expect(unsupported).toEqual([]);

@@ -111,7 +111,7 @@ test.each(schedulePaths)(
 test.each([
   ["#schedule-interleaving-overtaking", "interleaving/overtaking", "figure:target"],
   ["#outbox.bosatsu-L12", "interleaving/outbox-by-id", ":target"],
-  ["#r1:run=race/ledger-once&level=read-committed&turns=0", "race/ledger-once", ".turn.now"],
+  ["#r1:run=race/ledger-once&level=read-committed&turns=0", "race/ledger-once", "race-here"],
 ])("the link %s continues on the page of %s", async (fragment, run, selector) => {
   const page = await open("en", { fragment, fixture: unrenderedSite });
   await page.waitForURL(unrenderedSite.url(`en/runs/${run}/${fragment}`));

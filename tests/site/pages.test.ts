@@ -11,7 +11,7 @@ import { setUpSite } from "./support/site-fixture.ts";
 const samplePages = [
   ["home", "en/"],
   ["blog", "ja/blog/"],
-  ["post with a slider", "en/blog/why-the-watermark/"],
+  ["post with puzzles", "en/blog/why-the-watermark/"],
   ["demos", "en/demos/"],
   ["demo", "en/demos/admission/"],
   ["run", "ja/runs/ledger/rebuild/"],
@@ -280,7 +280,7 @@ describe("a figure in a post", () => {
     const line = page.getByRole("dialog");
     await line.waitFor({ state: "visible" });
     expect(await line.locator("mark").textContent()).toBe(figureText);
-    expect(await line.locator("samp").textContent()).toMatch(/^VIOLATED .* of \d+\)$/);
+    expect(await line.locator("samp").textContent()).toMatch(/BROKEN in \d+ of \d+ interleavings$/);
     await page.keyboard.press("Escape");
     await line.waitFor({ state: "detached" });
     expect(await figure.evaluate((element) => element === document.activeElement)).toBe(true);

@@ -1,8 +1,6 @@
 import type { AstroComponentFactory } from "astro/runtime/server/index.js";
 import HotAccount from "./hot-account.astro";
 import LastTicket from "./last-ticket.astro";
-import RebuildBalances from "./rebuild-balances.astro";
-import RelayInterleavings from "./relay-interleavings.astro";
 import Workbench from "./workbench.astro";
 
 /** The figure between a page's introduction and its text, by page path. */
@@ -10,6 +8,4 @@ export const heroByPath: Readonly<Record<string, AstroComponentFactory | undefin
   "blog/admission-without-locks": HotAccount,
   "demos/admission": Workbench,
   "blog/races": LastTicket,
-  "blog/the-append-only-ledger": RebuildBalances,
-  "blog/why-the-watermark": RelayInterleavings,
 };

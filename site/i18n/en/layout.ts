@@ -32,6 +32,8 @@ const messages = {
   readingTime: (minutes: number) => `${minutes} min read`,
   team: "the Receipts team",
   byline: (authors: readonly string[]) => `By ${authors.join(", ")}`,
+  /** Precedes the date of a post's last revision. */
+  updated: "Updated ",
   footer:
     "A number with a dotted underline links to the program output that it comes from. Those marked ◆ are recorded: they were measured once. The others were reproduced for this build.",
   footerNotRun:

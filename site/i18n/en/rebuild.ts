@@ -18,5 +18,5 @@ const messages = {
 
 export type RebuildMessages = typeof messages;
 
-/** The messages of the ledger article's opening figure. */
+/** The messages of the figure that deletes and rebuilds balances. */
 export const rebuildMessages = withFallback(messages, importTranslations("rebuild"));

@@ -29,7 +29,8 @@ export const messages: LayoutMessages = {
   },
   readingTime: (minutes) => `読了まで約${minutes}分`,
   team: "Receipts 編集部",
-  byline: (authors) => `文 ${authors.join("、")}`,
+  byline: (authors) => `文：${authors.join("、")}`,
+  updated: "更新：",
   footer:
     "点線の付いた数字からは、元になったプログラムの出力を開けます。◆付きの数字は事前に計測したもので、それ以外はこのビルドで再現しました。",
   footerNotRun:

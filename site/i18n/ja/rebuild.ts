@@ -1,7 +1,7 @@
 import type { RebuildMessages } from "../en/rebuild.ts";
 
 export const messages: RebuildMessages = {
-  scene: "京都を旅行する3人の残高（円）です。マイナスは借りです。",
+  scene: "京都を旅行する3人の残高（円）です。マイナスは支払う側です。",
   delete: "削除",
   rebuild: "再構築",
   noBalance: "削除済み",
