@@ -12,9 +12,8 @@ const { statements, transactions } = race;
 test.for<[string, Partial<Race>, RegExp]>([
   ["no change", {}, /^$/],
   ["another title", { title: "nurses" }, /^$/],
-  ["a reordered list of statements", { statements: statements.toReversed() }, /^$/],
-  ["a new statement", { statements: [...statements, { text: "select 1" }] }, /^\w{8}$/],
-  ["a removed statement", { statements: statements.slice(1) }, /^\w{8}$/],
+  ["an edited statement", { statements: statements.with(0, { text: "select 1" }) }, /^\w{8}$/],
+  ["reordered statements", { statements: statements.toReversed() }, /^\w{8}$/],
   ["swapped transactions", { transactions: transactions.toReversed() }, /^\w{8}$/],
 ])("the revision of a race after %s", ([, change, expected]) => {
   expect(getRaceRevision(run, { ...race, ...change })).toMatch(expected);

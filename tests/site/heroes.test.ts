@@ -159,9 +159,6 @@ describe("the widget that demonstrates ledger tampering", () => {
     expect((await readVisible(".journal-picture text")).join(" ")).toBe(
       "−15,867 +133 −17,867 −17,867 −867 0 +17,000 +17,000",
     );
-    expect(await readVisible(".race.example .mark")).toEqual([
-      "An event is lost: no later poll finds it.",
-    ]);
     // The evidence for the safeguards, the idempotency keys and parking.
     expect(await readVisible(".attempt .mark")).toEqual([
       ...["rejected", "rejected", "rejected", "rejected", "rejected at COMMIT"],

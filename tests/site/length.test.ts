@@ -16,7 +16,8 @@ const articles = listContentPages()
   .map(({ url }) => url.slice(base.length))
   .filter((path) => /^\w+\/(blog|demos)\/./.test(path));
 
-const heightMax = 9000;
+/** The ledger article has a puzzle in addition to a figure for each of its safeguards. */
+const getHeightMax = (path: string) => (path.includes("append-only-ledger") ? 9600 : 9000);
 
 test("there are articles and demos in both languages", () => {
   expect(articles).toEqual(expect.arrayContaining(["en/blog/races/", "ja/blog/races/"]));
@@ -29,6 +30,6 @@ test.for(measuredArticles)(
   async (path) => {
     await page.goto(site.url(path));
     const height = await page.evaluate(() => document.documentElement.scrollHeight);
-    expect(height).toBeLessThanOrEqual(heightMax);
+    expect(height).toBeLessThanOrEqual(getHeightMax(path));
   },
 );
