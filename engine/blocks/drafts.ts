@@ -2,7 +2,7 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { findBlockScript, getScriptId } from "../paths/block-scripts.ts";
 import type { RunComparison } from "../runs/comparison/compare.ts";
 import { createFinding } from "../runs/comparison/finding.ts";
-import { hasAssumedInputs } from "../runs/inputs/assumed-inputs.ts";
+import { hasAssumedInputs, isExaminedInput } from "../runs/inputs/assumed-inputs.ts";
 import type { ProjectBlocks } from "./project-blocks.ts";
 
 /**
@@ -17,10 +17,13 @@ export function createDraftGuard({ blocks, problems, runs }: ProjectBlocks) {
       ...runs.flatMap((it) => findBlockScript(it) ?? []),
       ...(entry?.materials ?? []),
     ];
-    return run.materials.flatMap(({ name, digest }) => {
+    return run.materials.flatMap((input) => {
+      const { name, digest } = input;
       const id = getScriptId(name);
-      // The glob `**` publishes nothing. A file that the run is known to read has a pattern of its own.
-      const isAssumed = id !== run.id && hasAssumedInputs(run) && !run.globs?.includes(name);
+      // Neither the glob `**` nor an examined file is published. A file that a run with that glob is known to read has
+      // a pattern of its own.
+      const isGuessed = hasAssumedInputs(run) && !run.globs?.includes(name);
+      const isAssumed = id !== run.id && (isGuessed || isExaminedInput(run, input));
       if (id === undefined || !isDraft(id) || isAssumed) return [];
       const isPinned = pinned.some(
         (it) => it.name === name && it.digest?.sha256 === digest?.sha256,
