@@ -6,6 +6,7 @@ import { interleavingSubjects } from "./interleaving.ts";
 import { languageSubjects } from "./language.ts";
 import { ledgerSubjects } from "./ledger.ts";
 import { markerSubject } from "./markers.ts";
+import { notebookSubject } from "./notebooks.ts";
 import { publishingSubjects } from "./publishing.ts";
 import { raceSubjects } from "./race.ts";
 import type { FuzzSubject } from "./subject.ts";
@@ -23,5 +24,6 @@ export const subjects: readonly FuzzSubject[] = [
   traceSubject,
   markerSubject,
   codeBlockSubject,
+  notebookSubject,
   backupSubject,
 ];
