@@ -355,7 +355,7 @@ test("a type error in a rule suggests a cast only for the placeholder whose type
   );
 });
 
-const failureNote = "To check only the first row, add limit 1.";
+const failureNote = "add limit 1. Otherwise the failure is real, and limit 1 would hide it.";
 const untestedNote =
   'Note: POSSIBLY UNTESTED: no call changes a table that the rule "it is right" reads (u).';
 
