@@ -5,6 +5,7 @@ import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import { test } from "vitest";
 import { django, psql, rails } from "../../scripts/install/test-programs.ts";
 import { canSandbox } from "../support/can-sandbox.ts";
+import { nightly } from "../support/nightly.ts";
 import { checkQuickStart } from "./check-quick-start.ts";
 import { type CodeBlock, parseCodeBlocks } from "./code-blocks.ts";
 import { getPackage } from "./packed.ts";
@@ -46,7 +47,7 @@ test.skipIf(!psql.isInstalled())(
 );
 
 test.for([
-  ["expect-no-race", ["Example", "Conflicts"]],
+  ["expect-no-race", ["Example", "Return values", "Conflicts", "Options", "State outside the database"]],
   ["sql-files", ["Example"]],
   ["results", ["Diagnosis", "Verified fixes", "Apply the fix"]],
   ["search", ["Bounded checks", "Start times"]],
@@ -55,3 +56,18 @@ test.for([
   const raceFile = readBlocks("sql-files").filter(({ attributes }) => attributes.has("file"));
   await checkPage(page, (blocks) => [...install, ...raceFile, ...inSections(blocks, ...sections)]);
 });
+
+test.for(nightly("verdicts", "limitations", "scans"))(
+  "docs/race/%s.md shows the actual output of its examples",
+  async (page, { skip }) => {
+    skip(!psql.isInstalled(), "psql is not installed");
+    const raceFile = readBlocks("sql-files").filter(({ attributes }) => attributes.has("file"));
+    // The blocks that install the shop and save its files.
+    const shop = readBlocks("applications").filter(
+      ({ attributes, text }) => attributes.has("file") || text.includes("npm install"),
+    );
+    // The output of an interrupted scan depends on the moment of the signal.
+    const isFollowed = ({ section }: CodeBlock) => section !== "Interrupted scans";
+    await checkPage(page, (blocks) => [...shop, ...raceFile, ...blocks.filter(isFollowed)]);
+  },
+);
