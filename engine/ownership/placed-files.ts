@@ -33,7 +33,7 @@ export function listPlacedDigests(): ReadonlyMap<string, ReadonlySet<string>> {
   return digests;
 }
 
-/** Records that files have, or are about to get, an accepted result. */
+/** Records that files have, or are about to get, an accepted result or a generated script. */
 export function recordPlaced(
   files: readonly Omit<PlacedFile, "realPath">[],
   state: "writing" | "written" = "written",

@@ -29,6 +29,8 @@ export type Execution = RunOutputs &
     readonly rawProducts?: ReadonlyMap<string, Buffer>;
     /** The standard error of a successful run that does not keep it. A cached execution does not have it. */
     readonly discardedStderr?: Buffer;
+    /** The inputs that the command deleted or moved in its workspace. A cached execution does not have them. */
+    readonly deletedInputs?: readonly string[];
     readonly traced?: TracedAccesses;
     /** Whether the command failed under the tracer, and this execution is the one without it. */
     readonly failsWhenTraced?: boolean;
