@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { readdirSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
+import { decodeManifest, encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { expect, onTestFinished, test } from "vitest";
 import { runReceipts } from "../command-line.testing.ts";
 import { commit, git, newRepository } from "../git/repository.testing.ts";
@@ -43,6 +43,7 @@ test.for([
   ["sh", "echo fine", "cat absent.txt", /a\.mdx:7: .*cell failed:\ncat: absent\.txt/],
   ["sh", "echo fine", "`{sh} seq 2`", /a\.mdx:7: .*more than one line/],
   ["sh", "echo fine", "echo '[[cell 1]]'", /a\.mdx:7: .*out of place/],
+  ["sh", "echo fine", ': >"$(date +%N)"', /a file whose name varies/],
   ["sh", "echo fine", "date +%N", /a\.mdx:7: the cell's output differs.*receipt: birds recorded/s],
 ] as const)("a new %s notebook with %j and %j is refused", async ([name, first, second, error]) => {
   newBlog(notebook(name, first, second));
@@ -121,6 +122,27 @@ test("a recorded notebook keeps its timing, and a failed recording names its cel
   await receipts("rerun");
   write(post, recorded("exit 0"));
   expect(await receipts("accept birds --record", 2)).toMatch(/a\.mdx:7: the notebook ended/);
+});
+
+test("accept fails if the cells' output is withheld, until its command has published that", async () => {
+  newBlog(notebook("sh", "wc -l <staff.txt | tee n.csv"), {
+    ".gitignore": "staff.txt\n",
+    "birds/staff.txt": "Ana\n",
+  });
+  const output = await receipts("accept", 1);
+  const [, command = ""] = /a\.mdx:4: the output .* withheld.* receipts (.*)/.exec(output) ?? [];
+  await receipts(command);
+  expect(read("accepted/birds/stdout.txt")).toMatch(/^ *1$/m);
+});
+
+test("a notebook that exceeds its time limit is refused, with advice for its cells", async () => {
+  newBlog(notebook("sh", "true", "true"));
+  await receipts("accept");
+  write(post, notebook("sh", "true", "sleep 600"));
+  const manifest = decodeManifest(read(manifestPath));
+  const runs = manifest.runs.map((run) => ({ ...run, timeout: 3 }));
+  write(manifestPath, encodeManifest({ ...manifest, runs }));
+  expect(await receipts("accept", 1)).toMatch(/a\.mdx:\d: the cell had not ended.*Shorten its/s);
 });
 
 test("a block with network downloads once, for the cells of its post", async () => {

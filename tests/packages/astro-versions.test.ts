@@ -1,3 +1,4 @@
+import { spawn } from "node:child_process";
 import fs from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -6,7 +7,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { inRoot } from "../../scripts/common/paths.ts";
 import { nightly } from "../support/nightly.ts";
 import { getPackage } from "./packed.ts";
-import { runScript } from "./pages-runner.ts";
+import { runScript, userEnvironment } from "./pages-runner.ts";
 
 // Astro comes from the registry. The other tests use the repository's version.
 
@@ -65,7 +66,7 @@ There are <Figure run="trees" row="oak" column="value" /> oaks.
 };
 
 test.for(versions)(
-  "pages with every component, a code block and a notebook build on Astro $astro",
+  "pages with every component, a code block and a notebook build on Astro $astro, whose server follows a save",
   async ({ astro, mdx }) => {
     const project = fs.mkdtempSync(path.join(tmpdir(), "astro-versions-"));
     onTestFinished(() => fs.rmSync(project, { recursive: true, force: true }));
@@ -103,6 +104,13 @@ test.for(versions)(
       /wrong figure.*707/,
     );
 
+    const url = await startServer(project);
+    const readCells = async () => (await fetch(`${url}cells/`)).text();
+    await expect.poll(readCells).toContain(">42</a>");
+    const edited = files["src/pages/cells.mdx"].replace("n=6", "echo more; n=7");
+    fs.writeFileSync(path.join(project, "src/pages/cells.mdx"), edited);
+    await expect.poll(readCells).toContain(">49</a>");
+
     const { peerDependencies } = JSON.parse(read("node_modules/@receipts/astro/package.json"));
     expect(semver.minVersion(peerDependencies.astro)?.version).toBe(versions[0]?.astro);
     expect(components).not.toEqual([]);
@@ -111,3 +119,21 @@ test.for(versions)(
     ).toEqual([]);
   },
 );
+
+/** Runs `astro dev` until the test ends, and returns its URL. */
+function startServer(cwd: string): Promise<string> {
+  const args = ["node_modules/.bin/astro", "dev", "--port", "0"];
+  const server = spawn(process.execPath, args, { cwd, env: userEnvironment });
+  onTestFinished(() => void server.kill());
+  let output = "";
+  return new Promise((resolve, reject) => {
+    for (const stream of [server.stdout, server.stderr]) {
+      stream.on("data", (chunk) => {
+        output += chunk;
+        const [url] = /http:\/\/localhost:\d+\//.exec(output) ?? [];
+        if (url !== undefined) resolve(url);
+      });
+    }
+    server.on("close", () => reject(new Error(output)));
+  });
+}

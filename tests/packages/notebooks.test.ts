@@ -61,6 +61,7 @@ beforeAll(async () => {
   await createAstroProject(project, {
     "receipts.config.mjs": 'export const codeBlocks = ["src/pages"];',
     "birds/birds.csv": findExample("species,flipper"),
+    "public/404.html": "Not found",
     "src/pages/birds.mdx": birds,
     "src/pages/sums.mdx": sums,
   });
@@ -104,9 +105,8 @@ test("a page hides what the options say, names its output once, and reruns witho
   }
 });
 
-test("the auditor of 0.11.0 checks a notebook's code, output, table and value", async () => {
-  const auditor = inRoot("tests/release/fixtures/0.11.0/receipts/published/receipts/audit.mjs");
-  const audit = () => run(`node '${auditor}' dist || true`);
+test("an audit checks a notebook's code, output, table and value", async () => {
+  const audit = () => run("receipts audit dist || true");
   expect(await audit()).toMatch(/^clean/m);
   const changes = [
     ["birds.csv", "bards.csv"],
