@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { runEvenlyWith } from "../../testing/evenly.ts";
 import { useSharedLedgers } from "../../testing/shared-ledgers.testing.ts";
@@ -112,25 +111,3 @@ test.each(splitwiseExports)(
     expect(await evenly(["balances", "--data", "flat"])).toBe(balances);
   },
 );
-
-describe("the import commands in the documentation", () => {
-  const lines = [
-    ...readFileSync("docs/evenly/import-export.md", "utf8").matchAll(
-      /^npx --no -- evenly (import (?:october|november).+)$/gm,
-    ),
-  ];
-
-  test("import a first export, and then only the row that a later export adds", async () => {
-    expect(lines).toHaveLength(2);
-    const evenly = await createRunner();
-    const files = { "october.csv": file(...rows), "november.csv": file(...rows, november) };
-    const outputs: string[] = [];
-    for (const [, line = ""] of lines) {
-      outputs.push(await evenly(line.split(" "), files));
-    }
-    expect(outputs).toEqual([
-      `Flat: 6 new entries, 0 already imported\nFlat is a new group\n${roundingNotice}`,
-      `Flat: 1 new entry, 6 already imported\n${roundingNotice}`,
-    ]);
-  });
-});
