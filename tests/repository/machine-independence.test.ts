@@ -54,6 +54,7 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
       "solver/admission/postgres/connection.ts",
       "solver/admission/postgres/queue/batcher.ts",
       "solver/admission/postgres/queue/lock-waits.ts",
+      "solver/admission/postgres/queue/row-holders.ts",
       // How long an operation has waited, for `stats()`.
       "solver/admission/postgres/queue/backlog.ts",
       "solver/admission/postgres/queue/submission.ts",
@@ -61,6 +62,7 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
       "race/drivers/future-times.ts",
       "race/drivers/serial-runs.ts",
       // Deadlines for an application's processes and connections.
+      "race/front-ends/applications/computing.ts",
       "race/front-ends/applications/processes.ts",
       "race/front-ends/applications/server-copy.ts",
       "race/front-ends/proxy/between-interleavings.ts",
