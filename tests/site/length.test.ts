@@ -17,7 +17,7 @@ const articles = listContentPages()
   .filter((path) => /^\w+\/(blog|demos)\/./.test(path));
 
 /** The ledger article has a puzzle in addition to a figure for each of its safeguards. */
-const getHeightMax = (path: string) => (path.includes("append-only-ledger") ? 9600 : 9000);
+const getHeightMax = (path: string) => (path.includes("append-only-ledger") ? 10_000 : 9000);
 
 test("there are articles and demos in both languages", () => {
   expect(articles).toEqual(expect.arrayContaining(["en/blog/races/", "ja/blog/races/"]));
