@@ -69,21 +69,26 @@ test("an edit that fails, exits or varies is refused at its cell, and changes no
   expect(git("diff", manifestPath, "accepted")).toBe("");
 });
 
-test("shell cells share their state and streams, and keep only data and pictures", async () => {
-  const cells = ["mkdir demo; cd demo; n=2; echo a >a.csv", "echo 1; echo $n >&2; echo 3"];
-  newBlog(notebook("sh", ...cells));
-  await receipts("accept");
-  const more = [
-    "#| error: true\ncd ..; echo a >kept.csv; : >new.db; false",
-    "`{sh} echo 4 >&2; echo 5`",
-  ];
-  write(post, notebook("sh", ...cells, ...more));
-  await receipts("accept");
-  expect(read("accepted/birds/stdout.txt")).toMatch(/\n1\n2\n3\n.*\[exit status 1\].*3?\]\]\n5\n/s);
-  expect(listNames(runNamed("birds").products)).toEqual(["kept.csv"]);
-  expect(runNamed("birds").temporary).toEqual(["birds/demo", "birds/new.db"]);
-  await receipts("rerun");
-});
+test.for(["1", "0"])(
+  "shell cells share their state and streams, and keep only data, with RECEIPTS_TRACE=%s",
+  async (RECEIPTS_TRACE) => {
+    const cells = ["mkdir demo; cd demo; n=2; echo a >a.csv", "echo 1; echo $n >&2; echo 3"];
+    newRepository({ ...config, [post]: notebook("sh", ...cells) }, { RECEIPTS_TRACE });
+    await receipts("accept");
+    const more = [
+      "#| error: true\ncd ..; echo a >kept.csv; : >new.db; false",
+      "`{sh} echo 4 >&2; echo 5`",
+    ];
+    write(post, notebook("sh", ...cells, ...more));
+    await receipts("accept");
+    expect(read("accepted/birds/stdout.txt")).toMatch(
+      /\n1\n2\n3\n.*\[exit status 1\].*3?\]\]\n5\n/s,
+    );
+    expect(listNames(runNamed("birds").products)).toEqual(["kept.csv"]);
+    expect(runNamed("birds").temporary).toEqual(["birds/demo", "birds/new.db"]);
+    await receipts("rerun");
+  },
+);
 
 test("a cell's files follow its edits, and remove deletes the script and the driver", async () => {
   const formula = "class F:\n    def _repr_latex_(self): return '$x$'\n";

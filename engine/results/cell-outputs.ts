@@ -6,7 +6,7 @@ import type { LineRange } from "./listing.ts";
 export type CellOutput = { readonly lines: LineRange } | { readonly file: string };
 
 /** `cell` counts cells and inline values from 1. */
-export type CellProblem = { readonly cell: number; readonly message: string };
+type CellProblem = { readonly cell: number; readonly message: string };
 
 /**
  * Cuts a notebook's standard output into the outputs of each cell. Fails unless every cell ran once, in order and to its
