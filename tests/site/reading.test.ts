@@ -46,7 +46,9 @@ test("a post is printed on white, with collapsed sections open, full digests and
   const printed = await page.evaluate(() => {
     const isVisible = (element: Element) =>
       element.checkVisibility({ contentVisibilityAuto: true });
-    const collapsed = [...document.querySelectorAll("details:not([open]) > :not(summary, .copy)")];
+    // A race is printed as a finished diagram with a log of its own, instead of the player.
+    const selector = "details:not([open], race-here *) > :not(summary, .copy)";
+    const collapsed = [...document.querySelectorAll(selector)];
     const link = document.querySelector('.prose a[href^="http"]');
     return {
       background: getComputedStyle(document.body).backgroundColor,
