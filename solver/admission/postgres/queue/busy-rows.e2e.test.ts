@@ -45,17 +45,14 @@ async function recordWaits(db: Database) {
 test.for([
   ["update", "commit"],
   ["roll back an update of", "rollback"],
-])(
-  "with lockWaitMs 1, an operation gets a row while others %s it in turn",
-  async ([, end]) => {
-    const db = await createDatabase();
-    const { submit, stats } = await db.open({ lockWaitMs: 1 });
-    await keepBusy(db, end);
-    const outcomes = collectOutcomes([submit(transfer("a", "cy", "bo", 1))]);
-    await expect.poll(stats).toMatchObject({ queued: 0, setAside: 0 });
-    expect(await outcomes).toEqual(["admitted"]);
-  },
-);
+])("with lockWaitMs 1, an operation gets a row while others %s it in turn", async ([, end]) => {
+  const db = await createDatabase();
+  const { submit, stats } = await db.open({ lockWaitMs: 1 });
+  await keepBusy(db, end);
+  const outcomes = collectOutcomes([submit(transfer("a", "cy", "bo", 1))]);
+  await expect.poll(stats).toMatchObject({ queued: 0, setAside: 0 });
+  expect(await outcomes).toEqual(["admitted"]);
+});
 
 test("a role that may select only two columns gets a busy row too", async () => {
   const db = await createDatabase();
