@@ -145,7 +145,8 @@ test("a notebook that exceeds its time limit is refused, with advice for its cel
   await receipts("accept");
   write(post, notebook("sh", "true", "sleep 600"));
   const manifest = decodeManifest(read(manifestPath));
-  const runs = manifest.runs.map((run) => ({ ...run, timeout: 3 }));
+  const runSeconds = 3;
+  const runs = manifest.runs.map((run) => ({ ...run, timeout: runSeconds }));
   write(manifestPath, encodeManifest({ ...manifest, runs }));
   expect(await receipts("accept", 1)).toMatch(/a\.mdx:\d: the cell had not ended.*Shorten its/s);
 });

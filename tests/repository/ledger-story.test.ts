@@ -16,9 +16,17 @@ test.each([
   expect(readEvents(name)).toEqual(trip.slice(0, count));
 });
 
-test.each(["aborted", "deliveries", "parked", "refusals"])(
+test.each(["aborted", "parked", "refusals"])(
   "the script in %s/ uses only the trip's events",
   (directory) => {
     expect(trip).toEqual(expect.arrayContaining([...readEvents(`${directory}/script.json`)]));
   },
 );
+
+test("the script in deliveries/ uses only the trip's events, and then a bill that reuses a key", () => {
+  const events = readEvents("deliveries/script.json");
+  expect(trip).toEqual(expect.arrayContaining(events.slice(0, -1)));
+  const { expense, version, total } = events.at(-1) as Record<string, unknown>;
+  expect(trip).toContainEqual(expect.objectContaining({ expense, version }));
+  expect(trip).not.toContainEqual(expect.objectContaining({ expense, version, total }));
+});
