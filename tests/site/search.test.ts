@@ -58,7 +58,7 @@ const japaneseCases: readonly SearchCase[] = [
   ["チェックサム", "audit/", "docs/receipts/audit/"],
   ["円", ledgerPost],
   ["モデルのずれ", "notes/how-admission-decides/", "docs/glossary/"],
-  ["勧告的ロック", watermarkPost],
+  ["勧告的ロック", watermarkPost, "docs/admit/performance/"],
   ["検算", "notes/how-admission-decides/#証明書"],
   ["残高を捨てる", `${ledgerPost}#残高は複式簿記の明細の投影です`],
   [
@@ -95,7 +95,7 @@ const questions: readonly (readonly [en: string, ja: string, answer: RegExp])[] 
   [
     "what is a lost update",
     "ロストアップデートとは何ですか",
-    /glossary|race\/results|demos\/races/,
+    /glossary|race\/results|blog\/races/,
   ],
 ];
 
