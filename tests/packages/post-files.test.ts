@@ -15,7 +15,7 @@ cp towns.csv copy.csv
 printf 'size,heap,merge\\n1,0.118,0.207\\n2,NA,0.331\\n'
 echo 'line 4: unknown name' >&2
 echo 'create table harbours;' >schema.sql
-printf 'screen\\tsold\\n27" wide\\t4\\n' >screens.tsv
+printf 'screen\\tsold\\n"27 wide\\t4\\n' >screens.tsv
 seq 60000 >long.csv
 `,
   "towns.csv": "Towns;\nOrt;Einwohner\nAlbach;12.400\nBornau;950\n",
