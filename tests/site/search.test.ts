@@ -92,11 +92,7 @@ const questions: readonly (readonly [en: string, ja: string, answer: RegExp])[] 
   ["can I use it with Django", "Djangoで使えますか", /race\/(frameworks|applications)/],
   ["how do I keep my data private", "データを非公開にするには", /receipts\/(publishing|recorded)/],
   ["how do I install it", "インストール方法", /docs\/install/],
-  [
-    "what is a lost update",
-    "ロストアップデートとは何ですか",
-    /glossary|race\/results|blog\/races/,
-  ],
+  ["what is a lost update", "ロストアップデートとは何ですか", /glossary|race\/results|blog\/races/],
 ];
 
 describe.each([
