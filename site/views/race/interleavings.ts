@@ -26,6 +26,17 @@ export function resolveSteps(
   return steps;
 }
 
+/** Returns the interleaving in which the named transactions take the steps, or undefined if it is impossible or incomplete. */
+export function findNamedInterleaving(
+  race: Race,
+  start: number,
+  names: readonly string[],
+): StepChoices | undefined {
+  const choices = names.map((name) => race.transactions.indexOf(name));
+  const end = resolveSteps(race, start, choices)?.at(-1)?.nextNode;
+  return end !== undefined && getOutgoingSteps(race, end).length === 0 ? choices : undefined;
+}
+
 /**
  * Numbers the complete interleavings of an isolation level from 0, in depth-first order, starting with those in which
  * the first transaction goes first.

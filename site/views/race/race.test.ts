@@ -4,7 +4,7 @@ import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
 import { getOutgoingSteps } from "@receipts/formats/solver/race-graph.ts";
 import { describe, expect, test } from "vitest";
 import { renderHtml } from "../../markup/html.ts";
-import { resolveSteps, type StepChoices } from "./interleavings.ts";
+import { findNamedInterleaving, resolveSteps, type StepChoices } from "./interleavings.ts";
 import { racePartNames, renderRacePart } from "./race-parts.ts";
 import { getExampleInterleaving, getPlayerState, type PlayerState } from "./race-view.ts";
 import { createRaceView } from "./site-race.ts";
@@ -69,6 +69,16 @@ test("resolveSteps returns undefined if a chosen transaction is blocked, finishe
   expect(resolveSteps(race, start, [0, 0, 1, 1, 1])).toBeUndefined();
   expect(resolveSteps(race, start, [0, 0, 0, 0, 0])).toBeUndefined();
   expect(resolveSteps(race, start, [2])).toBeUndefined();
+});
+
+test("findNamedInterleaving accepts only the names of a complete interleaving", () => {
+  const race = getRace("last-ticket");
+  const start = race.levels[0]?.start ?? 0;
+  const choices = enumerateInterleavings(race, start).at(-1) ?? [];
+  const names = choices.map((index) => race.transactions[index] ?? "");
+  expect(findNamedInterleaving(race, start, names)).toEqual(choices);
+  expect(findNamedInterleaving(race, start, names.slice(0, -1))).toBeUndefined();
+  expect(findNamedInterleaving(race, start, names.with(0, "nobody"))).toBeUndefined();
 });
 
 describe("the player for a race in which two buyers compete for the last ticket", () => {
