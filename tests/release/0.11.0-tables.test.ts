@@ -27,6 +27,12 @@ describe("a table, as in release 0.11.0,", () => {
     expect(text).toContain("-->2020<!--");
   });
 
+  test("is split at its semicolons if a heading has a half-open interval", () => {
+    const { status, text } = showCell("Town;Age [18-65);Rain, mm\nAlby;3;12,5\n", "/0/Town");
+    expect(status).toBe(0);
+    expect(text).toContain("-->Alby<!--");
+  });
+
   test("is refused if it has a bare quote and a cell of several lines, even if semicolons could split it", () => {
     const { status, text } = showCell(
       'a;b;c\tItem\n1;2;3\t"two\nlines"\n4;5;6\t27" screen\n',
