@@ -4,15 +4,19 @@ import { describeFsError } from "@receipts/disk/fs-error.ts";
 import { inRoot, reportsDirectory, root, workDirectory } from "../project.ts";
 import { UnusableFileError } from "../unusable-file.ts";
 
-const backupsDirectory = `${workDirectory}/backups`;
+// Creating a work directory would move the project's latest outputs.
+const getBackupsDirectory = () => `${reportsDirectory}/backups`;
 
 /** Returns why an existing file must not be replaced after a backup, if there is a reason. */
-export function findBackupObstacle(file: string): string | undefined {
+export function findBackupObstacle(
+  file: string,
+  { needsWorkDirectory = true } = {},
+): string | undefined {
   // Replacing the content would change a file that the command does not name.
   if (lstatSync(inRoot(file)).isSymbolicLink()) return "it is a symbolic link to another file";
-  // Creating a work directory would move the project's latest outputs.
-  if (reportsDirectory !== workDirectory) return `the project has no ${workDirectory} directory`;
-  return mayWriteBackups() ? undefined : `${backupsDirectory} is not a writable directory`;
+  if (needsWorkDirectory && reportsDirectory !== workDirectory)
+    return `the project has no ${workDirectory} directory`;
+  return mayWriteBackups() ? undefined : `${getBackupsDirectory()} is not a writable directory`;
 }
 
 /**
@@ -21,9 +25,9 @@ export function findBackupObstacle(file: string): string | undefined {
  */
 export function keepBackup(file: string, bytes: Buffer): string {
   try {
-    mkdirSync(inRoot(backupsDirectory), { recursive: true });
+    mkdirSync(inRoot(getBackupsDirectory()), { recursive: true });
     const day = new Date().toISOString().slice(0, "YYYY-MM-DD".length);
-    const directory = mkdtempSync(inRoot(backupsDirectory, `${day}-`));
+    const directory = mkdtempSync(inRoot(getBackupsDirectory(), `${day}-`));
     // The content may be private, and the project's own rules may not ignore the work directory.
     writeFileSync(path.join(directory, ".gitignore"), "*\n");
     const backup = path.join(directory, `${path.basename(file)}.bak`);
@@ -31,15 +35,15 @@ export function keepBackup(file: string, bytes: Buffer): string {
     return path.relative(root, backup);
   } catch (error) {
     throw new UnusableFileError(
-      `${file}: cannot be saved in ${backupsDirectory}: ${describeFsError(error)}. Move the file, and accept again.`,
+      `${file}: cannot be saved in ${getBackupsDirectory()}: ${describeFsError(error)}. Move the file, and accept again.`,
     );
   }
 }
 
 function mayWriteBackups(): boolean {
   try {
-    if (lstatSync(inRoot(backupsDirectory), { throwIfNoEntry: false }) !== undefined)
-      accessSync(`${inRoot(backupsDirectory)}/`, constants.W_OK | constants.X_OK);
+    if (lstatSync(inRoot(getBackupsDirectory()), { throwIfNoEntry: false }) !== undefined)
+      accessSync(`${inRoot(getBackupsDirectory())}/`, constants.W_OK | constants.X_OK);
     return true;
   } catch {
     return false;
