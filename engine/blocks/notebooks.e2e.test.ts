@@ -181,3 +181,35 @@ test.for([
     expect([listIds(), warnings]).toEqual([[], [expect.stringContaining(warning)]]);
   },
 );
+
+test("a post that cannot be a notebook passes, with a warning that says why", async () => {
+  const withField = (value: string) => notebook("sh", "echo listed").replace("birds", value);
+  const posts = [
+    ["posts/run.mdx", withField("a/b"), "the run a/b exists"],
+    ["posts/plain.md", withField("birds"), "only in an MDX post"],
+    ["posts/file.mdx", withField("Lunch.pdf"), "invalid ID"],
+    ["posts/false.mdx", withField("false"), "not a string"],
+    ["posts/r.mdx", notebook("r", "1"), "language must be"],
+  ] as const;
+  newBlog("~~~sh receipt=a/b\necho 1\n~~~\n");
+  await receipts("accept");
+  for (const [file, text] of posts) write(file, text);
+  const outputs = [await receipts("accept"), await receipts("rerun")];
+  expect(listIds()).toEqual(["a/b"]);
+  for (const [file, text, reason] of posts) {
+    const warnings: string[] = [];
+    expect(await readCodeBlocks(file, text, (line) => warnings.push(line))).toEqual([]);
+    expect(warnings).toEqual([expect.stringMatching(`^${file}:4: .*${reason}`)]);
+    for (const output of outputs) expect(output).toContain(warnings[0]);
+  }
+});
+
+test("an accepted notebook fails if its post can no longer be one", async () => {
+  const text = notebook("sh", "echo 1");
+  newBlog(text);
+  await receipts("accept");
+  write(post, text.replace("birds", "false"));
+  expect(await receipts("rerun", 1)).toContain("birds: no post has its cells");
+  write("posts/a.md", text);
+  expect(await receipts("rerun", 1)).toContain("birds: no post has its cells");
+});
