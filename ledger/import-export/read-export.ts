@@ -16,6 +16,7 @@ import {
   lacksOneSheetColumn,
   lacksOnlyDate,
 } from "./sheets/sheet-columns.ts";
+import { rejectStrayQuotes } from "./stray-quotes.ts";
 
 /** The formats that have headers of their own. Any other file is read in Splitwise's layout. */
 const readers = [
@@ -51,7 +52,7 @@ function readUndatedSheet(text: string, hints: ImportHints): Result<ParsedExport
   const isExport = (cells: readonly string[]) =>
     !hints.columns?.size && findReader(cells) !== undefined;
   const table = findTable(text, (cells) => lacksOnlyDate(cells, hints.columns) && !isExport(cells));
-  if (table.ok) return readSheet(table.value, hints);
+  if (table.ok) return rejectStrayQuotes(readSheet(table.value, hints), table.value, text);
   if (table.error.code !== "heading") return table;
   const file = readFile(text, hints);
   const hasUnknownHeader =
@@ -74,14 +75,16 @@ function readDeclaredSheet(
     complete.ok || complete.error.code !== "heading"
       ? complete
       : findTable(text, (cells) => hasDeclaredHeader(cells, roles) || hasSheetColumns(cells));
-  return table.ok ? readSheet(table.value, hints) : table;
+  return table.ok ? rejectStrayQuotes(readSheet(table.value, hints), table.value, text) : table;
 }
 
 function readAnyFormat(text: string, hints: ImportHints): Result<ParsedExport, ImportProblem> {
   const table = findTable(text, (cells) => findReader(cells) !== undefined);
   const reader = table.ok ? findReader(table.value.heading) : undefined;
-  if (table.ok && reader !== undefined)
-    return markAmbiguousDates(reader.read(table.value, hints), table.value);
+  if (table.ok && reader !== undefined) {
+    const read = rejectStrayQuotes(reader.read(table.value, hints), table.value, text);
+    return markAmbiguousDates(read, table.value);
+  }
   const file = readSplitwise(text, hints);
   if (file.ok || table.ok) return file;
   // A sheet with other columns is tried last, because they may be the people of Splitwise's layout.
@@ -90,7 +93,7 @@ function readAnyFormat(text: string, hints: ImportHints): Result<ParsedExport, I
     const isAbsent = [table, complete].every((each) => !each.ok && each.error.code === "heading");
     // Reading an incomplete sheet gives an error that names the missing column.
     const sheet = isAbsent ? findTable(text, lacksOneSheetColumn) : complete;
-    if (sheet.ok) return readSheet(sheet.value, hints);
+    if (sheet.ok) return rejectStrayQuotes(readSheet(sheet.value, hints), sheet.value, text);
   }
   // Several of the apps also export JSON, which is an unknown format and not a CSV file with a misplaced quote.
   if (file.error.code === "quote" && /^\s*[[{]/.test(text))
