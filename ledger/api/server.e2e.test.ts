@@ -212,3 +212,53 @@ test("log reads only its group's postings", async () => {
   );
   expect(rows).toEqual([{ count: "3" }]);
 });
+
+test("a write to a group of 600 members reads no other row of the outbox", async () => {
+  const { client } = await setUp();
+  const events = Array.from({ length: 1000 }, (_, index) =>
+    expense({ event: id(`e${index}`), expense: id(`d${index}`), minor: 900n }),
+  );
+  const members = Array.from({ length: 600 }, (_, index) => ({
+    id: randomUUID(),
+    name: `P${index}`,
+  }));
+  const groups = [...batch.groups, { id: randomUUID(), name: "Club", members }];
+  const countRowsRead = async () => {
+    const { rows } = await client.query(
+      "select seq_tup_read + idx_tup_fetch as count from pg_stat_xact_user_tables where relname = 'outbox'",
+    );
+    return Number(rows[0].count);
+  };
+  await client.query("begin");
+  const joined = await join(client);
+  orThrow(await evenly.record(joined, { groups, events }));
+  await client.query("analyze outbox");
+  const before = await countRowsRead();
+  orThrow(
+    await evenly.pay(joined, { group: "Club", from: "P0", to: "P1", amount: "1 EUR" }, now()),
+  );
+  expect((await countRowsRead()) - before).toBeLessThan(10);
+});
+
+test("a retry of addPeople does not wait for a transaction that has reserved the group's former name", async () => {
+  const { client, ledger, url } = await setUp();
+  const [trip, options] = [{ group: "Trip", members: ["Ann"] }, now()];
+  const first = orThrow(await addPeople(ledger, trip, options));
+  orThrow(await evenly.rename(ledger, { group: "Trip", to: "Porto" }, now()));
+  await client.query("begin");
+  orThrow(await addPeople(await join(client), trip, now()));
+  const other = await connect(url);
+  await other.query("begin; set local lock_timeout = 1");
+  expect(orThrow(await addPeople(await join(other), trip, options))).toEqual(first);
+});
+
+test("a write finds the departure of each of 41 members, whose notes take several lookups", async () => {
+  const { ledger } = await setUp();
+  const members = Array.from({ length: 41 }, (_, index) => `P${index}`);
+  orThrow(await addPeople(ledger, { group: "Flat", members }, now()));
+  for (const member of members)
+    orThrow(await evenly.leave(ledger, { group: "Flat", member }, now()));
+  const { text } = orThrow(await addPeople(ledger, { group: "Flat", members }, now()));
+  expect(text.match(/P\d+/g)).toHaveLength(members.length);
+  expect(text).toMatch(/^Rejoined/);
+});
