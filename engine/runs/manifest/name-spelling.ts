@@ -11,6 +11,9 @@ type Speller = (name: string) => string;
 
 type Input = Run["materials"][number];
 
+/** By run ID: its directory, and the composed paths of its outputs. */
+type Writers = ReadonlyMap<string, { directory: string; outputs: ReadonlySet<string> }>;
+
 /** The paths that a command finds in the project. */
 const foundLists = ["globs", "directories", "dependencies", "modifiedInputs", "unread"] as const;
 
@@ -20,9 +23,10 @@ const ownLists = ["absent", "temporary"] as const;
 /** Spells the names of inputs and directories as the project's directories do. */
 export function withLocalNames(manifest: Manifest): Manifest {
   const { spellForm, spellCase } = createLocalSpellers();
+  const writers = indexWriters(manifest);
   const runs = manifest.runs.map((run) =>
     // The inputs of a historical run may be gone, and its seal has their old names.
-    withSpelling(run, manifest, run.recorded?.historical ? spellForm : spellCase, spellForm),
+    withSpelling(run, writers, run.recorded?.historical ? spellForm : spellCase, spellForm),
   );
   return { ...manifest, runs };
 }
@@ -32,7 +36,8 @@ export function withComposedNames(manifest: Manifest): Manifest {
   const { spellForm } = createLocalSpellers();
   const compose = (name: string) =>
     spellForm(name.normalize()) === name ? name.normalize() : name;
-  const runs = manifest.runs.map((run) => withSpelling(run, manifest, compose, compose));
+  const writers = indexWriters(manifest);
+  const runs = manifest.runs.map((run) => withSpelling(run, writers, compose, compose));
   return { ...manifest, runs };
 }
 
@@ -63,12 +68,20 @@ function listEntries(directory: string): readonly string[] {
   }
 }
 
-function withSpelling(run: Run, { runs }: Manifest, spell: Speller, spellOwn: Speller): Run {
+function indexWriters({ runs }: Manifest): Writers {
+  return new Map(
+    runs.map((run) => {
+      const outputs = new Set(run.products.map((it) => getOutputPath(run, it).normalize()));
+      return [run.id, { directory: run.directory, outputs }];
+    }),
+  );
+}
+
+function withSpelling(run: Run, writers: Writers, spell: Speller, spellOwn: Speller): Run {
   // The name of an output is the one that its command writes, so only the run's directory can be spelled otherwise.
   const spellInput = ({ name, from }: Input) => {
-    const writer = from === undefined ? undefined : runs.find(({ id }) => id === from);
-    if (!writer?.products.some((it) => getOutputPath(writer, it).normalize() === name.normalize()))
-      return spell(name);
+    const writer = from === undefined ? undefined : writers.get(from);
+    if (!writer?.outputs.has(name.normalize())) return spell(name);
     const { directory } = writer;
     return name.startsWith(`${directory}/`)
       ? spell(directory) + name.slice(directory.length)
