@@ -1,10 +1,11 @@
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { sha256 } from "../../bytes.ts";
-import { acceptedDirectory } from "../../project.ts";
+import { resolveRealPath } from "../../paths/real-path.ts";
+import { acceptedDirectory, inRoot } from "../../project.ts";
 import type { Footprint } from "../execution/tracing/footprint.ts";
 import { getFileStamp } from "../inputs/content.ts";
-import type { ProjectView } from "../inputs/project-view.ts";
+import { isSearchable, type ProjectView } from "../inputs/project-view.ts";
 
 /** Returns a function that digests the current state of machine paths. It looks at each path once. */
 export function createMachineFingerprinter(): (paths: Footprint["machine"]) => string {
@@ -28,6 +29,21 @@ export function getProjectFingerprint(paths: Footprint["project"], view: Project
       : view.getKind(entry.slice(1)),
   );
   return sha256(Buffer.from(JSON.stringify(states)));
+}
+
+/** Lists a directory of the project and those below it that a wildcard leads into, including hidden ones. */
+export function listSearchedDirectories(
+  view: ProjectView,
+  directory = ".",
+  above: readonly string[] = [],
+): readonly string[] {
+  const real = resolveRealPath(inRoot(directory));
+  // A symbolic link may lead to a directory that contains it.
+  if (above.includes(real)) return [];
+  const below = view
+    .listEntries(directory)
+    .filter((name) => view.getKind(name) === "directory" && isSearchable(name));
+  return [directory, ...below.flatMap((it) => listSearchedDirectories(view, it, [...above, real]))];
 }
 
 function listTreeStamps(directory: string): readonly string[] {

@@ -33,7 +33,7 @@ export function recordResult(entry: Run, result: RunResult, context: RecordConte
   const [outputs, hasFailed] = [execution ?? accepted, comparison.verdict === "fail"];
   context.graph.setOutputs(entry, hasFailed ? undefined : outputs?.products);
   if (comparison.isReused || outputs === undefined) return;
-  if (execution !== undefined) context.cache.set(comparison.run, execution);
+  if (execution !== undefined) context.cache.set(comparison.run, execution, hasFailed);
   if (!(hasFailed && context.keepsLastGood)) writeArtifacts(entry, outputs);
 }
 
