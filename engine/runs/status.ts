@@ -118,7 +118,7 @@ function getStatus(resolved: ResolvedRun, pipeline: Pipeline, text: string): Omi
 function hasChangedSource(resolved: ResolvedRun, graph: RunGraph): boolean {
   const { entry, run } = resolved;
   if (hasAssumedInputs(entry)) return false;
-  if (findEntryChanges(entry, run).length > 0) return true;
+  if (findEntryChanges(withAssumedInputs(entry, run), run).length > 0) return true;
   const sources = {
     ...entry,
     materials: entry.materials.filter((it) => !isIncidentalInput(entry, it)),

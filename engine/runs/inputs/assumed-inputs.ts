@@ -47,12 +47,17 @@ export function listGuessedInputs(run: Run, runs: readonly Run[]): ReadonlySet<s
 /** Returns a run with the incidental inputs of another version of it, or with all inputs and links if they are assumed. */
 export function withAssumedInputs(run: Run, { materials, links }: Run): Run {
   if (!hasAssumedInputs(run)) {
-    const inputs = run.materials.map((input) => {
-      const other = isIncidentalInput(run, input)
-        ? materials.find(({ name }) => name === input.name)
-        : undefined;
-      return other?.digest ? { ...input, digest: other.digest, bytes: other.bytes } : input;
-    });
+    const others = new Map(materials.map((input) => [input.name, input]));
+    const inputs = run.materials
+      .filter((input) => others.has(input.name) || !isExaminedInput(run, input))
+      .map((input) => {
+        const other = isIncidentalInput(run, input) ? others.get(input.name) : undefined;
+        return other?.digest ? { ...input, digest: other.digest, bytes: other.bytes } : input;
+      });
+    // `run` may be the version in which an examined file is deleted.
+    const own = new Set(inputs.map(({ name }) => name));
+    for (const [at, input] of materials.entries())
+      if (!own.has(input.name) && isExaminedInput(run, input)) inputs.splice(at, 0, input);
     return { ...run, materials: inputs };
   }
   const { links: _, ...rest } = run;
