@@ -68,7 +68,7 @@ test("as in release 0.11.0, an operation that waited for the ids table commits w
     await Promise.all(hotPayments);
     await close();
   });
-  await expect.poll(() => stats().setAside).toBeGreaterThan(2);
+  await expect.poll(() => stats?.().setAside).toBeGreaterThan(2);
 
   const maintenance = await connect();
   await maintenance.query("begin; lock table yichus_applied_accounts_balance");
