@@ -2,6 +2,7 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { isPackageFileName } from "@receipts/formats/engine/package-files.ts";
 import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { everyFile, matchesGlob } from "../../paths/globs.ts";
+import { type Link, withLinks } from "./links.ts";
 
 // If `add` cannot find a command's inputs, it assumes that it reads every file. A change in one of them is then a reason
 // to execute the run, but only its outputs decide the verdict. The same holds for Node's package files, which change
@@ -44,8 +45,9 @@ export function listGuessedInputs(run: Run, runs: readonly Run[]): ReadonlySet<s
   return new Set(inputs.map(({ name }) => name));
 }
 
-/** Returns a run with the incidental inputs of another version of it, or with all inputs and links if they are assumed. */
+/** Returns a run with the incidental inputs of another version of it and the links to them, or with all inputs and links if they are assumed. */
 export function withAssumedInputs(run: Run, { materials, links }: Run): Run {
+  const { links: ownLinks = [], ...rest } = run;
   if (!hasAssumedInputs(run)) {
     const others = new Map(materials.map((input) => [input.name, input]));
     const inputs = run.materials
@@ -58,8 +60,11 @@ export function withAssumedInputs(run: Run, { materials, links }: Run): Run {
     const own = new Set(inputs.map(({ name }) => name));
     for (const [at, input] of materials.entries())
       if (!own.has(input.name) && isExaminedInput(run, input)) inputs.splice(at, 0, input);
-    return { ...run, materials: inputs };
+    const isExamined = ({ target }: Link) => isExaminedInput(run, { name: target });
+    return withLinks({ ...rest, materials: inputs }, [
+      ...ownLinks.filter((link) => !isExamined(link)),
+      ...(links ?? []).filter(isExamined),
+    ]);
   }
-  const { links: _, ...rest } = run;
   return { ...rest, materials, ...(links && { links }) };
 }
