@@ -59,9 +59,13 @@ export function withInjectedFailures(
       const randomChoice = Number(random(3));
       let statementsLeft = randomChoice === 0 ? Number(random(3)) : Number.POSITIVE_INFINITY;
       const result = await database.transaction(mode, async (session) => {
-        const countStatement = async () => {
+        // Later statements wait for the fault too, because the ledger relies on the order of those that it starts together.
+        let injected = Promise.resolve();
+        const countStatement = () => {
           statementsLeft -= 1;
-          if (statementsLeft === -1) await inject.duringTransaction(session);
+          if (statementsLeft === -1)
+            injected = injected.then(() => inject.duringTransaction(session));
+          return injected;
         };
         const value = await work({
           query: async (sql, parameters) => {

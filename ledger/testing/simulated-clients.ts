@@ -40,13 +40,16 @@ export async function runSimulatedClients(
   const counts: ClientFailureCounts = { failed: 0, unheard: 0, untimely: 0 };
   const idsAndClock = createIdsAndClock(() => clock.nowMs, random);
   const faultyLedger = fault.inject(ledger, random);
+  // Once a client has failed, the server is stopped, and the others would retry indefinitely.
+  let isAborted = false;
   const ignoreInjectedFailure = async <Result>(
     work: () => Promise<Result>,
   ): Promise<Result | undefined> => {
     try {
       return await work();
     } catch (error) {
-      if (!isInjectedFailure(error)) throw error;
+      isAborted ||= !isInjectedFailure(error);
+      if (isAborted) throw error;
       counts.failed += 1;
       return undefined;
     }
