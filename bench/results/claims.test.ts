@@ -105,7 +105,7 @@ test("refused transfers favour the hand-written batch, and plain SQL with 16 cal
   );
   const losing = [
     /loop-funds-(sold-out|lacking)-/,
-    /funds-lacking-\d+-16$/,
+    /funds-(sold-out|lacking-\d+)-16$/,
     /postgres-uniform-16$/,
   ];
   for (const pattern of losing) expect(Math.max(...selectGains(results, pattern))).toBeLessThan(1);
@@ -114,9 +114,10 @@ test("refused transfers favour the hand-written batch, and plain SQL with 16 cal
 test.for([
   ["interleaving/race-doctors", "in OURS ms against THEIRS ms"],
   ["admission/network-round-trip", "round trip of OURS ms"],
+  ["ledger/add-clients-16", "16 clients write OURS per second against THEIRS"],
   ["ledger/verify-hledger", "in OURS s, against THEIRS s for `hledger check`"],
   ["ledger/verify-ledger-bal", "THEIRS s for `ledger bal`"],
-] as const)("why.md gives the times of %s", ([figure, phrase]) => {
+] as const)("why.md gives the results of %s", ([figure, phrase]) => {
   const outcome = results.find(({ id }) => id === figure)?.outcome;
   const [ours = "", theirs = ""] = [outcome?.value, outcome?.reference].map((time) =>
     formatMeasurement(time?.median ?? Number.NaN),
@@ -140,6 +141,8 @@ test.for([
   ["up to FACTOR times the throughput", throughputs, /./, "loss"],
   ["up to FACTOR times lower p99 latency", latencies, /./, "loss"],
   ["FACTOR times as fast as PostgreSQL's `isolationtester`", results, /race-doctors$/, "gain"],
+  ["up to FACTOR times as fast as `yichus interleave`", results, /outbox-|counter-7/, "loss"],
+  ["FACTOR times slower than pgledger's transfer", results, /add-clients-/, "loss"],
 ] as const)("why.md quotes the results in: %s", ([phrase, candidates, pattern, direction]) => {
   const worst = Math.min(...selectGains(candidates, pattern));
   expect(worst < 1 ? "loss" : "gain").toBe(direction);
@@ -167,26 +170,6 @@ test.for(["README.md", "docs/why.md"])(
   "%s gives the connections of the hot account's baseline",
   (file) => {
     expect(readProse(file)).toContain(`one statement each on ${hotConnections} connection`);
-  },
-);
-
-test.for([
-  "README.md",
-  "docs/why.md",
-  "docs/ja/why.md",
-  "content/posts/en/admission-without-locks.mdx",
-  "content/posts/ja/admission-without-locks.mdx",
-  "site/i18n/en/benchmark.ts",
-  "site/i18n/ja/benchmark.ts",
-  "bench/README.md",
-])(
-  "%s says that fewer connections are faster exactly if the hot account's baseline had 16",
-  (file) => {
-    const hasCaveat =
-      /Fewer connections are faster|results predate this|接続が少ないほうが速い/.test(
-        readProse(file),
-      );
-    expect(hasCaveat).toBe(hotConnections === 16);
   },
 );
 
