@@ -1,5 +1,12 @@
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  writeFileSync,
+} from "node:fs";
 import path from "node:path";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { decodeEnvironments, sandboxesFileName } from "@receipts/formats/engine/sandboxes.ts";
@@ -210,6 +217,11 @@ describe("a newly accepted demo in another checkout", () => {
     writeInCopy("artifacts/admission/escrow/admission.json", "{}");
     writeInCopy("dist/artifacts/admission/yesterday/admission.json", "{}");
     writeInCopy(".astro/data-store.json", "[]");
+    // No page of this site uses the component, but a fork's posts may.
+    appendFileSync(
+      resolveInCopy("content/posts/en/a-note.mdx"),
+      '\n<OutputExcerpt run="admission/escrow" from="t4" to="t5" />\n',
+    );
     const { status, output } = copy.run("build.ts", "--joined", "build/shards", "--evidence");
     expect(output).toMatch(/^\d+ runs, \d+ good, 2 recorded(?:$|;)/m);
     expect(status, output).toBe(0);
@@ -218,6 +230,15 @@ describe("a newly accepted demo in another checkout", () => {
         expect(existsSync(resolveInCopy(`dist/${language}/${page}/index.html`))).toBe(true);
       }
     }
+  });
+
+  test("shows only the selected lines of an output in OutputExcerpt, with their alignment", () => {
+    const page = readFileSync(resolveInCopy("dist/en/blog/a-note/index.html"), "utf8");
+    const excerpt = /class="wide transcript aligned".*?<samp>(.*?)<\/samp>/s.exec(page)?.[1];
+    expect(excerpt?.trim().split("\n")).toEqual([
+      "t4  transfer   deferred  non-negative on A, 10 short",
+      "t5  transfer   admitted  in any order",
+    ]);
   });
 
   test("publishes the accessibility report of --evidence, with its digest", () => {
