@@ -11,7 +11,18 @@ beforeAll(() => {
   current = new Set(names.flatMap((name) => exportsOf(directoryOf(name))));
 });
 
-test.each(["0.2.0", "0.3.0", "0.4.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0"])(
+test.each([
+  "0.2.0",
+  "0.3.0",
+  "0.4.0",
+  "0.6.0",
+  "0.7.0",
+  "0.8.0",
+  "0.9.0",
+  "0.10.0",
+  "0.11.0",
+  "0.12.0",
+])(
   "the packed packages keep every command, entry point, value and type of release %s",
   (release) => {
     expect(fixtureLines(`${release}/exports.txt`).filter((line) => !current.has(line))).toEqual([]);

@@ -2,11 +2,13 @@
 
 import { readFileSync } from "node:fs";
 import { parseOutline } from "@receipts/formats/site/markdown-outline.ts";
+import { decodeRace } from "@receipts/formats/solver/race.ts";
 import { receipts } from "../../engine/command-line.ts";
 import { evenlyInShell } from "../../ledger/shell-commands.ts";
 import { parseArguments } from "../../lib/command-line/parse-arguments.ts";
 import { findClientPrograms } from "../../scripts/servers/client-programs.ts";
 import { startServer } from "../../scripts/servers/postgres.ts";
+import { getRaceRevision } from "../../site/data/race-revision.ts";
 import { addOriginalAnchors, listIds } from "../../site/docs/original-anchors.ts";
 import { getOriginalFile } from "../../site/docs/paths.ts";
 import { shellProgram } from "../../solver/shell-commands.ts";
@@ -46,6 +48,11 @@ export async function listManualAnchors(file: string): Promise<readonly string[]
   const original = getOriginalFile(file);
   if (original === file) return listIds(rendered.html);
   return listIds(addOriginalAnchors(rendered, parseOutline(readFileSync(original, "utf8"))));
+}
+
+/** Returns the revision that share links into a race of the site must carry. */
+export function readRaceRevision(run: string): string {
+  return getRaceRevision(run, decodeRace(readFileSync(`accepted/${run}/race.json`, "utf8")));
 }
 
 /** Starts an empty PostgreSQL server. Returns its superuser URL and a function that runs a psql script on it. */
