@@ -21,7 +21,7 @@ beforeAll(async () => {
   const ids = manifest.runs.map(({ id }) => id);
   for (const index of [1, 2, 3]) {
     const executions = new Map<string, Execution>();
-    for (const id of selectRuns(ids, { only: undefined, shard: { index, get: 3 } })) {
+    for (const id of selectRuns(ids, { only: undefined, shard: { index, total: 3 } })) {
       const run = manifest.runs.find((each) => each.id === id);
       if (run !== undefined)
         executions.set(id, {
