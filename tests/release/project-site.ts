@@ -3,7 +3,14 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { expect, onTestFinished } from "vitest";
 import { scratchDirectory } from "./fixture-files.ts";
-import { getPackage, runScript, runWorkflow, serveSite } from "./support.ts";
+import {
+  getPackage,
+  installSite,
+  runScript,
+  runWorkflow,
+  serveSite,
+  shareInstall,
+} from "./support.ts";
 
 const commitAll =
   "git add --all; git -c user.name=Ann -c user.email=ann@example.com commit --quiet --message Upgrade";
@@ -11,9 +18,10 @@ const commitAll =
 /** Upgrades a release's project to the current packages, builds it in place, and returns the site's directory. */
 export async function buildProject(project: string, base: string): Promise<string> {
   await writeArchives(project);
+  await installSite(project);
   await runScript(
     project,
-    `npm install; ${commitAll}; npm run build -- --site https://example.org --base ${base}`,
+    `${commitAll}; npm run build -- --site https://example.org --base ${base}`,
   );
   return path.join(project, "dist");
 }
@@ -28,7 +36,9 @@ export async function deployProject(
   base: string,
 ): Promise<string> {
   await writeArchives(project, archiveVersion);
-  await runScript(project, `npm install --package-lock-only; ${commitAll}`);
+  await installSite(project);
+  shareInstall(project);
+  await runScript(project, commitAll);
   const served = scratchDirectory();
   const errorPage = path.join(served, "404.html");
   writeFileSync(errorPage, "Not found");
