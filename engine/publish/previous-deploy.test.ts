@@ -226,7 +226,9 @@ describe("the deploy history", () => {
     [404, undefined],
     [503, "the server returned HTTP 503"],
   ] as const)("a host that responds with %s", async ([status, message]) => {
-    const server = createServer((_, response) => response.writeHead(status).end());
+    const server = createServer((_, response) =>
+      response.writeHead(status, { "retry-after": "0" }).end(),
+    );
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     const bound = server.address();
     if (bound === null || typeof bound === "string") throw new Error("the server has no port");

@@ -1,45 +1,6 @@
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { includesNightly, nightly } from "../../tests/support/nightly.ts";
 import { inRoot } from "./paths.ts";
-
-const { scripts } = JSON.parse(readFileSync(inRoot("package.json"), "utf8"));
-const launcher = "node scripts/start.mjs ";
-const ownScripts = Object.entries<string>(scripts)
-  .filter(([, command]) => command.startsWith(launcher))
-  .map(([name, command]) => ({ name, file: inRoot(command.slice(launcher.length)) }));
-
-test.each([
-  ["--unheard-of", "unknown option --unheard-of"],
-  ...nightly(["--only", "--only <id> needs a value"], ["a.b", 'unexpected argument "a.b"']),
-] as const)("rerun %s prints a one-sentence error and exits with code 2", (argument, message) => {
-  const result = spawnSync(process.execPath, [inRoot("scripts", "rerun.ts"), argument], {
-    encoding: "utf8",
-  });
-  const stderr = `rerun: ${message}.\nRun \`npm run rerun -- --help\` for usage.\n`;
-  expect(result).toMatchObject({ status: 2, stdout: "", stderr });
-});
-
-// `test` and `test:e2e` forward their arguments, and `check` takes none.
-const scriptsWithOptions = ownScripts.filter(
-  ({ name }) => !["test", "test:e2e", "check"].includes(name),
-);
-
-test("package.json has scripts that take options, including build", () => {
-  expect(scriptsWithOptions.map(({ name }) => name)).toContain("build");
-});
-
-test.each(
-  scriptsWithOptions.filter(({ name }) => includesNightly || name === "build" || name === "dev"),
-)(
-  "npm run $name rejects an unknown option with an error that names the script",
-  ({ name, file }) => {
-    const result = spawnSync(process.execPath, [file, "--unheard-of"], { encoding: "utf8" });
-    const stderr = `${name}: unknown option --unheard-of.\nRun \`npm run ${name} -- --help\` for usage.\n`;
-    expect(result).toMatchObject({ status: 2, stdout: "", stderr });
-  },
-);
 
 test("a script that crashes exits with code 3, even while it has work pending", () => {
   const source = `

@@ -1,9 +1,10 @@
 import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, test } from "vitest";
 import { findCloneProblem } from "../common/git-checks.ts";
 import { inRoot, root } from "../common/paths.ts";
-import { getTestSet, matchesFilter } from "./test-files.ts";
+import { getTestSet, listTestFiles, matchesFilter, needsBuiltSite } from "./test-files.ts";
 
 test.for([
   ["ledger/money/money.test.ts", "quick"],
@@ -38,4 +39,18 @@ test.skipIf(findCloneProblem(root))("every test file is in exactly one Vitest pr
   expect(listed.map(({ file }) => path.relative(root, file)).sort()).toEqual(
     files.split("\n").sort(),
   );
+});
+
+test("every test that reads the built site or its artifacts says so in its name or directory", () => {
+  const siteImportPattern =
+    /^import \{[^}]*\b(?:readSiteFile|listSite(?:Files|Pages)|listContentPages|setUpSite|dist)\b/m;
+  const artifactCopyPattern = /\bcpSync\((?:path\.join\(root, |inRoot\()"artifacts"/;
+  const siteTestFiles = listTestFiles().filter((file) => {
+    const text = readFileSync(inRoot(file), "utf8");
+    return siteImportPattern.test(text) || artifactCopyPattern.test(text);
+  });
+  expect(siteTestFiles).toEqual(
+    expect.arrayContaining(["tests/site/pages.test.ts", "tests/release/addresses.site.test.ts"]),
+  );
+  expect(siteTestFiles.filter((file) => !needsBuiltSite(file))).toEqual([]);
 });

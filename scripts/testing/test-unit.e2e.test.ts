@@ -1,8 +1,6 @@
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { inRoot } from "../common/paths.ts";
-import { listTestFiles, needsBuiltSite } from "./test-files.ts";
 
 function runUnitTests(args: readonly string[], directory = ".") {
   const env = { ...process.env, NO_COLOR: "1", INIT_CWD: inRoot(directory) };
@@ -29,17 +27,3 @@ test.each([
     expect(runUnitTests(["lib/disk", pathArgument], directory)).toMatchObject(expectedFailure);
   },
 );
-
-test("every test that reads the built site or its artifacts says so in its name or directory", () => {
-  const siteImportPattern =
-    /^import \{[^}]*\b(?:readSiteFile|listSite(?:Files|Pages)|listContentPages|setUpSite|dist)\b/m;
-  const artifactCopyPattern = /\bcpSync\((?:path\.join\(root, |inRoot\()"artifacts"/;
-  const siteTestFiles = listTestFiles().filter((file) => {
-    const text = readFileSync(inRoot(file), "utf8");
-    return siteImportPattern.test(text) || artifactCopyPattern.test(text);
-  });
-  expect(siteTestFiles).toEqual(
-    expect.arrayContaining(["tests/site/pages.test.ts", "tests/release/addresses.site.test.ts"]),
-  );
-  expect(siteTestFiles.filter((file) => !needsBuiltSite(file))).toEqual([]);
-});
