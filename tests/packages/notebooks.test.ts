@@ -21,6 +21,11 @@ import { Chart } from "@receipts/astro/components";
 
 ${findExample("error: true")}
 ${findExample("<Chart")}
+~~~{python}
+#| code-fold: true
+#| code-summary: <b>Count</b> the rows
+folded = len(df)
+~~~
 `;
 
 const sums = `---
@@ -30,11 +35,13 @@ import { Rerun } from "@receipts/astro/components";
 
 ~~~{js}
 //| include: false
+//| code-fold: true
 const hiddenRows = 6;
 console.log("Unseen");
 ~~~
 
 ~~~{js}
+//| code-fold: show
 const total = hiddenRows * 7;
 console.log("<b>Total</b>", total);
 ~~~
@@ -45,6 +52,7 @@ in all.
 
 > ~~~{js}
 > //| echo: false
+> //| code-fold: true
 > console.log(total + 1);
 > ~~~
 
@@ -79,7 +87,7 @@ test("the manual's notebook shows its table, plot, value, error and chart in ord
   expect(page).not.toMatch(/scatter|Axes|\[\[(?:cell|value|file|end)|#\|/);
 });
 
-test("a page hides what the options say, names its output once, and reruns without announcements", async () => {
+test("a page hides and folds what the options say, names its output once, and reruns without announcements", async () => {
   const [browser, server] = [await openBrowser(), await serveSite(site, "/")];
   onTestFinished(async () => void (await Promise.all([browser.close(), server.close()])));
   const page = await browser.newPage();
@@ -89,6 +97,8 @@ test("a page hides what the options say, names its output once, and reruns witho
   expect(await listText(".receipts-cell pre > code")).toEqual([
     expect.stringMatching(/^const total/),
   ]);
+  expect(await listText(".receipts-cell summary")).toEqual(["Code"]);
+  expect(await page.isVisible(".receipts-cell pre > code")).toBe(true);
   expect(await listText(".receipts-cell figcaption a")).toEqual(["stdout.txt"]);
   expect(await page.textContent("p")).toMatch(/^Twice that is\s\u206084\sin all\.$/);
 
@@ -103,6 +113,13 @@ test("a page hides what the options say, names its output once, and reruns witho
     await page.waitForSelector(`receipts-rerun[data-state=${state}]`);
     expect(await page.textContent(".receipts-outputs pre")).toBe(output);
   }
+
+  const plain = await browser.newPage({ javaScriptEnabled: false });
+  await plain.goto(`${server.origin}/birds/`);
+  const folded = plain.locator(".receipts-cell details code");
+  expect(await folded.isVisible()).toBe(false);
+  await plain.getByText("<b>Count</b> the rows").press("Enter");
+  expect(await folded.isVisible()).toBe(true);
 });
 
 test("an audit checks a notebook's code, output, table and value", async () => {
@@ -110,6 +127,7 @@ test("an audit checks a notebook's code, output, table and value", async () => {
   expect(await audit()).toMatch(/^clean/m);
   const changes = [
     ["birds.csv", "bards.csv"],
+    ["folded", "forged"],
     [">ValueError", ">IndexError"],
     [">5100.0<", ">5200.0<"],
     [">4,300<", ">4,400<"],
