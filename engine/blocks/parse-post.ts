@@ -43,7 +43,7 @@ export function parsePost(file: string, text: string) {
     end,
     isDraft,
   });
-  return { isMdx, frontMatter, body, nodes, findLine, getPlace };
+  return { isMdx, isDraft, frontMatter, body, nodes, findLine, getPlace };
 }
 
 /** Returns why a post cannot have a run with this ID. */
