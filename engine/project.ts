@@ -12,6 +12,9 @@ export let root = findProjectRoot(process.cwd());
 /** The git-ignored directory in which a project created by `receipts init` keeps its working files. */
 export const workDirectory = ".receipts";
 
+/** The backups and recovered files of a project without a work directory. Its `build/` may be published or cleaned. */
+export const fallbackBackupsDirectory = ".receipts-backups";
+
 /** The outputs of the last rerun, which are never committed. */
 export let artifactsDirectory: string;
 

@@ -2,8 +2,9 @@ import fs from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
+import { prepareRecoveryDirectory } from "../ownership/backups.ts";
 import { isCovered } from "../paths/globs.ts";
-import { artifactsDirectory, inRoot, reportsDirectory } from "../project.ts";
+import { artifactsDirectory, inRoot } from "../project.ts";
 import { isCache } from "../runs/discovery/project-copy.ts";
 import { isDependencyDirectory } from "../runs/inputs/dependencies.ts";
 import { isNeverInput } from "../runs/inputs/project-view.ts";
@@ -78,13 +79,12 @@ export function takeSnapshot(skipped: readonly string[]): ProjectSnapshot {
   };
 }
 
-const getRecoveryDirectory = () => `${reportsDirectory}/recovered`;
-
 /** Copies a file to a place in the project where it replaces nothing, and returns that place. */
 function save(file: string, name: string, version: "changed" | "original"): string | undefined {
   if (!exists(file)) return undefined;
+  const directory = prepareRecoveryDirectory();
   for (let number = 1; ; number += 1) {
-    const target = `${getRecoveryDirectory()}/${version}-${number}/${name}`;
+    const target = `${directory}/${version}-${number}/${name}`;
     if (exists(inRoot(target))) continue;
     copyEntry(file, inRoot(target));
     return target;
@@ -94,7 +94,7 @@ function save(file: string, name: string, version: "changed" | "original"): stri
 /** Lists files and symbolic links. Tools write to their caches freely, so those are left out. */
 function listFiles(skipped: readonly string[]): Map<string, FileState> {
   const files = new Map<string, FileState>();
-  const excluded = [...skipped, artifactsDirectory, getRecoveryDirectory()];
+  const excluded = [...skipped, artifactsDirectory];
   const isWatched = (name: string, isLibrary: boolean) =>
     isLibrary ? !/\/(?:__pycache__|\.cache)$/.test(name) : !isSkipped(name, excluded);
   const add = (name: string, entry: fs.Dirent, isLibrary: boolean): void => {

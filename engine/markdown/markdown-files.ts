@@ -1,10 +1,22 @@
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { findGitIgnored } from "../privacy/git-ignored.ts";
-import { acceptedDirectory, inRoot, manifestPath, root, workDirectory } from "../project.ts";
+import {
+  acceptedDirectory,
+  fallbackBackupsDirectory,
+  inRoot,
+  manifestPath,
+  root,
+  workDirectory,
+} from "../project.ts";
 import { getPageFormat } from "./marker-syntax.ts";
 
-const skippedEverywhere = new Set(["node_modules", ".git", workDirectory]);
+const skippedEverywhere = new Set([
+  "node_modules",
+  ".git",
+  workDirectory,
+  fallbackBackupsDirectory,
+]);
 const skippedAtRoot = new Set([acceptedDirectory, "artifacts", "build", "dist"]);
 const skippedWherePublished = new Set(["artifacts", "sources"]);
 

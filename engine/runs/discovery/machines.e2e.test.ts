@@ -3,7 +3,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { publish } from "../../commands/publish.ts";
 import { rerunProject } from "../../commands/rerun.ts";
 import { assumeEveryFile } from "../../git/repository.testing.ts";
-import { inRoot, manifestPath } from "../../project.ts";
+import { inRoot, manifestPath, openProject } from "../../project.ts";
 import { readManifest } from "../manifest/manifest-file.ts";
 import { emptyProvider } from "../programs/provider.ts";
 import { joinShards } from "../shards.ts";
@@ -149,6 +149,18 @@ describe.for(allMachines.filter(hasNoSandbox))("with $name, add", (machine) => {
     );
     expect(runInProject("cat ?.txt")).toBe("mine\nb\nc\n");
     expect(read(".receipts/recovered/changed-1/a.txt")).toBe("new\n");
+  });
+
+  test("keeps a changed version outside build/ in a project without .receipts", async () => {
+    newProjectOn(machine, files);
+    runInProject("rm -rf .receipts .gitignore");
+    openProject(inRoot());
+    await expect(added("demo/a", `echo new > ${inRoot("a.txt")}`)).rejects.toThrow(
+      "Restored a.txt",
+    );
+    expect(read(".receipts-backups/recovered/changed-1/a.txt")).toBe("new\n");
+    expect(read(".receipts-backups/.gitignore")).toBe("*\n");
+    expect(runInProject("ls -A")).not.toMatch(/^(?:build|\.receipts)$/m);
   });
 
   test("leaves an edit that the user makes while the command runs", async () => {
