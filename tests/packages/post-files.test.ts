@@ -16,9 +16,11 @@ printf 'size,heap,merge\\n1,0.118,0.207\\n2,NA,0.331\\n'
 echo 'line 4: unknown name' >&2
 echo 'create table harbours;' >schema.sql
 printf 'screen\\tsold\\n"27 wide\\t4\\n' >screens.tsv
+cp prices.csv menu.csv
 seq 60000 >long.csv
 `,
   "towns.csv": "Towns;\nOrt;Einwohner\nAlbach;12.400\nBornau;950\n",
+  "prices.csv": "Preis,EUR;Artikel\n12,50;Brot\n3,20;Milch\n",
   "private.csv": "a\nconfidential\n",
   "src/pages/index.mdx": `${imports}
 It took <Figure run="work" file="stdout" row={{ size: 1, merge: 0.207 }} column="heap" format={{ scale: 3 }} /> ms.
@@ -29,6 +31,9 @@ not <Figure run="work" file="copy.csv" kind="count" />.
 Albach has <Figure run="work" file="towns.csv" at="/0/Einwohner" headerLine={2} decimalMark="," kind="number" />,
 or {/* receipts work towns.csv /0/Einwohner with headerLine=2 decimalMark=, */}{/* /receipts */}.
 
+We sell <Figure run="work" file="menu.csv" at="/0/Artikel" separator=";" />
+and {/* receipts work menu.csv /1/Artikel with separator=; */}{/* /receipts */}.
+
 It said <Figure run="work" file="stderr" at="/0" />.
 
 <Table run="work" file="towns.csv" headerLine={2} decimalMark="," />
@@ -38,6 +43,9 @@ It said <Figure run="work" file="stderr" at="/0" />.
 <Table run="work" file="stdout" format={{ maximumFractionDigits: 2 }} />
 <Source run="work" file="schema.sql" />
 <Transcript run="work" />
+<Table run="work" file="menu.csv" separator=";" />
+<Table run="work" file="prices.csv" />
+<Table run="work" file="prices.csv" rows={1} />
 `,
 };
 
@@ -59,6 +67,8 @@ let log = "";
 
 beforeAll(async () => {
   await createAstroProject(project, files);
+  const packageFile = "node_modules/receipts/package.json";
+  write(packageFile, JSON.stringify({ ...JSON.parse(read(packageFile)), version: "0.9.7" }));
   const { status, stdout } = run(`git init -q; echo private.csv >>.gitignore; receipts init
     receipts add work --recorded --stderr -- sh work.sh
     receipts add hidden --recorded -- wc -l private.csv
@@ -79,11 +89,16 @@ test("a post marks a recorded figure, and shows only the lines of a region and c
   expect(page).toContain("<li>heap</li><li>merge</li>");
 });
 
-test("the build warns about a title and a thousands separator only where they are not declared", () => {
+test("the build warns about a title and separators once, and only where they are not declared", () => {
   expect(log.match(/<\w+ .*: warning: .*/g)?.sort()).toEqual([
     expect.stringMatching(/^<Chart.*may mean 12400/),
     expect.stringMatching(/^<Figure.*may be a title/),
+    expect.stringMatching(/^<Table.*prices.csv: the separator is ambiguous/),
   ]);
+});
+
+test("the build warns once that receipts is of another release", () => {
+  expect(log.match(/but receipts is release 0\.9\.7.*receipts-astro\.tgz/g)).toHaveLength(1);
 });
 
 test("a run's page shows a malformed table as text, and links to a long one", () => {
@@ -97,6 +112,7 @@ test.for([
   ["a count with headerLine", ">2</a>", ">3</a>", "copy.csv is 2; the page says 3"],
   ["a figure with decimalMark", ">12,400<", ">12.400<", "(12,400); the page says 12.400"],
   ["a marker with declarations", "-->12400<", "-->12.400<", "is 12400; the page says 12.400"],
+  ["a figure with separator", ">Brot</a>", ">Zopf</a>", "is Brot; the page says Zopf"],
   ["a figure from standard error", "name</a>", "type</a>", "work stderr.txt /0 is"],
   ["a table of an input", ">12400</td>", ">12.4</td>", "is 12400; the page says 12.4"],
   ["a chart's second y column", ">331</td>", ">133</td>", "stdout.txt /1/merge is 0.331"],

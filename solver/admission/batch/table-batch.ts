@@ -61,7 +61,7 @@ export function readTableBatch(
   const { path, text } = source;
   const types = createValueTypes(program.packages, program.evaluation);
   const inputs = getInputStructs(program, types);
-  const header = findHeader(text, (cells) => isHeaderRow(cells, inputs));
+  const header = findHeader(text, (cells) => isHeaderRow(cells, inputs), path);
   if (!("heading" in header)) throw createHeaderError(path, header, inputs);
   const names = normalizeColumnNames(path, header, { inputs, ignored: options.ignoreColumn ?? [] });
   const forEachRow = createRowIterator(source, header);

@@ -143,6 +143,28 @@ test.each([
   expect(nextState).toContain(saved);
 });
 
+const ambiguous = "Account;Balance,EUR\nA; 12,00\n";
+
+// biome-ignore format: one case per line
+test.for([
+  ["s.csv", ambiguous, {}, { "A; 12": "0" }, true],
+  ["s.csv", "Account;Balance, EUR\nA;12,00\n", {}, { A: "12" }, true],
+  ["s.csv", ambiguous, { keyColumn: "Account" }, { A: "12" }, false],
+  ["s.csv", `sep=;\n${ambiguous}`, {}, { A: "12" }, false],
+  ["s.tsv", "Account\tBalance, EUR\nA\t12,00\n", {}, { A: "12" }, false],
+  ["s.tsv", "account,balance\nA,12\n", {}, { A: "12" }, false],
+] as const)("the state %s with %j and the layout %j is read as %j, with a warning: %s", async ([path, text, layout, balances, warns]) => {
+  const { nextState, problems } = await admitAndVerify({ sources: ledger, batch: [], state: { path, text }, nextState: "next.json", layout });
+  expect(JSON.parse(nextState ?? "")).toEqual(balances);
+  const warnings = problems.map(({ message }) => message).filter((it) => it.includes("separator"));
+  expect(warnings).toEqual(warns ? [expect.stringMatching(/semicolons \("Account", .*--key-column/)] : []);
+});
+
+test("a .tsv state with a malformed balance is refused, and not split at its commas", async () => {
+  const state = { path: "s.tsv", text: "Account\tBalance, EUR\nA\t1x2,50\n" };
+  expect(getErrorOutput(await admit({ sources: ledger, batch: [], state }))).toContain('"1x2,50"');
+});
+
 test.each([
   ["", "state: the file is empty."],
   ["A,200\nB,60\n", "state: row 1: the header row is missing."],
