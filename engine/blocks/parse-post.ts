@@ -69,7 +69,7 @@ export function checkFence({ body }: Post, { start, end }: Range, code: string, 
 }
 
 /** Replaces a part of a text with spaces, and keeps its line breaks. */
-export function blank(text: string, { start, end }: Range): string {
+function blank(text: string, { start, end }: Range): string {
   return text.slice(0, start) + text.slice(start, end).replaceAll(/./g, " ") + text.slice(end);
 }
 

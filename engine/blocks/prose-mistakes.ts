@@ -1,5 +1,5 @@
 import type { ParsedCell } from "./parse-cell.ts";
-import { blank, type Post } from "./parse-post.ts";
+import type { Post } from "./parse-post.ts";
 
 /** The habits from Jupyter and Quarto that MDX refuses or garbles. */
 const mistakes = [
@@ -15,14 +15,23 @@ const mistakes = [
 /** Matches an escape or `$$x$$`. */
 const formula = /\\.|\$\$(?:(?!\n\s*\n).)*?\$\$/gs;
 
-/** Returns the first mistake outside the code, the comments and the attributes of a notebook. */
+/** Returns the body of a post with spaces in place of its code, comments and attributes. */
+export function getProse({ body, nodes }: Post): string {
+  const parts = nodes.flatMap(({ start, end }, at) => [
+    body.slice(nodes[at - 1]?.end, start),
+    body.slice(start, end).replaceAll(/./g, " "),
+  ]);
+  return [...parts, body.slice(nodes.at(-1)?.end)]
+    .join("")
+    .replaceAll(/\{\s*\/\*.*?\*\/|="[^"\n]*"/gs, (part) => " ".repeat(part.length));
+}
+
+/** Returns the first mistake in the prose of a notebook. */
 export function findProseMistake(
-  { body, nodes, findLine }: Post,
+  post: Post,
   cells: readonly ParsedCell[],
 ): { readonly line: number; readonly problem: string } | undefined {
-  const prose = nodes
-    .reduce(blank, body)
-    .replaceAll(/\{\s*\/\*.*?\*\/|="[^"\n]*"/gs, (part) => " ".repeat(part.length));
+  const prose = getProse(post);
   const formulas = [...prose.matchAll(formula)];
   const enclosed = cells.find(({ start }) =>
     formulas.some(({ 0: { length }, index }) => index < start && start < index + length),
@@ -36,5 +45,5 @@ export function findProseMistake(
   ]
     .filter(({ at }) => at >= 0)
     .sort((one, other) => one.at - other.at);
-  return first && { line: findLine(first.at), problem: first.problem };
+  return first && { line: post.findLine(first.at), problem: first.problem };
 }
