@@ -12,6 +12,7 @@ import {
   rerunReport,
   write,
 } from "../runs/discovery/project.testing.ts";
+import { hasBubblewrap } from "../runs/execution/sandbox/bubblewrap.ts";
 import { createHeader, createImageData, encodePng } from "../runs/png.testing.ts";
 
 const rerunSite = () => runReceipts(".", ["audit", "../site", "--rerun"]);
@@ -48,6 +49,36 @@ test("a rerun is incomplete without a recorded library or program, and any other
       output: expect.stringContaining(message),
     });
   }
+});
+
+test("a rerun uses the reader's virtualenv, whose Python is behind a link in the home directory", async () => {
+  newProject({ "tide.py": "import tides\n" });
+  const [home, searchPath] = [inRoot("../reader"), process.env["PATH"]];
+  const activate = (python: string, directory: string, code: string) => {
+    execFileSync(python, ["-m", "venv", "--without-pip", directory]);
+    write(`${fs.globSync(`${directory}/lib/*/site-packages`)[0]}/tides.py`, code);
+    vi.stubEnv("PATH", `${inRoot(directory, "bin")}:${searchPath}`);
+  };
+  activate("/usr/bin/python3", ".venv", "print(False, False)");
+  await added("tide/height", ["python3", "tide.py"]);
+  await acceptAll();
+  await runReceipts(".", ["publish", "../site"]);
+  fs.rmSync(".venv", { recursive: true });
+
+  const pythons = `${home}/.local/share/uv/python`;
+  fs.cpSync(fs.realpathSync("/usr/bin/python3"), `${pythons}/3.1.4/bin/python3`);
+  fs.symlinkSync("/usr/lib", `${pythons}/3.1.4/lib`);
+  fs.symlinkSync(`${pythons}/3.1.4`, `${pythons}/3.1`);
+  fs.writeFileSync(`${pythons}/notes.txt`, "");
+  vi.stubEnv("HOME", home);
+  // The result is the same only if the installation is read-only, and the file beside it hidden.
+  const code = `import os\nprint(os.access("${pythons}/3.1.4", os.W_OK), os.path.exists("${pythons}/notes.txt"))`;
+  activate(
+    `${pythons}/3.1/bin/python3`,
+    "../reader/env",
+    hasBubblewrap() ? code : "print(False, False)",
+  );
+  expect((await rerunSite()).output).toMatch(/1 of 1 runs? reproduced/);
 });
 
 test("a rerun reports an identical PNG as the same, and one with other metadata as close", async () => {
