@@ -93,3 +93,15 @@ test("another kind of comment is no marker in code, nor is a command or a percen
   });
   expect(await check("a/b", true)).toEqual({ stale: [], errors: [], warnings: [] });
 });
+
+test("a page that is saved while its markers are filled is kept, and filled the next time", async () => {
+  newProject({ "page.md": `It is ${value}` });
+  const saved = `It is now ${value}`;
+  // The page is read before the first `await`.
+  const filling = check("a/b", true);
+  writeFileSync(inRoot("page.md"), saved);
+  await expect(filling).rejects.toThrow("page.md changed while the command ran");
+  expect(read("page.md")).toBe(saved);
+  await check("a/b", true);
+  expect(read("page.md")).toBe(saved.replace("12", "99"));
+});
