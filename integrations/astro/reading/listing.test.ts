@@ -17,3 +17,14 @@ test.for([
 test.for(["0-1", "2-4", "3-2", "1,3", ""])("a listing refuses the lines %j", (lines) => {
   expect(() => cut(lines)).toThrow("a range within 1-3");
 });
+
+test("listings of one file share its decoded lines, unless one reads it as a terminal would", () => {
+  const stream = { ...file, name: "stdout.txt", bytes: Buffer.from("a\rb\nc\n") };
+  const list = (kind: "input" | "stream", lines: number) =>
+    parseListingView(stream, { run: "a", kind, lines }).lines;
+  expect(list("stream", 1)).toBe(list("stream", 2));
+  expect([list("stream", 1), list("input", 1)]).toEqual([
+    ["b", "c"],
+    ["a", "b", "c"],
+  ]);
+});
