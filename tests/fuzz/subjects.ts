@@ -2,6 +2,7 @@ import { admissionSubjects } from "./admission.ts";
 import { tableSubjects } from "./admission-tables.ts";
 import { backupSubject } from "./backup.ts";
 import { codeBlockSubject } from "./code-blocks.ts";
+import { converterSubject } from "./converter.ts";
 import { interleavingSubjects } from "./interleaving.ts";
 import { languageSubjects } from "./language.ts";
 import { ledgerSubjects } from "./ledger.ts";
@@ -26,4 +27,5 @@ export const subjects: readonly FuzzSubject[] = [
   codeBlockSubject,
   notebookSubject,
   backupSubject,
+  converterSubject,
 ];
