@@ -144,6 +144,8 @@ const receiptsLines = [
   "accept cities/total --record --discard",
   "audit public --against dist --allow-link https://example.org/",
   "pull-request --twice",
+  // Since 0.13.0.
+  "convert tea.qmd --id tea",
 ];
 
 const commandLines = [
