@@ -150,10 +150,13 @@ async function writeOutputs(run: CompletedRun, context: CommandContext): Promise
       context,
     );
   } catch (error) {
-    if (!(error instanceof CannotRunError) || !outcome.isCommitted) throw error;
+    const isApplied =
+      outcome.isCommitted || (outcome.isRecovery && outcome.alreadyApplied.size > 0);
+    if (!(error instanceof CannotRunError) || !isApplied) throw error;
     throw new CannotRunError(`${error.message} The batch is committed; running it again is safe.`);
   }
   if (flags.format === "text") context.out(`\n${formatSummary(run, admission)}\n`);
+  else if (outcome.isRecovery) context.error(`${formatRecovery(run, admission)}\n`);
 }
 
 async function buildResult(
@@ -209,15 +212,30 @@ function countRowsRead(decisions: readonly BatchDecision[]): number {
 /** The maximum number of ids in the summary. The result file lists them all. */
 const listedIdsMax = 40;
 
-function formatSummary({ flags, target, outcome }: CompletedRun, admission: LazyAdmission): string {
+function formatSummary(run: CompletedRun, admission: LazyAdmission): string {
+  const { flags, target, outcome } = run;
   const { alreadyApplied = [], failed = [] } = admission.database ?? {};
   const failedIds = failed.map(({ id }) => id);
   const lists = `${formatIds("Already applied", alreadyApplied)}${formatIds("Failed", failedIds)}`;
   if (flags.dryRun)
     return `${lists}Dry run: nothing was written. An admitted operation can still fail a constraint, a trigger or a write.`;
+  if (outcome.isRecovery) return `${lists}${formatRecovery(run, admission)}`;
   if (!outcome.isCommitted) return `${lists}Nothing was written.`;
   const { length } = admission.admitted;
   return `${lists}Committed ${formatCount(length, "operation")} to ${target.table.sql}.`;
+}
+
+/** Reports only what the retry knows: the ids that it finds may also come from another run. */
+function formatRecovery({ target, outcome }: CompletedRun, admission: LazyAdmission): string {
+  const { size } = outcome.alreadyApplied;
+  const found =
+    size === 0
+      ? "that it had not taken effect"
+      : `${formatCount(size, "operation")} applied, by that commit or another run`;
+  const committed = outcome.isCommitted
+    ? `, and committed ${formatCount(admission.admitted.length, "operation")} to ${target.table.sql}`
+    : "";
+  return `The connection was lost during the commit. A retry found ${found}${committed}.`;
 }
 
 function formatIds(label: string, ids: readonly string[]): string {
