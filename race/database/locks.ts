@@ -53,6 +53,11 @@ export function blocksReaders({ kind, mode }: ServerLock): boolean {
   return kind === "relation" && mode === "AccessExclusiveLock";
 }
 
+/** Returns whether a wait for the lock with this `name` is a wait for a row: for its tuple, or for the transaction that holds it. */
+export function isRowWait(name: string): boolean {
+  return /^\w+ on (?:transaction|tuple) /.test(name);
+}
+
 export async function readLocks(
   observer: ObserverClient,
   processes: readonly number[],

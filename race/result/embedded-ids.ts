@@ -52,7 +52,7 @@ export function nameEmbeddedIds(fact: RowFact, patterns: IdPatterns, nameId: IdN
     names[position++] ? newIdMarker : digits,
   );
   const [, rows] = JSON.parse(text);
-  return { text, rows, ids: [...fact.ids, ...names.filter((name) => name !== undefined)] };
+  return { ...fact, text, rows, ids: [...fact.ids, ...names.filter((name) => name !== undefined)] };
 }
 
 function listNumbers(text: string): readonly string[] {

@@ -226,7 +226,7 @@ export function adaptToRecording(backend: RaceBackend, statuses: readonly number
     rules: rules && { ...rules, keepsDefault: true },
     skipsBeginPass: true,
     coverage: { ...coverage, getStatus },
-    notes: { ...notes, getCallNotes: () => [] },
+    notes: { ...notes, omitsOvertaking: true, getCallNotes: () => [] },
   };
 }
 
