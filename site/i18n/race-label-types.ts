@@ -19,5 +19,7 @@ export type RaceLabels = {
   readonly failureVerdict: string;
   /** The verdict on an interleaving that satisfies the rule. */
   readonly successVerdict: string;
+  /** The label of this race beside its fixes, if "none" would be wrong. */
+  readonly noFix?: string;
   readonly watchedColumns?: readonly WatchedColumn[];
 };

@@ -1,5 +1,6 @@
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { nightly } from "../support/nightly.ts";
 import { createSharedTab, openIsolatedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
@@ -9,32 +10,37 @@ const openFreshTab = createSharedTab(site);
 const viewport = { width: 390, height: 844 };
 const outboxArticle = "blog/why-the-watermark/";
 
-/** `turns` is a solution, and `values` are the watched values after it. `counts` are without and with the fix. */
+/**
+ * `turns` is a solution, and `values` are the numbers that show its outcome: the watched values, or the outbox panel's
+ * consumer. `counts` are without and with the fix.
+ */
 const puzzles = [
   {
     article: outboxArticle,
     run: "relay-by-number",
     turns: "01120",
-    values: ["lunch"],
+    values: ["2"],
     counts: [[2, 30], [30]],
   },
   {
     article: outboxArticle,
     run: "relay-below-watermark",
-    turns: "0111002",
-    values: ["40", "40, 50"],
+    turns: "0111200",
+    values: ["40", "50", "50"],
     counts: [[28, 98], [72]],
   },
   {
     article: "blog/the-append-only-ledger/",
     run: "total-lost-update",
     turns: "011100",
-    values: ["17000", "2000, 16000, 1000"],
+    values: ["17000", "2000", "16000", "1000"],
     counts: [[12, 14], [4]],
   },
 ];
 
 const findPlayer = (page: Page, run: string) => page.locator(`race-here[data-run="race/${run}"]`);
+
+const readSteps = (player: Locator) => player.locator(".box:not(.ghost)").allTextContents();
 
 async function readCounts(player: Locator): Promise<readonly number[]> {
   const texts = await player.locator(".fact .receipts-figure").allTextContents();
@@ -46,21 +52,61 @@ const cases = ["ja", ...nightly("en")].flatMap((language) =>
 );
 
 test.for(cases)(
-  "the puzzle $run is solved by keyboard on a phone, and its fix has no failure, in $language",
+  "the puzzle $run is solved by keyboard on a phone, and passes when replayed with its fix, in $language",
   async ({ language, article, run, turns, values, counts }) => {
-    const page = await openFreshTab({ viewport });
+    const page = await openFreshTab({ viewport, reducedMotion: "reduce" });
     await page.goto(site.url(`${language}/${article}`));
     const player = findPlayer(page, run);
     expect(await readCounts(player)).toEqual(counts[0]);
     for (const turn of turns) await player.locator(`button[data-does="go ${turn}"]`).press("Enter");
     await expect.poll(() => player.locator(".turn:not(.ahead)").count()).toBe(turns.length);
-    expect(await player.locator(".turn.now .values span").allTextContents()).toEqual(values);
+    const outcome = player.locator(".turn.now .values:visible, .outbox-rows ~ .outbox-tier b");
+    expect((await outcome.allTextContents()).join(" ").match(/\d+/g)).toEqual(values);
+    const failedSteps = await readSteps(player);
     expect(await player.locator(".says .mark.bad").count()).toBe(1);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(viewport.width);
     await player.locator("input[type=radio]:checked").press("ArrowRight");
     await expect.poll(() => readCounts(player)).toEqual(counts[1]);
+    expect(await player.locator(".says .mark.good").count()).toBe(1);
+    expect(await player.locator("button.go:not([aria-disabled])").count()).toBe(0);
+    await player.locator("input[type=radio]:checked").press("ArrowLeft");
+    await expect.poll(() => readSteps(player)).toEqual(failedSteps);
   },
 );
+
+test("on the home page, passing through the fixes during a replay still reaches a verdict", async () => {
+  const page = await openFreshTab({ reducedMotion: "no-preference" });
+  await page.goto(site.url("en/#r1:run=race/last-ticket&level=read-committed&turns=10111000"));
+  const player = findPlayer(page, "last-ticket");
+  await player.locator(".says .mark.bad").waitFor();
+  for (const fix of ["repeatable read", "serializable", "for update"])
+    await player.getByLabel(fix).press("Space");
+  await expect.poll(() => player.locator(".says").textContent()).toContain("reported no error");
+  expect((await readSteps(player)).slice(0, 2)).toEqual(["Ben: sees 1", "Ana: blocked"]);
+});
+
+test("a fix replays only the turns played so far, including those played after an earlier replay", async () => {
+  const page = await openFreshTab({ reducedMotion: "reduce" });
+  await page.goto(site.url(`en/${outboxArticle}`));
+  const player = findPlayer(page, "relay-below-watermark");
+  await player.locator('button[data-does="go 1"]').press("Enter");
+  await player.getByRole("radio", { name: "lock first" }).press("Space");
+  await expect.poll(() => readSteps(player)).toEqual(["Ben: locks"]);
+  await player.locator('button[data-does="go 2"]').press("Enter");
+  await player.getByRole("radio", { name: "watermark only" }).press("Space");
+  await expect
+    .poll(() => readSteps(player))
+    .toEqual(["Ben: logs, gets ID\u00a01", "Relay: finds nothing"]);
+});
+
+test("the panels of the failed outbox puzzles have no axe violations in either colour scheme", async () => {
+  const page = await openFreshTab({ reducedMotion: "reduce" });
+  await page.goto(site.url(`en/${outboxArticle}`));
+  for (const button of await page.locator('[data-does="clearest"]').all())
+    await button.press("Enter");
+  await expect.poll(() => page.locator("race-here .outbox:has(.is-faulty)").count()).toBe(2);
+  expect(await listViolationsInBothSchemes(page, { within: ["race-here .outbox"] })).toEqual([]);
+});
 
 test.for(puzzles)(
   "without JavaScript, the puzzle $run shows a failing interleaving",
@@ -69,6 +115,8 @@ test.for(puzzles)(
     await page.goto(site.url(`en/${article}`));
     expect(await page.locator(`#race-${run} .says .mark.bad:visible`).count()).toBe(1);
     expect(await page.locator(`#race-${run} button:visible`).count()).toBe(0);
+    const panels = page.locator(`#race-${run} .outbox:has(.is-faulty):visible`);
+    expect(await panels.count()).toBe(article === outboxArticle ? 1 : 0);
   },
 );
 

@@ -5,6 +5,7 @@ import {
   type ResolvedStep,
 } from "@receipts/formats/solver/race-graph.ts";
 import type { MarkAttributes } from "receipts/results/marks.ts";
+import type { OutboxMessages } from "../../i18n/en/outbox.ts";
 import type { RaceMessages } from "../../i18n/en/race.ts";
 import type { RaceLabels, WatchedColumn } from "../../i18n/race-label-types.ts";
 import {
@@ -13,6 +14,7 @@ import {
   resolveSteps,
   type StepChoices,
 } from "./interleavings.ts";
+import type { OutboxDesign } from "./outbox/outbox-state.ts";
 
 /** A race with its messages, labels and precomputed interleaving counts. */
 export type RaceView = {
@@ -29,7 +31,11 @@ export type RaceView = {
   readonly markValue?: (pointer: string, value: string) => MarkAttributes;
   /** Formats a statement for the log and for the button that runs it. By default, it is shown as it was sent. */
   readonly formatSql?: (text: string) => string;
+  /** Present if the race is shown with the outbox panel. */
+  readonly outbox?: OutboxView | undefined;
 };
+
+export type OutboxView = OutboxDesign & { readonly messages: OutboxMessages };
 
 /** The reader's selections: the isolation level, the steps so far, and the interleavings already tried. */
 export type RaceState = {
@@ -147,7 +153,8 @@ function findWaitingInterleaving(race: Race, start: number): StepChoices | undef
   return undefined;
 }
 
-function getFirstInterleaving(race: Race, from: number): StepChoices {
+/** Returns the steps from a node to the end, each taken by the first transaction that can run. */
+export function getFirstInterleaving(race: Race, from: number): StepChoices {
   const [step] = getOutgoingSteps(race, from);
   return step === undefined
     ? []

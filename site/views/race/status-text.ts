@@ -44,10 +44,15 @@ function renderFigureLink(
   );
 }
 
-/** Renders which outcomes are still possible after the last step. */
-export function renderRaceStatus(playerState: PlayerState): Markup {
+/** Renders the status line, with the race's own explanation of the current state if it has one. */
+export function renderRaceStatus(playerState: PlayerState, explanation?: string): Markup {
+  const { noError, sentenceSeparator } = playerState.view.messages;
+  if (playerState.next.length === 0) return renderOutcome(playerState, explanation ?? noError);
+  return [renderPossibleOutcomes(playerState), explanation && [sentenceSeparator, explanation]];
+}
+
+function renderPossibleOutcomes(playerState: PlayerState): Markup {
   const { view, steps, next } = playerState;
-  if (next.length === 0) return renderOutcome(playerState);
   const { messages, names, labels } = view;
   if (steps.length === 0)
     return messages.instructions(next.map(({ participantIndex }) => names[participantIndex] ?? ""));
@@ -78,7 +83,7 @@ export function renderRaceStatus(playerState: PlayerState): Markup {
   return [...waitMessages, messages.someRemainingFail(broken, total, labels.failurePhrase)];
 }
 
-function renderOutcome(playerState: PlayerState): Markup {
+function renderOutcome(playerState: PlayerState, explanation: string): Markup {
   const { view, steps, node } = playerState;
   const { messages, names, labels, race } = view;
   const isFailing = getRemainingCounts(view, node).broken > 0n;
@@ -107,7 +112,7 @@ function renderOutcome(playerState: PlayerState): Markup {
       ? renderVerdict("bad", labels.failureVerdict)
       : renderVerdict("good", labels.successVerdict),
     messages.sentenceSeparator,
-    (details.length === 0 ? [messages.noError] : details).join(messages.sentenceSeparator),
+    (details.length === 0 ? [explanation] : details).join(messages.sentenceSeparator),
   ];
 }
 

@@ -1,0 +1,48 @@
+import type { OutboxMessages } from "../en/outbox.ts";
+
+export const messages: OutboxMessages = {
+  commits: "コミット",
+  bill: "支出",
+  outbox: "アウトボックス",
+  consumer: "コンシューマー",
+  byCommit: "時刻順",
+  edits: "確定した編集",
+  byNumber: "連番順",
+  byId: "ID順",
+  keepsLast: "最後の値が残る",
+  cursor: "カーソル",
+  watermark: "ウォーターマーク",
+  event: (number) => `イベント${number}`,
+  ordered: (position, item) => `${position === 0 ? "先に" : "次に"}${item}`,
+  statuses: {
+    empty: "イベントなし",
+    uncommitted: "未コミット",
+    held: "保留中",
+    ready: "配信可能",
+    delivered: "配信済み",
+    skipped: "読み飛ばし",
+  },
+  nothingYet: "まだなし",
+  nextPoll: "次のポーリング",
+  looksHere: "次に読む範囲",
+  neverArrives: "届きません",
+  now: "現在",
+  endsAt: "最終値",
+  keyTerm: "リレーが読む範囲",
+  cursorKey: "は、カーソル（最後に配信した位置）より後の、コミット済みの行です。",
+  watermarkKey:
+    "は、カーソルより後で、ウォーターマーク（実行中の最小のトランザクションID）より前の、コミット済みの行です。",
+  provenance: "アウトボックスの図は応答をもとに描き、IDは1から振り直しています。",
+
+  passed: (writer, event) => `${writer}がコミットする前に、カーソルが${event}を通り過ぎました。`,
+  heldBack: (writer, running) =>
+    `IDの小さい${running}が実行中の間、${writer}のイベントは保留されます。`,
+  reordered: (writer, bill, received) =>
+    `${writer}は先にIDを取り、後から編集しました。支出は${bill}ですが、コンシューマーには${received}が残ります。`,
+  willDeliver: (events) => `次のポーリングで、${events.join("、続いて")}が届きます。`,
+  allDelivered: "2件とも配信済みです。",
+
+  describe: (label, items) => `${label}：${items.join("、続いて")}。`,
+  nothing: "なし",
+  cursorPosition: (id) => (id === 0 ? "先頭" : `${id}の後`),
+};
