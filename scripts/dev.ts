@@ -41,20 +41,6 @@ async function startDevServer(port: number): Promise<void> {
   const stale = await findStaleRuns(manifest, runtimeProvider);
   const deferred = await showAcceptedResults(stale);
   const required = new Set([...stale].filter((id) => !deferred.has(id)));
-  if (required.size > 0) {
-    printLine(`Executing ${required.size} of ${manifest.runs.length} runs first.`);
-    await queue.runNow(required);
-  }
-  process.env["ASTRO_TELEMETRY_DISABLED"] = "1";
-  const server = await dev({
-    root: inRoot(),
-    logLevel: "warn",
-    server: { port, host: "127.0.0.1" },
-    vite: { plugins: [pages.plugin] },
-  });
-  const url = `http://127.0.0.1:${server.address.port}${pages.base()}`;
-  printLine(`Serving the site at ${url}`);
-
   const reportError = (error: unknown) => {
     const message = getErrorMessage(error);
     printError(message);
@@ -63,6 +49,11 @@ async function startDevServer(port: number): Promise<void> {
   let runsById = new Map(manifest.runs.map((run) => [run.id, run]));
   await watchFiles(
     async () => [manifestPath, ...(await readManifest()).manifest.runs.flatMap(getInputNames)],
+    async () => {
+      if (required.size === 0) return;
+      printLine(`Executing ${required.size} of ${manifest.runs.length} runs first.`);
+      await queue.runNow(required);
+    },
     async (changed) => {
       try {
         const { runs } = (await readManifest()).manifest;
@@ -77,6 +68,16 @@ async function startDevServer(port: number): Promise<void> {
       }
     },
   );
+  process.env["ASTRO_TELEMETRY_DISABLED"] = "1";
+  const server = await dev({
+    root: inRoot(),
+    logLevel: "warn",
+    server: { port, host: "127.0.0.1" },
+    vite: { plugins: [pages.plugin] },
+  });
+  const url = `http://127.0.0.1:${server.address.port}${pages.base()}`;
+  printLine(`Serving the site at ${url}`);
+
   if (deferred.size === 0) return;
   printLine(
     `Executing ${deferred.size} of ${manifest.runs.length} runs in the background. Until then, pages show their accepted results as not run.`,

@@ -3,6 +3,7 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { isFromPost, isNotebook } from "../paths/block-scripts.ts";
 import { getOutputPath } from "../paths/outputs.ts";
 import { describeCellFailure, describeUnshowableOutput } from "../results/notebook-problems.ts";
+import { quoteEnd } from "../results/output-end.ts";
 import {
   CannotRecordError,
   createModifiedInputError,
@@ -40,7 +41,7 @@ function describeFailure(requested: Run, observation: Observation): string {
   const { exitCode, stderr, stdout } = observation;
   const virtualenv = describeVirtualenv(requested, observation);
   if (isNotebook(requested)) return describeCellFailure(requested, observation, virtualenv);
-  const output = `${stderr}${stdout}`.trim();
+  const output = `${quoteEnd(stderr)}${quoteEnd(stdout)}`.trim();
   // An expected exit code would publish a block's crash, and the joined blocks that never ran.
   const advice = isFromPost(requested)
     ? (virtualenv ??
@@ -54,7 +55,8 @@ function describeFailure(requested: Run, observation: Observation): string {
 
 /** Names an inactive virtualenv of the project, if Python lacked a module. */
 function describeVirtualenv(run: Run, { stdout, stderr, copy }: Observation): string | undefined {
-  if (!/^(?:ModuleNotFound|Import)Error/m.test(`${stderr}${stdout}`)) return undefined;
+  if (!/^(?:ModuleNotFound|Import)Error/m.test(`${quoteEnd(stderr)}${quoteEnd(stdout)}`))
+    return undefined;
   const [advice] = describeInactiveVirtualenvs({ ...run, dependencies: [...copy.libraries] });
   return advice && `The project ${advice}.`;
 }

@@ -43,12 +43,13 @@ export function findMissingSoftware(
   );
 }
 
+const errorBytesMax = 2 ** 24;
 const errorLinesMax = 100;
 const errorColumnsMax = 300;
 
 /** Returns the last lines of an error output, shortened and without control characters. */
 export function listErrorLines(stderr: Buffer): readonly string[] {
-  return stripColors(stderr.toString())
+  return stripColors(stderr.subarray(-errorBytesMax).toString())
     .split("\n")
     .slice(-errorLinesMax)
     .map((line) =>

@@ -31,7 +31,8 @@ async function watchRuns(): Promise<void> {
     );
   };
   const { manifest } = await readProjectManifest();
-  await rerunEdited(await findStaleRuns(manifest, provider), provider, printComparison);
+  const start = async () =>
+    rerunEdited(await findStaleRuns(manifest, provider), provider, printComparison);
   let { runs } = manifest;
   const files = async () => {
     ({ runs } = (await readManifest()).manifest);
@@ -49,7 +50,7 @@ async function watchRuns(): Promise<void> {
       printError(getErrorMessage(error));
     }
   };
-  await watchFiles(files, onChange, (file) => findReaders(new Set([file]), runs).size > 0);
+  await watchFiles(files, start, onChange, (file) => findReaders(new Set([file]), runs).size > 0);
   printLine(
     `${manifest.runs.length} runs are up to date. Watching for changes. Press Ctrl+C to stop.`,
   );
@@ -57,22 +58,22 @@ async function watchRuns(): Promise<void> {
 
 /** Previews the code blocks too, as a site's development server does. */
 async function watchRunsAndPosts(directories: readonly string[]): Promise<void> {
-  await readProjectManifest();
+  const { runs } = (await readProjectManifest()).manifest;
+  const declared = runs.flatMap(({ materials }) => materials.map(({ name }) => name));
   let last: Preview | undefined;
   const rerun = async () => {
     try {
-      last = await rerunForPreview({ reuse: true });
+      last = await rerunForPreview({ reuse: true }, printLine);
       for (const line of [...last.report, ...(last.warnings ?? [])]) printLine(line);
       if (last.error !== undefined) printLine(last.error);
     } catch (error) {
       printError(getErrorMessage(error));
     }
   };
-  await rerun();
   const listWatched = () => directories.flatMap(listDirectories);
   // The directory of each listed path is watched.
   const files = async () => [
-    ...(last?.inputs ?? [manifestPath]),
+    ...(last?.inputs ?? [manifestPath, ...declared]),
     ...listWatched().map((directory) => path.posix.join(directory, "*")),
   ];
   const isRelevant = (file: string) =>
@@ -80,7 +81,7 @@ async function watchRunsAndPosts(directories: readonly string[]): Promise<void> 
   const onChange = async (changed: ReadonlySet<string>) => {
     if ([...changed].some(isRelevant)) await rerun();
   };
-  await watchFiles(files, onChange, isRelevant);
+  await watchFiles(files, rerun, onChange, isRelevant);
   printLine("Watching the posts and inputs for changes. Press Ctrl+C to stop.");
 }
 

@@ -4,6 +4,7 @@ import { acceptedDirectory, artifactsDirectory } from "../project.ts";
 import { isPassing, type RunComparison } from "../runs/comparison/compare.ts";
 import { compareRun } from "../runs/comparison/compare-run.ts";
 import type { RunOutputs } from "../runs/execution/execution.ts";
+import type { ExecutionControl } from "../runs/execution/executor.ts";
 import { resolveRun } from "../runs/inputs/resolve-run.ts";
 import {
   createRunGraph,
@@ -11,16 +12,20 @@ import {
   withProducers,
   withReaders,
 } from "../runs/inputs/run-graph.ts";
-import { readManifest } from "../runs/manifest/manifest-file.ts";
+import { type ManifestFile, readManifest } from "../runs/manifest/manifest-file.ts";
 import { openPipeline, processRun } from "../runs/pipeline.ts";
 import type { RunProvider } from "../runs/programs/provider.ts";
 import { checkRecordedRun } from "../runs/recorded/check-recorded.ts";
 import { readLastReport, writeArtifacts, writeVerdicts } from "../runs/report/artifacts.ts";
 import { toRunReport } from "../runs/report/rerun-result.ts";
+import type { RerunOptions } from "../runs/rerun-all.ts";
+import { printLine } from "../terminal.ts";
+import { superviseRuns } from "./supervise-runs.ts";
 
 /**
  * Executes some runs and those that read from them, for the development server. A failed run keeps its last good
  * result. Each result is saved before `onCompared` is called. Once `signal` is aborted, no further run starts.
+ * A run whose inputs change meanwhile is restarted.
  */
 export async function rerunEdited(
   ids: ReadonlySet<string>,
@@ -28,25 +33,45 @@ export async function rerunEdited(
   onCompared: (comparison: RunComparison) => void,
   signal?: AbortSignal,
 ): Promise<void> {
-  const { text: manifestText, manifest } = await readManifest();
+  const openPass = superviseRuns(printLine);
+  let remaining = ids;
+  do {
+    const file = await readManifest();
+    const { supervise, stopped } = openPass({ entries: file.manifest.runs });
+    await rerunOnce(remaining, file, { provider, onCompared, signal, supervise });
+    remaining = stopped;
+  } while (remaining.size > 0 && !signal?.aborted);
+}
+
+type PassOptions = Required<Pick<RerunOptions, "provider" | "onCompared" | "supervise">> & {
+  readonly signal: AbortSignal | undefined;
+};
+
+async function rerunOnce(
+  ids: ReadonlySet<string>,
+  { text: manifestText, manifest }: ManifestFile,
+  { provider, onCompared, signal, supervise }: PassOptions,
+): Promise<void> {
   const graph = createRunGraph(manifest.runs);
   const affected = withReaders(ids, graph);
   const pipeline = await openPipeline(graph, provider, affected, { isPreview: true });
   const requirements = provider.requirements();
-  const context = { ...pipeline, requirements, manifestText, keepsLastGood: true };
+  // The watcher also reports a save that has already restarted its run.
+  const context = { ...pipeline, requirements, manifestText, keepsLastGood: true, reuse: true };
   const save = (comparisons: readonly RunComparison[]) => {
     writeVerdicts(comparisons.map(toRunReport), manifest);
     pipeline.cache.save();
   };
-  const work = async (run: Run) => {
+  const work = async (run: Run, control: ExecutionControl) => {
     if (signal?.aborted) return;
     const cached = affected.has(run.id) ? undefined : pipeline.cache.get(resolveRun(run, graph));
     if (cached !== undefined) return graph.setOutputs(run, cached.execution.products);
-    const comparison = asEdited((await processRun(run, context)).comparison);
+    const comparison = asEdited((await processRun(run, { ...context, ...control })).comparison);
     save([comparison]);
     onCompared(comparison);
   };
-  await runInDependencyOrder(pipeline.runs, graph, work, 1).finally(requirements.close);
+  const start = (run: Run) => supervise(run, graph, (control) => work(run, control));
+  await runInDependencyOrder(pipeline.runs, graph, start, 1).finally(requirements.close);
   // Even without a run, the report must exist and list only runs of the manifest.
   save([]);
 }

@@ -6,12 +6,13 @@ import { inRoot } from "../project.ts";
 const debounceMs = 150;
 
 /**
- * Calls `onChange` with the changed files, never concurrently. `listFiles` returns the project paths to watch, and is
- * called again after each change; a later failure keeps the old list. Their directories are watched, because editors
- * may replace a file. `isAlsoWatched` selects further files there.
+ * Calls `start`, and then `onChange` with the changed files, including those saved during `start`. The calls never
+ * overlap. `listFiles` returns the project paths to watch, and is called again after each; a later failure keeps the old
+ * list. Their directories are watched, because editors may replace a file. `isAlsoWatched` selects further files there.
  */
 export async function watchFiles(
   listFiles: () => Promise<readonly string[]>,
+  start: () => Promise<void>,
   onChange: (changed: ReadonlySet<string>) => Promise<void>,
   isAlsoWatched: (file: string) => boolean = () => false,
 ): Promise<void> {
@@ -27,10 +28,13 @@ export async function watchFiles(
   };
   const flush = async () => {
     if (isBusy || changed.size === 0) return;
-    isBusy = true;
     const batch = new Set(changed);
     changed.clear();
-    await onChange(batch);
+    await runExclusively(() => onChange(batch));
+  };
+  const runExclusively = async (work: () => Promise<void>) => {
+    isBusy = true;
+    await work();
     files = new Set(await listFiles().catch(() => [...files]));
     watchDirectories();
     isBusy = false;
@@ -51,4 +55,8 @@ export async function watchFiles(
     }
   };
   watchDirectories();
+  await runExclusively(start).catch((error: unknown) => {
+    for (const watcher of watchers.values()) watcher.close();
+    throw error;
+  });
 }

@@ -7,6 +7,8 @@ import type { Plugin, ViteDevServer } from "vite";
 export type LivePages = {
   readonly plugin: Plugin;
   readonly reload: () => void;
+  /** Makes requests wait until this work has ended, because it replaces outdated results. */
+  readonly holdUntil: (work: Promise<unknown>) => void;
   /** Shows an error overlay on the open pages. The next reload removes it. */
   readonly showError: (message: string) => void;
   /** Returns the site's base path, with a trailing slash. */
@@ -22,11 +24,15 @@ const manualFile = /^(?:docs\/.+|bench\/README|[^/]+)\.md$/;
  */
 export function createLivePages(): LivePages {
   let server: ViteDevServer | undefined;
+  let held: Promise<unknown> | undefined;
   const base = () => (server?.config.base ?? "/").replace(/\/*$/, "/");
   const reload = () => server?.ws.send({ type: "full-reload" });
   return {
     base,
     reload,
+    holdUntil(work) {
+      held = work.catch(() => undefined);
+    },
     plugin: {
       name: "receipts-live-pages",
       configureServer(devServer) {
@@ -34,6 +40,9 @@ export function createLivePages(): LivePages {
         devServer.watcher.on("change", (file) => {
           if (manualFile.test(path.relative(devServer.config.root, file))) reload();
         });
+        devServer.middlewares.use((_request, _response, next) =>
+          held === undefined ? next() : void held.then(() => next()),
+        );
         devServer.middlewares.use((request, response, next) => {
           const file = resolvePublishedFile(decodeURIComponent(request.url ?? ""), base());
           if (file === undefined) return next();

@@ -6,7 +6,8 @@ import {
   readManifest,
   showAcceptedResults,
 } from "receipts/runs/index.ts";
-import { expect, test } from "vitest";
+import { createServer } from "vite";
+import { expect, onTestFinished, test } from "vitest";
 import {
   acceptAll,
   added,
@@ -70,3 +71,22 @@ test.for(["first", "changed"])(
     expect(readVerdicts()).toEqual({ "demo/a": "good" });
   },
 );
+
+test("a request waits for an edited run, instead of getting its outdated result", async () => {
+  newProject({ "a.sh": "echo 1" });
+  await added("a", ["sh", "a.sh"]);
+  const pages = createLivePages();
+  const server = await createServer({
+    configFile: false,
+    root: inRoot(),
+    plugins: [pages.plugin],
+    server: { host: "127.0.0.1", port: 0, watch: null },
+  });
+  onTestFinished(() => server.close());
+  await server.listen();
+  write("a.sh", "sleep 0.3; echo 2");
+  const work = printed(() => openRunQueue(pages).runNow(new Set(["a"])));
+  const response = await fetch(`${server.resolvedUrls?.local[0]}artifacts/a/stdout.txt`);
+  await work;
+  expect(await response.text()).toBe("2\n");
+});

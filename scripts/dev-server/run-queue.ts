@@ -13,7 +13,7 @@ import type { LivePages } from "./live-pages.ts";
  * files in `artifacts/`.
  */
 export type RunQueue = {
-  /** Executes these runs as soon as the run in progress has ended. */
+  /** Executes these runs as soon as the run in progress has ended. Pages wait for them. */
   readonly runNow: (ids: ReadonlySet<string>) => Promise<void>;
   /** Executes these runs whenever `runNow` has nothing to do. Resolves after the last one. */
   readonly runInBackground: (ids: ReadonlySet<string>) => Promise<void>;
@@ -50,7 +50,9 @@ export function openRunQueue(pages: LivePages): RunQueue {
   return {
     runNow(ids) {
       backgroundController.abort();
-      return enqueue(() => execute(ids));
+      const work = enqueue(() => execute(ids));
+      pages.holdUntil(work);
+      return work;
     },
     async runInBackground(ids) {
       for (const id of ids) pending.add(id);

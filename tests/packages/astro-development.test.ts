@@ -251,3 +251,14 @@ test("a saved notebook shows its new value, or the line of its failed cell", asy
     await expectPage("posts/cells", shown);
   }
 });
+
+test("the log names a cell that never ends, and a waiting request gets its corrected result", async () => {
+  const save = (code: string) =>
+    write("src/posts/cells.mdx", `---\nreceipt: cells\n---\n~~~{sh}\n${code}\n~~~\n`);
+  const logged = output.length;
+  save("sleep 1000");
+  await expect.poll(() => output.slice(logged)).toContain("Waiting for the run cells");
+  const waiting = read("posts/cells");
+  save("echo $((3 * 111))");
+  expect(await waiting).toContain("333");
+});

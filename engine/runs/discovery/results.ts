@@ -1,6 +1,7 @@
 import { discardsStderr, type Run } from "@receipts/formats/engine/manifest.ts";
 import { isNotebook } from "../../paths/block-scripts.ts";
 import { describeCellError, locateVaryingCell } from "../../results/notebook-problems.ts";
+import { quoteEnd } from "../../results/output-end.ts";
 import type { WorkspaceResult } from "../execution/execute.ts";
 import { fixedSeconds } from "../execution/fixed-settings.ts";
 import { formatDifferingLines, isEquivalent, normalizeOutput } from "../variation.ts";
@@ -20,7 +21,7 @@ export function findResultDifferences(
 ): readonly string[] {
   if (one.exitCode !== other.exitCode) {
     const hasFailed = isNotebook(run) && other.exitCode !== 0;
-    const error = hasFailed ? describeCellError(run, other) : other.stderr.toString().trim();
+    const error = hasFailed ? describeCellError(run, other) : quoteEnd(other.stderr).trim();
     const codes = `the exit code is ${other.exitCode} instead of ${one.exitCode}`;
     return error === "" ? [codes] : [`${codes}:`, ...indent(error.split("\n"))];
   }

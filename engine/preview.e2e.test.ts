@@ -1,0 +1,156 @@
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { rmSync } from "node:fs";
+import os from "node:os";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { refreshPreview } from "./index.ts";
+import { manifestPath } from "./project.ts";
+import { machines, newProjectOn } from "./runs/discovery/machines.testing.ts";
+import { acceptAll, added, newProject, read, write } from "./runs/discovery/project.testing.ts";
+
+const config = { "receipts.config.mjs": 'export const codeBlocks = ["posts"];' };
+const notebook = (id: string, code: string) => `---\nreceipt: ${id}\n---\n~~~{sh}\n${code}\n~~~\n`;
+const readOutput = (id: string) => read(`.receipts/artifacts/${id}/stdout.txt`);
+
+let stalls = 0;
+
+/** Returns a command that outlasts the test, and functions that observe its processes. */
+function createStall() {
+  stalls += 1;
+  const command = `sleep ${1000 + stalls}.${process.pid}`;
+  const listProcesses = () =>
+    execFileSync("ps", ["-A", "-o", "pid=", "-o", "args="], { encoding: "utf8" })
+      .split("\n")
+      .filter((line) => line.replace(/^ *\d+ +/, "") === command);
+  const expectCount = (count: number) => expect.poll(listProcesses).toHaveLength(count);
+  return { command, listProcesses, started: () => expectCount(1), ended: () => expectCount(0) };
+}
+
+function startPreview() {
+  vi.stubEnv("CI", undefined);
+  const lines: string[] = [];
+  return { lines, preview: refreshPreview({ log: (line) => void lines.push(line) }) };
+}
+
+test.for(machines)(
+  "a save stops only its own cell, with a child in another process group ($name)",
+  async (machine) => {
+    const [oak, elm] = [createStall(), createStall()];
+    newProjectOn(machine, {
+      ...config,
+      "posts/oak.mdx": notebook("oak", `timeout 2000 ${oak.command}`),
+      "posts/elm.mdx": notebook("elm", elm.command),
+    });
+    const width = vi.spyOn(os, "availableParallelism").mockReturnValue(2);
+    onTestFinished(() => width.mockRestore());
+    const { preview } = startPreview();
+    await Promise.all([oak.started(), elm.started()]);
+    const running = elm.listProcesses();
+    write("posts/elm.mdx", read("posts/elm.mdx").replace("~~~", "Prose.\n\n~~~"));
+    write("posts/oak.mdx", notebook("oak", "echo 42"));
+    await oak.ended();
+    expect(elm.listProcesses()).toEqual(running);
+    rmSync("posts/elm.mdx");
+    expect(await preview).toMatchObject({ error: undefined, outdated: new Map() });
+    await elm.ended();
+    expect(readOutput("oak")).toContain("42");
+    expect(() => readOutput("elm")).toThrow("ENOENT");
+    expect(Object.keys(JSON.parse(read(".receipts/artifacts/reuse.json")).runs)).toEqual(["oak"]);
+  },
+);
+
+test.for(machines)(
+  "a run is restarted by a file that is not yet its input, but not by prose or a log ($name)",
+  async (machine) => {
+    const stall = createStall();
+    newProjectOn(machine, {
+      ...config,
+      "posts/a.mdx": notebook("oak", ". ../tools/new.sh"),
+      "tools/new.sh": stall.command,
+    });
+    const { lines, preview } = startPreview();
+    await stall.started();
+    for (const name of ["posts/b.mdx", "posts/.a.mdx.swp", "dev.log", ".astro/types.d.ts"])
+      write(name, "Text.");
+    write("posts/a.mdx", `${read("posts/a.mdx")}\nProse.\n`);
+    // The log would name any of those before this file.
+    write("tools/other.sh", "");
+    await expect
+      .poll(() => lines.find((line) => line.startsWith("Stopped")))
+      .toContain("tools/other.sh");
+    write("tools/new.sh", "echo 42");
+    expect((await preview).error).toBeUndefined();
+    expect(readOutput("oak")).toContain("42");
+  },
+);
+
+test("a run with unknown inputs ends although a program keeps writing a file of the project", async () => {
+  newProject({
+    ...config,
+    "posts/a.mdx": notebook("oak", ". ../new.sh"),
+    "new.sh": "sleep 0.3; echo 42",
+  });
+  const writer = setInterval(() => write("state.db", ""), 50);
+  await startPreview().preview.finally(() => clearInterval(writer));
+  expect(readOutput("oak")).toContain("42");
+});
+
+test("deleting the endless cell of an accepted notebook ends the preview, which marks its result as outdated", async () => {
+  const stall = createStall();
+  newProject({ ...config, "posts/a.mdx": notebook("oak", "echo 1") });
+  await acceptAll();
+  write("posts/a.mdx", notebook("oak", stall.command));
+  const { preview } = startPreview();
+  await stall.started();
+  write("posts/a.mdx", "Prose.");
+  expect((await preview).outdated.get("oak")).toContain("no post has its cells");
+});
+
+test.for([
+  ["the input of the run that it reads", () => write("source.txt", "echo 42")],
+  ["its command", () => write(manifestPath, read(manifestPath).replace(". ./made.sh", "echo 42"))],
+] as const)("a run and its reader start again after a change to %s", async ([, save]) => {
+  const stall = createStall();
+  newProject({ "source.txt": "echo 1" });
+  await added("make", "cat source.txt >made.sh");
+  await added("use", ". ./made.sh >used.txt");
+  await added("show", "cat used.txt");
+  write("source.txt", stall.command);
+  const { preview } = startPreview();
+  await stall.started();
+  save();
+  expect((await preview).hasFailed).toBe(false);
+  expect(readOutput("show")).toBe("42\n");
+});
+
+test.for([
+  ["without posts", {}],
+  ["with posts", config],
+] as const)(
+  "receipts dev follows saves during its first pass, in a project %s",
+  async ([, files]) => {
+    const stall = createStall();
+    newProject({ ...files, "early.sh": "echo 1", "slow.sh": "echo 1" });
+    for (const id of ["early", "slow"]) await added(id, ["sh", `${id}.sh`]);
+    write("early.sh", "echo 2");
+    write("slow.sh", stall.command);
+    const server = spawn(process.execPath, [`${import.meta.dirname}/main.ts`, "dev"]);
+    const closed = once(server, "close");
+    onTestFinished(async () => {
+      server.kill();
+      await closed;
+    });
+    let output = "";
+    server.stdout.on("data", (chunk) => {
+      output += chunk;
+    });
+    await stall.started();
+    write("slow.sh", stall.command);
+    await expect.poll(() => output).toContain("Waiting for the run slow");
+    expect(output).not.toContain("Stopped");
+    write("early.sh", "echo 3");
+    write("slow.sh", "echo 42");
+    await expect.poll(() => ["early", "slow"].map(readOutput)).toEqual(["3\n", "42\n"]);
+    await stall.ended();
+  },
+);
