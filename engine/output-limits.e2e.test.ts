@@ -13,8 +13,8 @@ import {
 const config = { "receipts.config.mjs": 'export const codeBlocks = ["posts"];' };
 
 /** Returns a post whose second cell starts in line 7. */
-const notebook = (code: string) =>
-  `---\nreceipt: birds\n---\n${["echo 1", code, "echo 3"].map((it) => `~~~{sh}\n${it}\n~~~\n`).join("")}`;
+const notebook = (code: string, language = "sh") =>
+  `---\nreceipt: birds\n---\n${["true", code, "true"].map((it) => `~~~{${language}}\n${it}\n~~~\n`).join("")}`;
 
 /** Runs `receipts` with a limit on its memory, beyond the 512 MB that Node reserves for compiled code. */
 function runCapped(megabytes: number, ...args: string[]) {
@@ -24,15 +24,21 @@ function runCapped(megabytes: number, ...args: string[]) {
   return { status, output: `${stdout}${stderr}` };
 }
 
-test("a flood in the second cell is refused with its line, without a second copy in memory", () => {
-  newProject({ ...config, "posts/a.mdx": notebook("yes") });
-  const { status, output } = runCapped(1100, "accept");
-  expect(output).toMatch(/a\.mdx:7: .*birds printed more than 536,870,888 bytes/);
-  expect(status).toBe(1);
-});
+test.for([
+  ["js", 'const row = "y".repeat(50_000); while (true) console.log(row);'],
+  ...(includesNightly ? [["sh", "yes"] as const] : []),
+] as const)(
+  "a flood in the second %s cell is refused with its line, and is in memory once",
+  ([language, code]) => {
+    newProject({ ...config, "posts/a.mdx": notebook(code, language) });
+    const { status, output } = runCapped(1100, "accept");
+    expect(output).toMatch(/a\.mdx:7: .*birds printed more than 536,870,888 bytes/);
+    expect(status).toBe(1);
+  },
+);
 
 test.for([
-  ["standard output", "yes"],
+  ["standard output", "cat /dev/zero"],
   ...(includesNightly ? [["standard error", "yes >&2"] as const] : []),
 ] as const)("a command that floods its kept %s is refused", ([name, script]) => {
   newProject({});
