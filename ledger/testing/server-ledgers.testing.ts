@@ -1,0 +1,43 @@
+import { randomUUID } from "node:crypto";
+import pg from "pg";
+import { afterAll, expect, onTestFinished } from "vitest";
+import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
+import { addPeople, migrate, open, orThrow, type Result } from "../index.ts";
+
+export const now = () => ({ at: "2026-10-03T09:00:00.000Z", seed: randomUUID() });
+export const tea = { group: "Flat", title: "Tea", amount: "10 EUR", paid: "Ann" };
+export const getCode = (result: Result<unknown>) => (result.ok ? "ok" : result.problem.code);
+
+/** Starts a server for a test file. `setUp` creates a ledger with the group Flat in a new database. */
+export async function useServerLedgers() {
+  const [installation] = await listInstallations();
+  if (installation === undefined) throw new Error("These tests need PostgreSQL.");
+  const server = await startServer(installation);
+  afterAll(server.stop);
+  const setUp = async () => {
+    const name = randomUUID();
+    await (await connect(server.url())).query(`create database "${name}"`);
+    const url = server.url("postgres", name);
+    orThrow(await migrate({ server: url }));
+    const ledger = orThrow(await open({ server: url, exactNames: true }));
+    onTestFinished(ledger.close);
+    orThrow(await addPeople(ledger, { group: "Flat", members: ["Ann", "Bea"] }, now()));
+    return { url, ledger, client: await connect(url) };
+  };
+  return { server, setUp };
+}
+
+/** Opens a connection that ends with the test. */
+export async function connect(url: string): Promise<pg.Client> {
+  const client = new pg.Client(url).on("error", () => undefined);
+  await client.connect();
+  onTestFinished(() => client.end());
+  return client;
+}
+
+/** Waits until this many connections wait for a lock. */
+export async function waitForBlockedCalls(client: pg.Client, count = 1): Promise<void> {
+  const countBlocked = async () =>
+    (await client.query("select from pg_locks where not granted")).rowCount;
+  await expect.poll(countBlocked).toBe(count);
+}
