@@ -32,10 +32,15 @@ afterAll(async () => {
 
 const timestampAndSeed = { at: "2026-10-04T08:00:00.000Z", seed: "door" };
 
-test("the example in the library guide type-checks and prints the documented output", () => {
+test("the library guide's first example and its continuations type-check, and print the documented output", () => {
   const guide = readFileSync("docs/evenly/library.md", "utf8");
   const example = join(directory, "example.ts");
-  writeFileSync(example, /```ts\n([\s\S]*?)```/.exec(guide)?.[1] ?? "");
+  const [first = "", ...others] = guide.match(/(?<=```ts\n)[\s\S]*?(?=```)/g) ?? [];
+  const continuations = others.filter((text) => !text.startsWith("import")).join("");
+  writeFileSync(
+    example,
+    first.replace("await ledger.close", (end) => continuations + end),
+  );
   const run = (...args: readonly string[]) =>
     spawnSync(process.execPath, args, { encoding: "utf8" });
   const flags =
@@ -49,6 +54,7 @@ test("the example in the library guide type-checks and prints the documented out
   );
   expect(stderr).toBe("");
   const lines = stdout.trimEnd().split("\n");
+  expect(lines.splice(2)).toEqual(continuations.match(/(?<=; \/\/ ).*/g));
   expect(lines.sort()).toEqual(["Ann 6.25 EUR", "Bea -6.25 EUR"]);
   for (const line of lines) expect(guide).toContain(`\`${line}\``);
 });

@@ -29,6 +29,7 @@ import {
 } from "../../solver/admission/postgres/index.ts";
 import { parseCodeBlocks } from "../packages/code-blocks.ts";
 import { nightly } from "../support/nightly.ts";
+import { describeJoinedOrms } from "./ledger-orms.conformance.ts";
 
 type Orm = {
   readonly insert: (id: string) => Promise<unknown>;
@@ -311,3 +312,6 @@ describe("a race in which Prisma reports a unique violation", () => {
     await expect(race).resolves.toMatchObject({ errors: [{ code: "23505" }] });
   });
 });
+
+// These tests are here because this file has installed the ORMs.
+describeJoinedOrms(server, path.resolve(application, "node_modules"));

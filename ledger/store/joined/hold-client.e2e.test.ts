@@ -57,7 +57,8 @@ describe("a held client", () => {
       const sendAndChange = async () => {
         const [json, date, bytes] = [{ n: [1] }, new Date(0), new Uint16Array([1, 258])];
         const values = [1, json, [json, null], date, bytes.subarray(1), { toPostgres: () => "x" }];
-        const text = "select $1::int a, $2::json b, $3::json[] c, $4::text d, $5::bytea e, $6::text f";
+        const text =
+          "select $1::int a, $2::json b, $3::json[] c, $4::text d, $5::bytea e, $6::text f";
         const config = { text, values };
         const tag = Object.create({
           get text() {
