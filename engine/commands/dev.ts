@@ -2,6 +2,7 @@ import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { isPost, listPostDirectories } from "../blocks/posts.ts";
+import { readProjectBlocks } from "../blocks/project-blocks.ts";
 import { rerunForPreview } from "../preview.ts";
 import { inRoot, manifestPath } from "../project.ts";
 import type { Preview } from "../public-rerun.ts";
@@ -65,6 +66,8 @@ async function watchRunsAndPosts(directories: readonly string[]): Promise<void> 
     try {
       last = await rerunForPreview({ reuse: true }, printLine);
       for (const line of [...last.report, ...(last.warnings ?? [])]) printLine(line);
+      // A preview omits these, because Astro prints them when it compiles a post.
+      for (const line of (await readProjectBlocks()).warnings) printLine(line);
       if (last.error !== undefined) printLine(last.error);
     } catch (error) {
       printError(getErrorMessage(error));
