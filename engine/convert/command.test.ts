@@ -121,9 +121,7 @@ test("a file above the size limit is refused by a process with a small heap", ()
     "convert",
     "tea.ipynb",
   ];
-  expect(
-    spawnSync(process.execPath, args, { cwd: root, encoding: "utf8", timeout: 60_000 }),
-  ).toMatchObject({
+  expect(spawnSync(process.execPath, args, { cwd: root, encoding: "utf8" })).toMatchObject({
     status: 2,
     stderr: expect.stringContaining("larger than 50000000 bytes"),
   });

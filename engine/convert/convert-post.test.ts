@@ -119,6 +119,7 @@ test.each([
   ["Tea\n: A drink", "7: task: the colon of this caption or definition"],
   ["::: {.callout-note} Some words\n:::", "6: task: the line ::: {.callout-note} Some words"],
   ["::: hidden\na\n\nb", "6-9: task: this hidden block has no end"],
+  ["**お茶。**です", "6: task: the markup **お茶。**です is shown as typed"],
   ["`r 1 + 1`", "6: task: the inline value r 1 + 1"],
   [cell("x\n!pip install a"), "8: task: only IPython can execute !pip install a"],
   [cell("#| tbl-cap: Cups\nx"), "7: task: the option tbl-cap: Cups"],
@@ -205,6 +206,7 @@ test.each([
   ["post.qmd:1: the code block is not closed", `\`\`\`sh\nls\n\n${cell("#| echo: false\nx")}`],
   ["post.qmd:3: the code block is not closed", `- a\n\n  ${cell("#| echo: false\nx")}`],
   ["post.qmd has more than 500000 characters", "a".repeat(500_001)],
+  ["post.qmd is empty", "\n"],
   ["post.qmd is not UTF-8 text", "a\0b\0"],
   ["post.ipynb is not a Jupyter notebook of version 4 (/cells", '{"worksheets": []}'],
 ])("a post is refused with the message %j", (message, content) => {

@@ -59,6 +59,17 @@ in all.
 <Rerun run="sums" edit="post.cells.mjs" />
 `;
 
+const quartoPost = `Boxes hold {20, 40} bags.^[Of <3 g.] <!-- Unseen -->
+
+::: {.callout-note}
+~~~{python}
+#| fig-width: 4
+%matplotlib inline
+3 * 366
+~~~
+:::
+`;
+
 const project = fs.mkdtempSync(path.join(tmpdir(), "notebooks-"));
 const site = path.join(project, "dist");
 const read = (name: string) => fs.readFileSync(path.join(site, name, "index.html"), "utf8");
@@ -72,9 +83,10 @@ beforeAll(async () => {
     "public/404.html": "Not found",
     "src/pages/birds.mdx": birds,
     "src/pages/sums.mdx": sums,
+    "tea.qmd": quartoPost,
   });
   await run(`mkdir bin; ln -s /usr/bin/python3 bin/; echo bin >>.gitignore
-    git init --quiet; receipts init; receipts accept; astro build`);
+    git init --quiet; receipts init; receipts convert tea.qmd; receipts accept; astro build`);
 });
 afterAll(() => fs.rmSync(project, { recursive: true, force: true }));
 
@@ -85,6 +97,11 @@ test("the manual's notebook shows its table, plot, value, error and chart in ord
   );
   expect(page.replaceAll("&#39;", "'")).toContain(`>${findExample("ValueError").trim()}</samp>`);
   expect(page).not.toMatch(/scatter|Axes|\[\[(?:cell|value|file|end)|#\|/);
+});
+
+test("a converted Quarto post is accepted and built without an edit", () => {
+  expect(read("tea")).toMatch(/\{20, 40\} bags.*<blockquote.*>1098<.*Of &lt;3 g/s);
+  expect(read("tea")).not.toContain("Unseen");
 });
 
 test("a page hides and folds what the options say, names its output once, and reruns without announcements", async () => {

@@ -33,7 +33,7 @@ const leftovers = [
   },
   {
     noun: "markup",
-    pattern: /(?::::|```|\{[#.][a-z]|\[\^[\w-]+\]|\]\(|<[a-z]+ [a-z]+=).*/g,
+    pattern: /(?::::|```|\*\*|\{[#.][a-z]|\[\^[\w-]+\]|\]\(|<[a-z]+ [a-z]+=).*/g,
     advice: "Rewrite it in MDX",
   },
 ];

@@ -1,5 +1,5 @@
 /** The attributes of an HTML tag, a `:::` line, a code block, or Pandoc's `{#id .class key=value}`. */
-export type Attributes = {
+type Attributes = {
   /** Includes bare words, as in `::: notes` and `<p hidden>`. */
   readonly classes: readonly string[];
   readonly values: Readonly<Record<string, string>>;

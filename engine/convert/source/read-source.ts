@@ -25,6 +25,7 @@ export function readText(file: string): string {
 /** Returns the content of a .qmd or .ipynb file as one text. Throws `UnusableFileError`. */
 export function parseSource(file: string, content: string, notes: Notes): Source {
   const text = normalizeLineEnds(stripByteOrderMark(content));
+  if (text.trim() === "") throw new UnusableFileError(`${file} is empty. Save the post first.`);
   if (text.includes("\0"))
     throw new UnusableFileError(`${file} is not UTF-8 text. Save it as UTF-8.`);
   if (/\.ipynb$/i.test(file)) {
