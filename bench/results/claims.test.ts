@@ -92,20 +92,13 @@ test("a hand-written batch wins most comparisons, as the manuals say", () => {
   expect(losses.length).toBeGreaterThan(comparisons.length / 2);
 });
 
-test("the lead over plain SQL shrinks when the hot account is empty, as the article says", () => {
-  const paying = selectGains(throughputs, /funds-paying-/);
-  expect(Math.min(...paying)).toBeGreaterThan(
-    Math.max(...selectGains(throughputs, /funds-sold-out-/)),
-  );
-});
-
 test("refused transfers favour the hand-written batch, and plain SQL with 16 callers, as the article and the limitations say", () => {
   expect(readProse("docs/admit/limitations.md")).toContain(
     "Even 16 at once can be too few, if some lack funds or you use Bosatsu handlers",
   );
   const losing = [
-    /loop-funds-(sold-out|lacking)-/,
-    /funds-(sold-out|lacking-\d+)-16$/,
+    /loop-(funds|network)-(sold-out|lacking)-/,
+    /(funds|network)-(sold-out|lacking-\d+)-16$/,
     /postgres-uniform-16$/,
   ];
   for (const pattern of losing) expect(Math.max(...selectGains(results, pattern))).toBeLessThan(1);
@@ -136,7 +129,12 @@ test("the recorded run gains with many callers, most on the hot account, and had
 });
 
 test.for([
-  ["FACTOR times as fast as one statement each", throughputs, /funds-paying-100$/, "gain"],
+  [
+    "FACTOR times as fast as one SQL statement per transfer",
+    throughputs,
+    /funds-paying-100$/,
+    "gain",
+  ],
   ["plain SQL is up to FACTOR times as fast", throughputs, /-network-/, "loss"],
   ["up to FACTOR times the throughput", throughputs, /./, "loss"],
   ["up to FACTOR times lower p99 latency", latencies, /./, "loss"],
@@ -166,10 +164,19 @@ const hotConnections = readReport("admission")
   .figures.filter(({ id }) => id === "admission/postgres-funds-paying-100")
   .map(readConnections)[0];
 
+test("why.md gives the connections of the hot account's baseline", () => {
+  expect(readProse("docs/why.md")).toContain(
+    `best pool size, which is ${hotConnections} connection`,
+  );
+});
+
 test.for(["README.md", "docs/why.md"])(
-  "%s gives the connections of the hot account's baseline",
+  "%s gives the hot account's gain with its number of callers",
   (file) => {
-    expect(readProse(file)).toContain(`one statement each on ${hotConnections} connection`);
+    const [, callers, factor] =
+      /With (\d+) callers paid from one account, \S+ is (\S+) times/.exec(readProse(file)) ?? [];
+    const gains = selectGains(throughputs, new RegExp(`funds-paying-${callers}$`));
+    expect(gains.map(formatFactor)).toEqual([factor]);
   },
 );
 

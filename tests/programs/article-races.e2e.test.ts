@@ -24,6 +24,13 @@ const faults = [
   ["relay-by-xid", "with a relay that delivers nothing", watermark, "'0'::xid8"],
   ["relay-lock-first", "without its lock", advisoryLock, ""],
   ["relay-lock-first", "with a relay that delivers nothing", watermark, "'0'::xid8"],
+  [
+    "relay-deletes",
+    "with a number that is drawn before the lock",
+    "insert into events (version, amount) select *",
+    "insert into events overriding system value select currval('requests_id_seq'), *",
+  ],
+  ["relay-deletes", "if it keeps its rows", "delete from events returning *", "table events"],
   ["waiter-advisory", "with an update as its lock", advisoryLock, lockByUpdate],
   [
     "waiter-select-for-update",

@@ -29,3 +29,16 @@ test("the Japanese version of every manual page is current", () => {
     );
   expect(problems).toEqual([]);
 });
+
+// The articles are named, because a fork's own posts need no current translation.
+test.for(["admission-without-locks", "races", "the-append-only-ledger", "why-the-watermark"])(
+  "the Japanese version of the article %s is current",
+  (slug) => {
+    const original = `content/posts/en/${slug}.mdx`;
+    const translation = `content/posts/ja/${slug}.mdx`;
+    expect(
+      isTranslationCurrent(read(translation), read(original)),
+      `${translation} is older than ${original}. Translate the change, and then set its last line to {/* original sha256: ${hash("sha256", read(original))} */}`,
+    ).toBe(true);
+  },
+);

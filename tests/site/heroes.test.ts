@@ -55,6 +55,22 @@ describe.each(heroes)(
   },
 );
 
+test.each(
+  ["en", "ja"].flatMap((language) =>
+    ["why-the-watermark", "the-append-only-ledger"].map((slug) => `${language}/blog/${slug}/`),
+  ),
+)("%s has the buttons of its first puzzle on a phone's first screen", async (path) => {
+  // The browser's own bars take the rest of an 844 px screen.
+  const viewport = { width: 390, height: 700 };
+  const page = await open(path, { viewport });
+  const buttons = page.locator("race-here").first().locator("button.go:visible");
+  const bottoms = await buttons.evaluateAll((all) =>
+    all.map((it) => it.getBoundingClientRect().bottom),
+  );
+  expect(bottoms).not.toEqual([]);
+  expect(Math.max(...bottoms)).toBeLessThanOrEqual(viewport.height);
+});
+
 test.each(["ja", "en"])(
   "the outbox article shows the writer's statements before and after the fix, outside its folds, in %s",
   async (language) => {
@@ -239,6 +255,8 @@ test("in the admission article, a deferred transfer can be forced and its amount
 /** Former section anchors, which other sites may link to. */
 const formerAnchors = {
   "en/blog/why-the-watermark/": [
+    "lose-an-event",
+    "the-kind-of-lock-matters",
     "one-line-of-sql-loses-an-event",
     "sequence-order-is-not-commit-order",
     "a-later-correction-can-have-a-lower-id",
@@ -252,6 +270,8 @@ const formerAnchors = {
     "what-this-does-not-show",
   ],
   "ja/blog/why-the-watermark/": [
+    "イベントを失わせてみます",
+    "ロックなら何でもよいわけではありません",
     "1行のsqlがイベントを失います",
     "シーケンスの順序はコミット順ではありません",
     "後から行う訂正のidが小さいことがあります",
@@ -263,6 +283,7 @@ const formerAnchors = {
     "ここでは示せないこと",
   ],
   "en/blog/the-append-only-ledger/": [
+    "make-the-total-wrong",
     "a-number-nobody-writes",
     "three-guards-for-zero",
     "three-layers-enforce-the-zero-sum",
@@ -282,6 +303,7 @@ const formerAnchors = {
     "what-this-does-not-show",
   ],
   "ja/blog/the-append-only-ledger/": [
+    "合計を狂わせてみます",
     "誰も書かない数字",
     "ゼロを守る三つの番人",
     "合計がゼロであることを3か所で検査します",

@@ -1,0 +1,15 @@
+import { importTranslations } from "../catalogues.ts";
+import { withFallback } from "../fallback.ts";
+
+const messages = {
+  lostEvent: {
+    fix: "watermark",
+    formerAnchors: "lose-an-event one-line-of-sql-loses-an-event a-table-that-others-read",
+  },
+  wrongTotal: { fix: "add in the update", formerAnchors: "make-the-total-wrong" },
+};
+
+export type OpeningPuzzleMessages = typeof messages;
+
+/** For each puzzle that opens an article, the label of its fix and the anchors of the headings that it once had. */
+export const openingPuzzleMessages = withFallback(messages, importTranslations("opening-puzzles"));
