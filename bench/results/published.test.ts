@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import packageJson from "../../package.json" with { type: "json" };
 import { createRate } from "../../site/data/benchmark.testing.ts";
 import { formerAnchors } from "../../site/data/benchmark-anchors.ts";
-import { selectHeadlines } from "../../site/data/benchmark-headlines.ts";
+import { rankResults } from "../../site/data/benchmark-headlines.ts";
 import { omitRecorded } from "../harness/result-files.ts";
 import { loadBenchmarks } from "../harness/subjects.ts";
 
@@ -47,10 +47,21 @@ test("no figure takes the anchor of a removed one", () => {
   expect(plannedIds.filter((id) => former.includes(id.replace("/", "-")))).toEqual([]);
 });
 
-test.for(["interleaving/outbox-6", "ledger/add-clients-1", "manifest/all-executed"])(
-  "%s gets a bar once it is measured, whether it wins or loses",
-  (id) => {
-    expect(plannedIds).toContain(id);
-    expect(selectHeadlines([createRate(id, 1, 2)])).toHaveLength(1);
+test.for([
+  ["spin", ""],
+  ["spinWithCompiling", "-compile"],
+  ["spinMemory", "-memory"],
+] as const)(
+  "the page's comparison %s covers every model once it is measured",
+  ([rival, suffix]) => {
+    const results = rankResults(
+      plannedIds.map((id) => createRate(id, 1, 2)),
+      rival,
+    );
+    expect(results.map(({ id }) => id).toSorted()).toEqual(
+      ["counter-7", "outbox-5", "outbox-6", "withdrawals"].map(
+        (model) => `interleaving/${model}${suffix}`,
+      ),
+    );
   },
 );

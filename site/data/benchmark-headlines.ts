@@ -1,30 +1,72 @@
-import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
+import type { BenchmarkFigure, BenchmarkMeasurement } from "@receipts/formats/site/benchmark.ts";
 
-// A bar reads as a win or a loss, so its baseline must be another way to do the same work.
+export type MeasuredFigure = BenchmarkFigure & { readonly outcome: BenchmarkMeasurement };
 
-/** The ids of the results that are always shown as bars, in order. */
-const headlinePatterns = [
-  /^interleaving\/race-doctors$/,
-  /^interleaving\/(counter|outbox)-/,
-  /^ledger\/add-clients-[18]$/,
-  /^ledger\/verify-(hledger|ledger-bal)$/,
-  /^manifest\/(no-change|one-change|all-executed)$/,
-];
+export type Rival = keyof typeof rivalPatterns;
 
-/** The opening table shows only throughput, so the worst of these latencies also gets a bar. */
-const latencyPattern = /^admission\/postgres-.*-p99-sql-/;
+type ChartedRival = (typeof programs)[number]["rivals"][number];
+
+/** One bar of the chart: the median or the worst of the `count` results against a rival. */
+export type Headline = {
+  readonly rival: ChartedRival;
+  readonly rank: "median" | "worst";
+  readonly count: number;
+  /** `undefined` if nothing was measured against the rival. */
+  readonly figure: MeasuredFigure | undefined;
+};
+
+/** The ids of the results against each rival. A bar reads as a win or a loss, so a rival is another way to do the same work. */
+const rivalPatterns = {
+  statements: /^admission\/postgres-(?!loop-|.*-(own|p99)-)/,
+  statementLatency: /^admission\/postgres-.*-p99-sql-/,
+  batch: /^admission\/postgres-loop-/,
+  isolationtester: /^interleaving\/race-doctors$/,
+  spin: /^interleaving\/(?!race-|.*-(compile|memory)$)/,
+  spinWithCompiling: /^interleaving\/.*-compile$/,
+  spinMemory: /^interleaving\/(?!race-).*-memory$/,
+  pgledger: /^ledger\/add-clients-/,
+  hledger: /^ledger\/verify-hledger$/,
+  ledger: /^ledger\/verify-ledger-bal$/,
+  dvc: /^manifest\/(no-change|one-change|all-executed)$/,
+} as const;
+
+/** The groups of the chart, in order. */
+export const programs = [
+  { name: "yichus admit", anchor: "yichus", rivals: ["statements", "statementLatency", "batch"] },
+  { name: "yichus race", anchor: "yichus-race", rivals: ["isolationtester"] },
+  { name: "yichus interleave", anchor: "yichus-interleave", rivals: ["spin", "spinWithCompiling"] },
+  { name: "evenly", anchor: "evenly", rivals: ["pgledger", "hledger", "ledger"] },
+  { name: "receipts", anchor: "receipts", rivals: ["dvc"] },
+] as const;
+
+/** The rivals whose workloads differ so much that the worst result alone would mislead. */
+const rivalsWithMedian: ReadonlySet<Rival> = new Set(["statements", "batch", "dvc"]);
 
 /** The ids of the results whose baseline is the same program, on another input or with other options. */
 const selfComparisonPattern =
   /^admission\/postgres-.*-own-|^admission\/network-round-trip$|^admission\/payouts|^interleaving\/race-scan|^ledger\/memory-client$|^manifest\/large-input$|^site\/build/;
 
-/** Selects the results that the benchmarks page shows as bars, outside its folds. */
-export function selectHeadlines(figures: readonly BenchmarkFigure[]): readonly BenchmarkFigure[] {
-  const select = (pattern: RegExp) => figures.filter(({ id }) => pattern.test(id));
-  const worstLatency = select(latencyPattern)
-    .toSorted((left, right) => getQuotient(right) - getQuotient(left))
-    .slice(0, 1);
-  return [...worstLatency, ...headlinePatterns.flatMap(select)];
+/** Selects the bars of a rival. Of two middle results, the worse one is the median. */
+export function selectHeadlines(
+  figures: readonly BenchmarkFigure[],
+  rival: ChartedRival,
+): readonly Headline[] {
+  const ranked = rankResults(figures, rival);
+  const count = ranked.length;
+  const worst: Headline = { rival, rank: "worst", count, figure: ranked[0] };
+  if (!rivalsWithMedian.has(rival) || count < 3) return [worst];
+  return [{ rival, rank: "median", count, figure: ranked[Math.floor((count - 1) / 2)] }, worst];
+}
+
+/** Lists the measured results against a rival, from our worst to our best. */
+export function rankResults(
+  figures: readonly BenchmarkFigure[],
+  rival: Rival,
+): readonly MeasuredFigure[] {
+  return figures
+    .filter(({ id }) => rivalPatterns[rival].test(id))
+    .filter((figure): figure is MeasuredFigure => figure.outcome.status === "measured")
+    .toSorted((left, right) => getGain(left) - getGain(right));
 }
 
 /** Returns whether a result compares a program with itself. Such a result is neither a win nor a loss. */
@@ -32,6 +74,6 @@ export function isSelfComparison({ id }: BenchmarkFigure): boolean {
   return selfComparisonPattern.test(id);
 }
 
-function getQuotient({ outcome }: BenchmarkFigure): number {
-  return outcome.status === "measured" ? outcome.value.median / outcome.reference.median : 0;
+function getGain({ outcome: { value, reference }, better }: MeasuredFigure): number {
+  return better === "more" ? value.median / reference.median : reference.median / value.median;
 }

@@ -1,52 +1,43 @@
 import { isDeepStrictEqual } from "node:util";
 import type { BenchmarkFigure, BenchmarkMeasurement } from "@receipts/formats/site/benchmark.ts";
-import { readConnections } from "../i18n/benchmark-titles.ts";
 
 /** The throughput of `yichus/postgres` at one number in flight, beside each baseline of the same rounds. */
 export type WorkloadRow = {
+  readonly name: (typeof workloads)[number]["name"];
   readonly inFlight: number;
   readonly besideStatements: BenchmarkMeasurement | undefined;
-  /** The number of connections of those statements. */
-  readonly connections: number | undefined;
   readonly besideBatch: BenchmarkMeasurement | undefined;
 };
 
-export type Workload = { readonly name: string; readonly rows: readonly WorkloadRow[] };
+/** The rows of the admission table. `id` and `batchId` follow `admission/postgres-` in the ids of their results. */
+const workloads = [
+  { name: "uniform", id: "history-uniform-1" },
+  { name: "networkLacking", id: "network-lacking-20-16", batchId: "loop-network-lacking-20-16" },
+  { name: "paying", id: "funds-paying-100", batchId: "loop-funds-paying-100" },
+  { name: "uniform", id: "history-uniform-100", batchId: "loop-history-100" },
+  { name: "soldOut", id: "funds-sold-out-100", batchId: "loop-funds-sold-out-100" },
+  { name: "lacking", id: "funds-lacking-20-100", batchId: "loop-funds-lacking-20-100" },
+  { name: "failing", id: "failing-rate-sql-100" },
+  { name: "halfFailing", id: "half-failing-rate-sql-100" },
+  { name: "locked", id: "locked-rate-sql-100" },
+] as const;
 
-/** Matches a throughput beside one statement per transfer, and captures its workload and its number in flight. */
-const throughputPattern =
-  /^admission\/postgres-(?!loop-|.*-(?:own|p99)-)(.+?)(?:-rate-sql)?-(\d+)$/;
-
-/** Groups the throughput of admission on PostgreSQL by workload. Workloads that `order` omits come last. */
-export function groupWorkloads(
-  figures: readonly BenchmarkFigure[],
-  order: readonly string[],
-): readonly Workload[] {
-  const measurements = new Map(
-    figures.flatMap(({ id, outcome }) => (outcome.status === "measured" ? [[id, outcome]] : [])),
-  );
-  const rows = figures.flatMap(({ id, reference }) => {
-    const [, name, inFlight] = throughputPattern.exec(id) ?? [];
-    if (name === undefined) return [];
-    const besideStatements = measurements.get(id);
-    const batch = measurements.get(getBatchId(id));
+/** Selects the main throughputs of admission on PostgreSQL. */
+export function selectWorkloads(figures: readonly BenchmarkFigure[]): readonly WorkloadRow[] {
+  const find = (suffix: string) => figures.find(({ id }) => id === `admission/postgres-${suffix}`);
+  return workloads.map((workload) => {
+    const besideStatements = getMeasurement(find(workload.id));
+    const batch = "batchId" in workload ? getMeasurement(find(workload.batchId)) : undefined;
     const isSameRounds = isDeepStrictEqual(batch?.value, besideStatements?.value);
-    const besideBatch = isSameRounds ? batch : undefined;
-    const connections = readConnections({ reference });
-    return [{ name, inFlight: Number(inFlight), besideStatements, connections, besideBatch }];
+    return {
+      name: workload.name,
+      inFlight: Number(workload.id.split("-").at(-1)),
+      besideStatements,
+      besideBatch: isSameRounds ? batch : undefined,
+    };
   });
-  return [...new Set([...order, ...rows.map(({ name }) => name)])]
-    .map((name) => ({
-      name,
-      rows: rows.filter((row) => row.name === name).toSorted((a, b) => a.inFlight - b.inFlight),
-    }))
-    .filter((workload) => workload.rows.length > 0);
 }
 
-/** Returns the id of the same workload beside the hand-written batch. In the older ids, the batch size implies the accounts. */
-function getBatchId(id: string): string {
-  return id
-    .replace("/postgres-", "/postgres-loop-")
-    .replace(/-uniform-100$/, "-100")
-    .replace(/-hot-1000$/, "-1000");
+function getMeasurement(figure: BenchmarkFigure | undefined): BenchmarkMeasurement | undefined {
+  return figure?.outcome.status === "measured" ? figure.outcome : undefined;
 }

@@ -1,12 +1,11 @@
 import {
   type BenchmarkReport,
-  type BenchmarkSubject,
+  benchmarkSubjects,
   decodeBenchmark,
 } from "@receipts/formats/site/benchmark.ts";
 import type { Language } from "@receipts/formats/site/languages.ts";
 import { getCurveLabels, getFigureLabels, readConnections } from "../i18n/benchmark-titles.ts";
 import { fileLink } from "../i18n/links.ts";
-import { selectHeadlines } from "./benchmark-headlines.ts";
 import { combineReports, publishedFile, recordedFile } from "./benchmark-reports.ts";
 import { failBuild } from "./fail-build.ts";
 import { readRepositoryFile } from "./repository.ts";
@@ -50,27 +49,15 @@ function readReport(file: string): BenchmarkReport {
   );
 }
 
-/** The sections of the benchmarks page, and the subjects that each contains. */
-const subjectsByProgram = [
-  ["yichus", ["admission", "interleaving", "language"]],
-  ["evenly", ["ledger"]],
-  ["receipts", ["manifest", "site"]],
-] as const satisfies readonly (readonly [string, readonly BenchmarkSubject[]])[];
-
-/** Groups the results (`figures`) and the scaling curves by program and subject, and selects each subject's headline results. */
-export function groupBenchmarkSections({ figures, curves }: BenchmarkReport) {
-  const headlines = selectHeadlines(figures);
-  return subjectsByProgram.map(([program, subjects]) => ({
-    program,
-    subjects: subjects
-      .map((subject) => ({
-        subject,
-        headlines: headlines.filter((it) => it.subject === subject),
-        figures: figures.filter((it) => it.subject === subject),
-        curves: curves.filter((curve) => curve.subject === subject),
-      }))
-      .filter((section) => section.figures.length > 0),
-  }));
+/** Groups the results (`figures`) and the scaling curves by subject. */
+export function groupBySubject({ figures, curves }: BenchmarkReport) {
+  return benchmarkSubjects
+    .map((subject) => ({
+      subject,
+      figures: figures.filter((figure) => figure.subject === subject),
+      curves: curves.filter((curve) => curve.subject === subject),
+    }))
+    .filter((section) => section.figures.length > 0);
 }
 
 /**

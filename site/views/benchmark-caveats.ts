@@ -2,7 +2,7 @@ import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
 import { formatMeasurement } from "@receipts/formats/site/benchmark-format.ts";
 import type { BenchmarkMessages } from "../i18n/en/benchmark.ts";
 
-/** Lists the notes below the admission workloads. The first gives the network's round-trip time, if it has been measured. */
+/** Lists the notes on the admission workloads. The first gives the network's round-trip time, if it has been measured. */
 export function listWorkloadCaveats(
   figures: readonly Pick<BenchmarkFigure, "id" | "outcome">[],
   { workloads: { caveats, network } }: BenchmarkMessages,

@@ -1,8 +1,4 @@
-import {
-  type BenchmarkFigure,
-  type BenchmarkMeasurement,
-  getGain,
-} from "@receipts/formats/site/benchmark.ts";
+import type { BenchmarkFigure, BenchmarkMeasurement } from "@receipts/formats/site/benchmark.ts";
 import {
   compareWithBaseline,
   formatFactor,
@@ -33,26 +29,6 @@ export function formatVerdict(
     return formatGain(verdict === "better" ? factor : 1 / factor, messages, figure.unit);
   const isAbove = measurement.value.median > measurement.reference.median;
   return messages.ofBaseline(formatMultiple(isAbove ? factor : 1 / factor, messages));
-}
-
-/** Formats the quartiles of the rounds' ratios. If they have the same direction, it is named once. */
-export function formatRoundRange(
-  measurement: BenchmarkMeasurement,
-  figure: BenchmarkFigure,
-  messages: BenchmarkMessages,
-): string {
-  const join = (from: string, to: string) => (from === to ? from : messages.range(from, to));
-  if (isSelfComparison(figure)) {
-    const { low, high } = measurement.ratio;
-    return join(formatMultiple(low, messages), formatMultiple(high, messages));
-  }
-  const { unit, better } = figure;
-  const { low, high } = getGain(measurement, better);
-  if (low < 1 && high >= 1)
-    return join(formatGain(low, messages, unit), formatGain(high, messages, unit));
-  const [near, far] = low >= 1 ? [low, high] : [high, low];
-  const format = (gain: number) => messages.times(formatFactor(gain));
-  return getDirection(low, messages, unit)(join(format(near), format(far)));
 }
 
 /** Formats a gain with its direction, as in `2.5× faster` or `2.5× slower`. A size is smaller or larger. */

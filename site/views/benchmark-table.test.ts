@@ -37,13 +37,13 @@ const cases: readonly (readonly [string, BenchmarkFigure, readonly string[], rea
     [
       "without its internal target",
       createFigure(createMeasuredOutcome(false), 9),
-      ["10 ms", "9.0× to 12× slower", "5 rounds"],
+      ["10 ms", "10× slower", "5 rounds"],
       ['class="mark', "≤", "Target"],
     ],
     [
       "of one round",
       createFigure(createMeasuredOutcome(null, 1)),
-      ["10× slower", "one round", "no range"],
+      ["10× slower", "one round"],
       ["12×"],
     ],
     [
@@ -73,17 +73,17 @@ test.each(cases)(
 );
 
 test.for([
-  ["per second", "more", [2.4, 2.51, 2.6], "2.5× faster", "2.4× to 2.6× faster"],
-  ["per second", "more", [0.25, 0.4, 0.5], "2.5× slower", "2.0× to 4.0× slower"],
-  ["ms", "less", [2.4, 2.51, 2.6], "2.5× slower", "2.4× to 2.6× slower"],
-  ["ms", "less", [0.25, 0.4, 0.5], "2.5× faster", "2.0× to 4.0× faster"],
-  ["ms", "less", [0.5, 1.25, 4], "no clear difference", "4.0× slower to 2.0× faster"],
-  ["s", "less", [1.41, 1.42, 1.43], "1.4× slower", "1.4× slower"],
-  ["MB", "less", [14, 15, 16], "15× larger", "14× to 16× larger"],
-  ["kB", "less", [0.25, 0.4, 0.5], "2.5× smaller", "2.0× to 4.0× smaller"],
+  ["per second", "more", [2.4, 2.51, 2.6], "2.5× faster"],
+  ["per second", "more", [0.25, 0.4, 0.5], "2.5× slower"],
+  ["ms", "less", [2.4, 2.51, 2.6], "2.5× slower"],
+  ["ms", "less", [0.25, 0.4, 0.5], "2.5× faster"],
+  ["ms", "less", [0.5, 1.25, 4], "no clear difference"],
+  ["s", "less", [1.41, 1.42, 1.43], "1.4× slower"],
+  ["MB", "less", [14, 15, 16], "15× larger"],
+  ["kB", "less", [0.25, 0.4, 0.5], "2.5× smaller"],
 ] as const)(
   "a ratio of %s, where %s is better, with the quartiles %j reads %s",
-  ([unit, better, [low, median, high], text, range]) => {
+  ([unit, better, [low, median, high], text]) => {
     const outcome = {
       ...createMeasuredOutcome(null),
       value: exactly(median),
@@ -91,15 +91,15 @@ test.for([
     };
     const figure = { ...createFigure(outcome), unit, better };
     expect(renderHtml(renderBenchmarkTable("A table", [figure], context))).toContain(
-      `>${text}<span class="range">by round: ${range}</span>`,
+      `>${text}</td>`,
     );
   },
 );
 
 test.for([
-  ["interleaving/race-doctors", "3.6× faster", "3.8× to 4.3× faster"],
-  ["interleaving/race-scan", "0.28× the baseline", "0.23× to 0.26×"],
-] as const)("%s prints the quotient of its two figures as %s", ([id, text, range]) => {
+  ["interleaving/race-doctors", "3.6× faster"],
+  ["interleaving/race-scan", "0.28× the baseline"],
+] as const)("%s prints the quotient of its two figures as %s", ([id, text]) => {
   const outcome = {
     ...createMeasuredOutcome(null),
     value: exactly(1690),
@@ -107,9 +107,7 @@ test.for([
     ratio: { low: 0.23, median: 0.24, high: 0.26 },
   };
   const figure = { ...createFigure(outcome), id };
-  expect(renderHtml(renderBenchmarkTable("A table", [figure], context))).toContain(
-    `>${text}<span class="range">by round: ${range}</span>`,
-  );
+  expect(renderHtml(renderBenchmarkTable("A table", [figure], context))).toContain(`>${text}</td>`);
 });
 
 test("the table row of a benchmark links only to the model file that it was measured on", () => {

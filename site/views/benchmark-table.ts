@@ -1,13 +1,9 @@
-import type {
-  BenchmarkFigure,
-  BenchmarkMeasurement,
-  UnavailableMeasurement,
-} from "@receipts/formats/site/benchmark.ts";
+import type { BenchmarkFigure, UnavailableMeasurement } from "@receipts/formats/site/benchmark.ts";
 import { formatWithUnit, isCountUnit } from "@receipts/formats/site/benchmark-format.ts";
 import { type Language, localize } from "@receipts/formats/site/languages.ts";
 import { type BenchmarkMessages, translateUnit } from "../i18n/en/benchmark.ts";
 import { createVerdictBadge, element, type Markup, type MarkupElement } from "../markup/markup.ts";
-import { formatRoundRange, formatVerdict } from "./benchmark-ratio.ts";
+import { formatVerdict } from "./benchmark-ratio.ts";
 import { renderInlineCode } from "./inline-code.ts";
 import { scrollable } from "./table.ts";
 
@@ -67,7 +63,7 @@ function renderRow(
     .map(({ name, href }) => [" · ", element("a", { href }, name)]);
   const rounds =
     measurement && element("span", { class: "range" }, messages.rounds(measurement.rounds));
-  const ratio = measurement && renderRatio(measurement, figure, messages);
+  const ratio = measurement && formatVerdict(measurement, figure, messages);
   // On a phone each cell shows its column's name, and the header row is exposed only to screen readers.
   const { columns } = messages;
   const cell = (column: string, ...content: readonly Markup[]) =>
@@ -103,18 +99,6 @@ function renderRow(
     cell(columns.reference, measurement && formatWithUnit(unit, measurement.reference.median)),
     cell(columns.ratio, isCountUnit(figure.unit) ? undefined : ratio),
   );
-}
-
-function renderRatio(
-  measurement: BenchmarkMeasurement,
-  figure: BenchmarkFigure,
-  messages: BenchmarkMessages,
-): Markup {
-  const range =
-    measurement.rounds === 1
-      ? messages.noRange
-      : messages.byRound(formatRoundRange(measurement, figure, messages));
-  return [formatVerdict(measurement, figure, messages), element("span", { class: "range" }, range)];
 }
 
 function renderAbsence(

@@ -1,69 +1,41 @@
 import type { BenchmarkFigure, BenchmarkMeasurement } from "@receipts/formats/site/benchmark.ts";
 import { compareWithBaseline, formatMeasurement } from "@receipts/formats/site/benchmark-format.ts";
-import { groupWorkloads, type Workload, type WorkloadRow } from "../data/benchmark-workloads.ts";
+import { selectWorkloads, type WorkloadRow } from "../data/benchmark-workloads.ts";
 import type { BenchmarkMessages } from "../i18n/en/benchmark.ts";
-import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
+import { element, type Markup } from "../markup/markup.ts";
 import { formatGain, verdictClasses } from "./benchmark-ratio.ts";
-import { columnHead, numberCell, numberHead, row, rowHead } from "./table.ts";
+import { columnHead, numberCell, numberHead, row, rowHead, table } from "./table.ts";
 
-/** The workloads that write nothing but balances. They have no hand-written batch to compare with. */
-const foldedNames = new Set(["rules-hot", "rules-uniform", "hot", "uniform"]);
-
-/** Renders the throughput of `yichus/postgres` and both of its baselines, with a group of rows for each workload. */
+/** Renders the throughput of `yichus/postgres` and both of its baselines, with a row for each main workload. */
 export function renderWorkloadTable(
   figures: readonly BenchmarkFigure[],
   messages: BenchmarkMessages,
 ): Markup {
-  const { folded, names } = messages.workloads;
-  const workloads = groupWorkloads(figures, Object.keys(names));
-  const main = workloads.filter(({ name }) => !foldedNames.has(name));
-  const further = workloads.filter(({ name }) => foldedNames.has(name));
-  const fold = element(
-    "details",
-    { class: "fold" },
-    element("summary", {}, folded),
-    renderTable(further, messages),
-  );
-  return [renderTable(main, messages), further.length > 0 ? fold : undefined];
-}
-
-function renderTable(workloads: readonly Workload[], messages: BenchmarkMessages): MarkupElement {
-  const { caption, inFlight, statements, batch, names } = messages.workloads;
-  const head = row(columnHead(inFlight), ["yichus", statements, batch].map(numberHead));
-  const groups = workloads.map(({ name, rows }) =>
-    element(
-      "tbody",
-      {},
-      row(element("th", { scope: "rowgroup", colspan: 4 }, names[name] ?? name)),
-      rows.map((each) => renderRow(each, messages)),
-    ),
-  );
-  return element(
-    "table",
-    { class: "workloads" },
-    element("caption", {}, caption),
-    element("thead", {}, head),
-    groups,
-  );
+  const { caption, workload, statements, batch } = messages.workloads;
+  return table({
+    class: "workloads",
+    caption,
+    head: [columnHead(workload), ["yichus", statements, batch].map(numberHead)],
+    rows: selectWorkloads(figures).map((each) => renderRow(each, messages)),
+  });
 }
 
 function renderRow(
-  { inFlight, besideStatements, connections, besideBatch }: WorkloadRow,
+  { name, inFlight, besideStatements, besideBatch }: WorkloadRow,
   messages: BenchmarkMessages,
 ): Markup {
   const rate = besideStatements && [
     formatMeasurement(besideStatements.value.median),
     besideStatements.rounds === 1 ? [" ", element("small", {}, messages.rounds(1))] : undefined,
   ];
-  const statements = besideStatements && [
-    renderBaseline(besideStatements, messages),
-    connections === undefined
-      ? undefined
-      : [" ", element("small", {}, messages.workloads.connections(connections))],
-  ];
+  const statements = besideStatements && renderBaseline(besideStatements, messages);
   const batch = besideBatch && renderBaseline(besideBatch, messages);
   return row(
-    rowHead(formatMeasurement(inFlight)),
+    rowHead([
+      messages.workloads.names[name],
+      " ",
+      element("small", {}, messages.workloads.inFlight(inFlight)),
+    ]),
     [rate, statements, batch].map((content) =>
       numberCell(content ?? element("small", {}, messages.unavailable)),
     ),

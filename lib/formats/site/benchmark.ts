@@ -142,15 +142,6 @@ export type BenchmarkSpread = z.infer<typeof spreadSchema>;
 export type BenchmarkTarget = z.infer<typeof targetSchema>;
 export type UnavailableMeasurement = z.infer<typeof unavailableMeasurementSchema>;
 
-/** Returns how many times better than its baseline a measurement is. The gain is below one for a loss. */
-export function getGain(
-  { ratio }: Pick<BenchmarkMeasurement, "ratio">,
-  better: BenchmarkFigure["better"],
-): BenchmarkSpread {
-  if (better === "more") return ratio;
-  return { median: 1 / ratio.median, low: 1 / ratio.high, high: 1 / ratio.low };
-}
-
 /** Returns whether the median of a measurement meets its target, or `null` if there is no target. */
 export function isTargetMet(
   measured: Pick<BenchmarkMeasurement, "value" | "reference" | "ratio">,
