@@ -267,6 +267,7 @@ const formerAnchors = {
     "below-the-watermark",
     "the-correction-that-came-first",
     "wait-first",
+    "take-the-lock-before-the-id",
     "what-this-does-not-show",
   ],
   "ja/blog/why-the-watermark/": [

@@ -31,7 +31,7 @@ const englishCases: readonly SearchCase[] = [
   ["double-entry", ledgerPost],
   ["settle-up", "docs/evenly/#settle-up"],
   ["install", "docs/install/"],
-  ["advisory lock", `${watermarkPost}#take-the-lock-before-the-id`],
+  ["advisory lock", `${watermarkPost}#take-an-advisory-lock-before-the-id`],
   ["need no lock", admissionPost],
   ["soundness rules", "notes/how-admission-decides/#soundness-rules"],
   ["deferred constraint trigger", `${ledgerPost}#try-to-forge-the-history`],
