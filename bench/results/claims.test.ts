@@ -34,6 +34,9 @@ const lossPatterns = {
 
 const tiePattern = /postgres-deferred-/;
 
+/** The times of SPIN's verifier alone, without the figures on compiling and memory. */
+const spinPattern = /^interleaving\/(?!race-|.*-(compile|memory)$)/;
+
 const lossSentences = {
   en: "faster when few transfers arrive at once, when some of them fail with a database error, or while a row stays locked",
   ja: "同時に届く振替が少ない場合、振替の一部がデータベースのエラーで失敗する場合、行がロックされたままの場合は、",
@@ -139,7 +142,7 @@ test.for([
   ["up to FACTOR times the throughput", throughputs, /./, "loss"],
   ["up to FACTOR times lower p99 latency", latencies, /./, "loss"],
   ["FACTOR times as fast as PostgreSQL's `isolationtester`", results, /race-doctors$/, "gain"],
-  ["up to FACTOR times as fast as `yichus interleave`", results, /outbox-|counter-7/, "loss"],
+  ["up to FACTOR times as fast as `yichus interleave`", results, spinPattern, "loss"],
   ["FACTOR times slower than pgledger's transfer", results, /add-clients-/, "loss"],
 ] as const)("why.md quotes the results in: %s", ([phrase, candidates, pattern, direction]) => {
   const worst = Math.min(...selectGains(candidates, pattern));
