@@ -8,7 +8,7 @@ testFewestHolders("the certificate checker", (holders) => {
       return String(holder.amount);
     },
   }));
-  const queryHolders = createHolderQueryCache();
+  const queryHolders = createHolderQueryCache(new Map());
   return (holderCount, threshold) => {
     const fewest = queryHolders(list).findFewest(holderCount, threshold);
     return fewest === null ? undefined : { count: fewest.count, members: fewest.ids?.map(Number) };
