@@ -11,7 +11,8 @@ export type ModelCase = {
   /** The name of the Promela file in this directory. `size` is the value of its parameter N. */
   readonly promelaFile: string;
   readonly size: number;
-  readonly interleavings: bigint;
+  /** Absent if no formula gives the count. */
+  readonly interleavings?: bigint;
   /** Whether both checkers must store the same number of states, because neither can reduce the model. */
   readonly hasSameStates: boolean;
 };
@@ -44,6 +45,22 @@ export function createCounterCase(size: number): ModelCase {
     promelaFile: "counter.pml",
     size,
     interleavings: countInterleavings(size, 3),
+    hasSameStates: false,
+  };
+}
+
+/** Returns a model in which `size` withdrawals take a lock or return early, so that its interleavings differ in length. */
+export function createWithdrawalsCase(size: number): ModelCase {
+  const operations = Array.from({ length: size }, (_, index) => ({
+    id: `o${index}`,
+    operation: "withdraw",
+    input: String(index + 1),
+  }));
+  return {
+    sources: [buildWithdrawalsSource(Math.floor((size * (size + 1)) / 4))],
+    scenario: JSON.stringify({ schema: "yichus.scenario/1", operations }),
+    promelaFile: "withdrawals.pml",
+    size,
     hasSameStates: false,
   };
 }
@@ -94,3 +111,40 @@ properties: List[Property] = [
 ]
 `,
 };
+
+function buildWithdrawalsSource(funds: number): Source {
+  return {
+    path: "withdrawals.bosatsu",
+    text: `package Withdrawals
+
+from Yichus/IO import IO, await, bind, cell, pure, read, transaction, write
+from Yichus/Interleaving import Property, Always, Sometimes
+
+export (withdraw, properties)
+exposes (Yichus/IO, Yichus/Interleaving)
+
+balance = cell("balance", ${funds})
+locked = cell("locked", False)
+
+lock = transaction(locked.await(held -> held matches False).bind(_ -> locked.write(True)))
+
+def if_covered(amount: Int, next: Int -> IO[Unit]) -> IO[Unit]:
+  seen <- balance.read().bind()
+  match cmp_Int(seen, amount):
+    case LT: pure(())
+    case _: next(seen)
+
+# One, four or five steps: check, lock, check again, write, unlock.
+def withdraw(amount: Int) -> IO[Unit]:
+  _ <- if_covered(amount)
+  _ <- lock.bind()
+  _ <- if_covered(amount, seen -> balance.write(seen.sub(amount))).bind()
+  locked.write(False)
+
+properties: List[Property] = [
+  Always("no overdraft", balance.read().bind(now -> pure(cmp_Int(now, -1) matches GT))),
+  Sometimes("all is withdrawn", balance.read().bind(now -> pure(now matches 0))),
+]
+`,
+  };
+}

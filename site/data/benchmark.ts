@@ -68,6 +68,7 @@ export function loadSpinModels() {
   const models = [
     { name: "outbox.pml", figures: ["interleaving/outbox-5", "interleaving/outbox-6"] },
     { name: "counter.pml", figures: ["interleaving/counter-7"] },
+    { name: "withdrawals.pml", figures: ["interleaving/withdrawals"] },
   ];
   return models.flatMap((model) => {
     const text = readRepositoryFile(`bench/interleaving/${model.name}`);

@@ -1,7 +1,6 @@
 import { formatCount } from "@receipts/formats/text/plural.ts";
 
 const emptyNode = "an empty process, `node -e 0`";
-const spin = "SPIN's verifier, without the time to compile it";
 const pgledger = "pgledger's transfer function, which writes two entries and no event";
 const columnSum = "summing one column of the postings table";
 const dvc = "`dvc repro` on the same steps";
@@ -35,18 +34,10 @@ export const benchmarkTitles = {
       title: "`yichus verify-certificate`: 80,000 sorted payouts from one account, CPU time",
       reference: "the same command with 20,000 payouts",
     },
-    "interleaving/outbox-5": {
-      title: "`yichus interleave --bound 100000000`: an outbox with 5 writers and a relay",
-      reference: spin,
-    },
-    "interleaving/outbox-6": {
-      title: "`yichus interleave --bound 100000000`: an outbox with 6 writers and a relay",
-      reference: spin,
-    },
-    "interleaving/counter-7": {
-      title: "`yichus interleave --bound 100000000`: 7 distinct operations of 3 steps",
-      reference: spin,
-    },
+    ...labelModel("outbox-5", "an outbox with 5 writers and a relay"),
+    ...labelModel("outbox-6", "an outbox with 6 writers and a relay"),
+    ...labelModel("counter-7", "7 distinct operations of 3 steps"),
+    ...labelModel("withdrawals", "9 withdrawals that take a lock or return early"),
     "interleaving/race-scan": {
       title: "`yichus race --scan` without its sandbox: ten distinct requests",
       reference: "a separate `yichus race --preemptions 1 --first` for each request",
@@ -192,3 +183,13 @@ export const benchmarkTitles = {
 };
 
 export type BenchmarkTitles = typeof benchmarkTitles;
+
+/** Returns the labels of a model's three comparisons with SPIN. */
+function labelModel(name: string, description: string) {
+  const title = `\`yichus interleave --bound 100000000\`: ${description}`;
+  return {
+    [`interleaving/${name}`]: { title, reference: "SPIN's verifier, without the time to compile it" },
+    [`interleaving/${name}-compile`]: { title: `${title}, after an edit`, reference: "SPIN, with the time to generate and compile its verifier" },
+    [`interleaving/${name}-memory`]: { title: `${title}, peak memory`, reference: "the peak memory of SPIN's verifier" },
+  };
+}

@@ -1,7 +1,6 @@
 import type { BenchmarkTitles } from "../en/benchmark-titles.ts";
 
 const emptyNode = "何もしないプロセス（`node -e 0`）";
-const spin = "SPINの検証器（コンパイルの時間を除く）";
 const pgledger = "pgledgerの振替関数（明細2件を書き込み、イベントはなし）";
 const columnSum = "明細テーブルの1列を合計するクエリ";
 const dvc = "同じステップに対する`dvc repro`";
@@ -33,18 +32,10 @@ export const benchmarkTitles: BenchmarkTitles = {
       title: "`yichus verify-certificate`：1口座からの金額順の支払い8万件（CPU時間）",
       reference: "支払い2万件での同じコマンド",
     },
-    "interleaving/outbox-5": {
-      title: "`yichus interleave --bound 100000000`：書き込み5件とリレーからなるアウトボックス",
-      reference: spin,
-    },
-    "interleaving/outbox-6": {
-      title: "`yichus interleave --bound 100000000`：書き込み6件とリレーからなるアウトボックス",
-      reference: spin,
-    },
-    "interleaving/counter-7": {
-      title: "`yichus interleave --bound 100000000`：互いに異なる3ステップの操作7件",
-      reference: spin,
-    },
+    ...labelModel("outbox-5", "書き込み5件とリレーからなるアウトボックス"),
+    ...labelModel("outbox-6", "書き込み6件とリレーからなるアウトボックス"),
+    ...labelModel("counter-7", "互いに異なる3ステップの操作7件"),
+    ...labelModel("withdrawals", "ロックを取るか早期に終了する出金9件"),
     "interleaving/race-scan": {
       title: "`yichus race --scan`：10種類のリクエスト（サンドボックスなし）",
       reference: "リクエストごとに`yichus race --preemptions 1 --first`を実行した場合",
@@ -178,3 +169,13 @@ export const benchmarkTitles: BenchmarkTitles = {
     untroubled: "見送り、失敗、ロック待ちがないときの`yichus/postgres`",
   },
 };
+
+/** Returns the labels of a model's three comparisons with SPIN. */
+function labelModel(name: string, description: string) {
+  const title = `\`yichus interleave --bound 100000000\`：${description}`;
+  return {
+    [`interleaving/${name}`]: { title, reference: "SPINの検証器（コンパイルの時間を除く）" },
+    [`interleaving/${name}-compile`]: { title: `${title}（編集後の検査）`, reference: "SPIN（検証器の生成とコンパイルの時間を含む）" },
+    [`interleaving/${name}-memory`]: { title: `${title}（最大メモリ）`, reference: "SPINの検証器の最大メモリ" },
+  };
+}
