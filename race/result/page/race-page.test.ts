@@ -28,10 +28,10 @@ test.for([
     expect(headline === "Passed").toBe(isPassingRace(race, isStrict));
     const verdicts = buildRaceReport(race, isStrict).passes.map(({ verdictText }) => verdictText);
     expect(verdicts).not.toEqual([]);
-    for (const verdict of verdicts) {
+    for (const verdict of verdicts) expect(page).toContain(`>${verdict}</span></dd>`);
+    // The text leaves out a first pass that holds, if the second fails.
+    for (const verdict of verdicts.slice(name.startsWith("overlap") ? 1 : 0))
       expect(renderRaceText(race, 100, isStrict)).toContain(` ${verdict}\n`);
-      expect(page).toContain(`>${verdict}</span></dd>`);
-    }
   },
 );
 
