@@ -128,7 +128,10 @@ function listSearches({ yichusCommand, spin, directory }: Checkers): readonly ((
 }
 
 /** Measures peak resident memory in megabytes. It uses GNU time, because the verifier is no Node program. */
-function measureMemory({ yichusCommand, spin, directory }: Checkers, rounds: number): readonly Sample[] {
+function measureMemory(
+  { yichusCommand, spin, directory }: Checkers,
+  rounds: number,
+): readonly Sample[] {
   const report = join(directory, "peak.txt");
   const measure = (command: readonly string[]): number => {
     runProgram(["time", "--format=%M", `--output=${report}`, ...command], directory);

@@ -188,8 +188,17 @@ export type BenchmarkTitles = typeof benchmarkTitles;
 function labelModel(name: string, description: string) {
   const title = `\`yichus interleave --bound 100000000\`: ${description}`;
   return {
-    [`interleaving/${name}`]: { title, reference: "SPIN's verifier, without the time to compile it" },
-    [`interleaving/${name}-compile`]: { title: `${title}, after an edit`, reference: "SPIN, with the time to generate and compile its verifier" },
-    [`interleaving/${name}-memory`]: { title: `${title}, peak memory`, reference: "the peak memory of SPIN's verifier" },
+    [`interleaving/${name}`]: {
+      title,
+      reference: "SPIN's verifier, without the time to compile it",
+    },
+    [`interleaving/${name}-compile`]: {
+      title: `${title}, after an edit`,
+      reference: "SPIN, with the time to generate and compile its verifier",
+    },
+    [`interleaving/${name}-memory`]: {
+      title: `${title}, peak memory`,
+      reference: "the peak memory of SPIN's verifier",
+    },
   };
 }

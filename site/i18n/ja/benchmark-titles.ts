@@ -175,7 +175,13 @@ function labelModel(name: string, description: string) {
   const title = `\`yichus interleave --bound 100000000\`：${description}`;
   return {
     [`interleaving/${name}`]: { title, reference: "SPINの検証器（コンパイルの時間を除く）" },
-    [`interleaving/${name}-compile`]: { title: `${title}（編集後の検査）`, reference: "SPIN（検証器の生成とコンパイルの時間を含む）" },
-    [`interleaving/${name}-memory`]: { title: `${title}（最大メモリ）`, reference: "SPINの検証器の最大メモリ" },
+    [`interleaving/${name}-compile`]: {
+      title: `${title}（編集後の検査）`,
+      reference: "SPIN（検証器の生成とコンパイルの時間を含む）",
+    },
+    [`interleaving/${name}-memory`]: {
+      title: `${title}（最大メモリ）`,
+      reference: "SPINの検証器の最大メモリ",
+    },
   };
 }
