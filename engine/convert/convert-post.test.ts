@@ -212,3 +212,15 @@ test.each([
 ])("a post is refused with the message %j", (message, content) => {
   expect(() => convertText(content, message.split(/[: ]/)[0])).toThrow(message);
 });
+
+test.for([
+  ['<img src="https://example.org/a.png" alt="A" width="200">', ["the attribute width=200"]],
+  ['<a href="https://example.org/" target="_blank">A</a>', ["the attribute target=_blank"]],
+  ['<img src="https://example.org/a.png" alt="A" title="B">', []],
+] as const)(
+  "the report lists the attributes of %s that Markdown cannot hold",
+  ([html, expected]) => {
+    const { notes } = convertText(`---\ntitle: Tea\ndate: 2026-03-04\n---\n\nSee ${html}.\n`);
+    expect(notes.map(({ message }) => message)).toEqual(expected);
+  },
+);

@@ -120,15 +120,21 @@ function convertElement(
   context: Context,
 ): readonly PhrasingContent[] {
   const { name, raw } = mark;
-  const { src, alt = "", href, title = null } = parseAttributes(raw).values;
+  const { src, alt = "", href, title = null, ...others } = parseAttributes(raw).values;
+  const listOthers = () => {
+    for (const [key, value] of Object.entries(others))
+      context.notes.addDropped(mark, `the attribute ${formatExcerpt(`${key}=${value}`)}`);
+  };
   const children = convertInlines(content, context);
   if (name === constructs.footnote) return addFootnote(mark, trimLine(children), context);
   if (name === "br") return [createTag("<br />")];
   if (name === "img" && src) {
+    listOthers();
     const url = src.replaceAll("&amp;", "&");
     return [convertPicture({ type: "image", url, alt, title }, mark, context) ?? createText(alt)];
   }
   if (name === "a" && href && children.length > 0) {
+    listOthers();
     checkLink(href, mark, context);
     const label = children.flatMap((each) => (each.type === "link" ? each.children : each));
     return [{ type: "link", url: href.replaceAll("&amp;", "&"), title, children: label }];
