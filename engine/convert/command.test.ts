@@ -112,7 +112,7 @@ test.each([
   expect(listFiles(".")).toEqual(before);
 });
 
-test("a file above the size limit is refused by a process with a small heap", () => {
+test("a file above the size limit is refused by a process with a small heap and limited CPU time", () => {
   newBlog({ "tea.ipynb": "" });
   fs.truncateSync(inRoot("tea.ipynb"), 50_000_001);
   const args = [
@@ -121,7 +121,8 @@ test("a file above the size limit is refused by a process with a small heap", ()
     "convert",
     "tea.ipynb",
   ];
-  expect(spawnSync(process.execPath, args, { cwd: root, encoding: "utf8" })).toMatchObject({
+  const limited = ["-c", 'ulimit -t 30; exec "$0" "$@"', process.execPath, ...args];
+  expect(spawnSync("sh", limited, { cwd: root, encoding: "utf8" })).toMatchObject({
     status: 2,
     stderr: expect.stringContaining("larger than 50000000 bytes"),
   });
