@@ -20,7 +20,8 @@ const notebook = (code: string, language = "sh") =>
 function runCapped(megabytes: number, ...args: string[]) {
   const command = [process.execPath, `${import.meta.dirname}/main.ts`, ...args];
   const limit = `--data=${(512 + megabytes) * 2 ** 20}`;
-  const { status, stdout, stderr } = spawnSync("prlimit", [limit, ...command]);
+  const { CI: _ci, GITHUB_ACTIONS: _actions, ...env } = process.env;
+  const { status, stdout, stderr } = spawnSync("prlimit", [limit, ...command], { env });
   return { status, output: `${stdout}${stderr}` };
 }
 
