@@ -8,7 +8,7 @@ import { type Fields, getFields, listTexts, parseFields } from "./fields.ts";
 import { readText } from "./read-source.ts";
 import { normalizeLineEnds } from "./source.ts";
 
-/** The surroundings of a post in its old site. Paths are absolute. */
+/** The directories and inherited settings of a source post. Paths are absolute. */
 export type QuartoProject = {
   readonly postDirectory: string;
   /** The directory of `_quarto.yml`, or else the post's. No picture is copied from outside it. */
