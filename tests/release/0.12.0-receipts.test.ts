@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { appendFileSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { fixturePath, readTree } from "./fixture-files.ts";
@@ -70,6 +70,32 @@ describe("a project with notebooks, created by release 0.12.0", () => {
     );
   });
 
+  test("starts a cell's CommonJS worker and child as Node does, and reads no other file", () => {
+    const { inProject, receipts } = openProject();
+    writeFileSync(inProject("nests/package.json"), "{}");
+    writeFileSync(
+      inProject("order.cjs"),
+      'Promise.resolve("promise").then(console.log); process.nextTick(console.log, "tick");',
+    );
+    appendFileSync(
+      inProject("src/posts/nests.mdx"),
+      `
+~~~{ts}
+import { fork } from "node:child_process";
+import { once } from "node:events";
+import { Worker } from "node:worker_threads";
+await once(new Worker("../order.cjs").stdout, "end");
+await once(fork("../order.cjs"), "exit");
+~~~
+`,
+    );
+    receipts("accept nests");
+    expect(readFileSync(inProject("accepted/nests/stdout.txt"), "utf8")).toContain(
+      "tick\npromise\n".repeat(2),
+    );
+    expect(readFileSync(inProject("deploy-manifest.json"), "utf8")).not.toContain("package.json");
+  });
+
   test("downloads again with --record, and gives the new data to the notebook", async () => {
     const { inProject, receipts } = openProject();
     const portFile = inProject("birds/port.txt");
@@ -97,6 +123,8 @@ describe("a project with notebooks, created by release 0.12.0", () => {
 
   test("builds the same files, outputs and figures, without the hidden code and output", async () => {
     const { inProject, receipts } = openProject();
+    // A post may declare any name.
+    appendFileSync(inProject("src/posts/birds.mdx"), "\nexport const receiptsShownCells = [];\n");
     const site = await buildProject(inProject("."), "/blog/");
     const files = readTree(site);
     // The names in _astro/ contain digests.
