@@ -1,6 +1,6 @@
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { rmSync } from "node:fs";
+import { appendFileSync, rmSync } from "node:fs";
 import os from "node:os";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { refreshPreview } from "./index.ts";
@@ -93,6 +93,18 @@ test("a run with unknown inputs ends although a program keeps writing a file of 
   const writer = setInterval(() => write("state.db", ""), 50);
   await startPreview().preview.finally(() => clearInterval(writer));
   expect(readOutput("oak")).toContain("42");
+});
+
+test("a run ends although a program keeps appending to its input", async () => {
+  newProject({ "data.txt": "42\n", "a.sh": "head -1 data.txt" });
+  await added("oak", ["sh", "a.sh"]);
+  write("a.sh", "sleep 0.5; head -2 data.txt");
+  const append = () => appendFileSync("data.txt", "7\n");
+  append();
+  const writer = setInterval(append, 50);
+  onTestFinished(() => clearInterval(writer));
+  await startPreview().preview;
+  expect(readOutput("oak")).toBe("42\n7\n");
 });
 
 test("deleting the endless cell of an accepted notebook ends the preview, which marks its result as outdated", async () => {

@@ -20,8 +20,8 @@ type TrackedInputs = {
 };
 
 /**
- * A file that is no known input stops only an execution that is this old, and the age doubles each time. A run
- * therefore ends even if a program keeps writing such a file.
+ * A file other than a post stops only an execution that is this old, and the age doubles each time. A run therefore
+ * ends even if a program keeps writing the file.
  */
 const graceMs = 250;
 
@@ -62,7 +62,7 @@ export function createInputTracker(
         listSaved ??= trackSources(run, graph.runs);
       },
       async findReplaced() {
-        const input = await findChanged(inputs);
+        const input = await findChanged(inputs.filter((name) => scripts.has(name) || isDue(name)));
         if (input !== undefined) return input;
         if (await hasNewEntry()) return manifestPath;
         if (listSaved === undefined) return undefined;
