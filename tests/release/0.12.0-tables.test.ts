@@ -6,13 +6,16 @@ import { installedPackages } from "./installed-packages.ts";
 
 const { run } = installedPackages("yichus", "evenly");
 
-/** Runs a command beside some files, and expects exit code 0. */
-function runWith(files: Record<string, string>, program: "yichus" | "evenly", line: string) {
+/** Writes some files to a new directory. `succeed` runs a command there, and expects exit code 0. */
+function createFiles(files: Record<string, string>) {
   const directory = scratchDirectory();
   for (const [name, text] of Object.entries(files)) writeFileSync(path.join(directory, name), text);
-  const { status, stdout, stderr } = run(program, line.split(" "), directory);
-  expect(status, stderr).toBe(0);
-  return { stdout, read: (name: string) => readFileSync(path.join(directory, name), "utf8") };
+  const succeed = (program: "yichus" | "evenly", line: string) => {
+    const { status, stdout, stderr } = run(program, line.split(" "), directory);
+    expect(status, stderr).toBe(0);
+    return stdout;
+  };
+  return { succeed, read: (name: string) => readFileSync(path.join(directory, name), "utf8") };
 }
 
 describe("a table that states the wrong separator, as in release 0.12.0,", () => {
@@ -24,8 +27,12 @@ describe("a table that states the wrong separator, as in release 0.12.0,", () =>
       operations: { transfer: { takes: ["source"], adds: ["target"], amount: "amount" } },
       limits: { "no overdraft": { atLeast: 0 } },
     });
-    const { read } = runWith(
-      { [name]: text, "rules.json": rules, "batch.json": "[]" },
+    const { succeed, read } = createFiles({
+      [name]: text,
+      "rules.json": rules,
+      "batch.json": "[]",
+    });
+    succeed(
       "yichus",
       `admit rules.json --batch batch.json --state ${name} --next-state next.json --key-column account --balance-column balance`,
     );
@@ -35,11 +42,8 @@ describe("a table that states the wrong separator, as in release 0.12.0,", () =>
   test("is imported as a sheet", () => {
     const sheet =
       "sep=,\nDate;Description;Amount;Payer;Notes, other\n2026-10-01;Rent;12,50;Ann;x\n2026-10-02;Tea;2,00;Ben;y\n";
-    const { stdout } = runWith(
-      { "s.csv": sheet },
-      "evenly",
-      "import s.csv --group Flat --currency EUR --data ledger --dry-run",
-    );
-    expect(stdout).toMatch(/Ann.*5\.25/);
+    const { succeed } = createFiles({ "s.csv": sheet });
+    succeed("evenly", "import s.csv --group Flat --currency EUR --data ledger");
+    expect(succeed("evenly", "balances --data ledger")).toMatch(/Ann.*5\.25/);
   });
 });

@@ -152,7 +152,8 @@ test.for([
   ["s.csv", ambiguous, { keyColumn: "Account" }, { A: "12" }, false],
   ["s.csv", `sep=;\n${ambiguous}`, {}, { A: "12" }, false],
   ["s.csv", `sep=,\n${ambiguous}`, {}, { "A; 12": "0" }, true],
-  ["s.csv", `sep=,\n${ambiguous}`, { keyColumn: "Account" }, { A: "12" }, false],
+  ["s.csv", `sep=,\n${ambiguous}`, { keyColumn: "Account" }, { A: "12" }, true],
+  ["s.csv", `sep=;\n${ambiguous}`, { balanceColumn: "EUR" }, { "A; 12": "0" }, true],
   ["s.tsv", "Account\tBalance, EUR\nA\t12,00\n", {}, { A: "12" }, false],
   ["s.tsv", "account,balance\nA,12\n", {}, { A: "12" }, false],
 ] as const)("the state %s with %j and the layout %j is read as %j, with a warning: %s", async ([path, text, layout, balances, warns]) => {

@@ -7,8 +7,9 @@ const execArgv = process.execArgv.filter((option) => !option.includes("setBlocki
 process.execArgv = [...execArgv];
 threads.Worker = new Proxy(threads.Worker, {
   construct: (Worker, [file, options], target) =>
-    Reflect.construct(Worker, [file, { ...options, execArgv: options?.execArgv ?? execArgv }], target),
+    Reflect.construct(Worker, [file, { __proto__: options, execArgv: options?.execArgv ?? execArgv }], target),
 });
+threads.Worker.prototype.constructor = threads.Worker;
 syncBuiltinESMExports();`;
 
 /**
