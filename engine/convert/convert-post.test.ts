@@ -215,6 +215,10 @@ test.each([
 
 test.for([
   ['<img src="https://example.org/a.png" alt="A" width="200">', ["the attribute width=200"]],
+  [
+    '<a href="https://example.org/a" class="wide" download>A</a>',
+    ["the attribute wide", "the attribute download"],
+  ],
   ['<a href="https://example.org/" target="_blank">A</a>', ["the attribute target=_blank"]],
   ['<img src="https://example.org/a.png" alt="A" title="B">', []],
 ] as const)(

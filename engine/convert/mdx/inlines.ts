@@ -120,10 +120,13 @@ function convertElement(
   context: Context,
 ): readonly PhrasingContent[] {
   const { name, raw } = mark;
-  const { src, alt = "", href, title = null, ...others } = parseAttributes(raw).values;
+  const { classes, values } = parseAttributes(raw);
+  const { src, alt = "", href, title = null, ...others } = values;
   const listOthers = () => {
-    for (const [key, value] of Object.entries(others))
-      context.notes.addDropped(mark, `the attribute ${formatExcerpt(`${key}=${value}`)}`);
+    // The first bare word is the name of the tag.
+    const words = classes.slice(1).filter(Boolean);
+    for (const each of [...Object.entries(others).map((pair) => pair.join("=")), ...words])
+      context.notes.addDropped(mark, `the attribute ${formatExcerpt(each)}`);
   };
   const children = convertInlines(content, context);
   if (name === constructs.footnote) return addFootnote(mark, trimLine(children), context);
