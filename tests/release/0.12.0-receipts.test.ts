@@ -84,7 +84,8 @@ describe("a project with notebooks, created by release 0.12.0", () => {
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
-const worker = new Worker("../order.cjs", Object.create({ stdin: true }));
+class Options { #stdin = true; get stdin() { return this.#stdin; } }
+const worker = new Worker("../order.cjs", new Options());
 if (worker.constructor !== Worker || !worker.stdin) throw new Error("not an ordinary worker");
 await once(worker.stdout, "end");
 await once(fork("../order.cjs"), "exit");

@@ -5,9 +5,11 @@ import threads from "node:worker_threads";
 for (const stream of [process.stdout, process.stderr]) stream._handle?.setBlocking?.(true);
 const execArgv = process.execArgv.filter((option) => !option.includes("setBlocking"));
 process.execArgv = [...execArgv];
+const withExecArgv = (options) =>
+  new Proxy({}, { get: (_, key) => (key === "execArgv" ? (options?.[key] ?? execArgv) : options?.[key]) });
 threads.Worker = new Proxy(threads.Worker, {
   construct: (Worker, [file, options], target) =>
-    Reflect.construct(Worker, [file, { __proto__: options, execArgv: options?.execArgv ?? execArgv }], target),
+    Reflect.construct(Worker, [file, withExecArgv(options)], target),
 });
 threads.Worker.prototype.constructor = threads.Worker;
 syncBuiltinESMExports();`;
