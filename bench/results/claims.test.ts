@@ -110,7 +110,7 @@ test("refused transfers favour the hand-written batch, and plain SQL with 16 cal
 test.for([
   ["interleaving/race-doctors", "in OURS ms against THEIRS ms"],
   ["admission/network-round-trip", "round trip of OURS ms"],
-  ["ledger/add-clients-16", "16 clients write OURS per second against THEIRS"],
+  ["ledger/add-clients-8", "8 clients write OURS per second against THEIRS"],
   ["ledger/verify-hledger", "in OURS s, against THEIRS s for `hledger check`"],
   ["ledger/verify-ledger-bal", "THEIRS s for `ledger bal`"],
 ] as const)("why.md gives the results of %s", ([figure, phrase]) => {
@@ -121,6 +121,12 @@ test.for([
   expect(readProse("docs/why.md")).toContain(
     phrase.replace("OURS", ours).replace("THEIRS", theirs),
   );
+});
+
+test("SPIN with its compile time loses on one of four models, as why.md says", () => {
+  expect(readProse("docs/why.md")).toContain("slower on one of our four models");
+  const gains = selectGains(results, /^interleaving\/.*-compile$/);
+  expect([gains.filter((gain) => gain > 1).length, gains.length]).toEqual([1, 4]);
 });
 
 test("the recorded run gains with many callers, most on the hot account, and had the two cores that the pages name", () => {
@@ -143,6 +149,8 @@ test.for([
   ["up to FACTOR times lower p99 latency", latencies, /./, "loss"],
   ["FACTOR times as fast as PostgreSQL's `isolationtester`", results, /race-doctors$/, "gain"],
   ["up to FACTOR times as fast as `yichus interleave`", results, spinPattern, "loss"],
+  ["With that time, it is up to FACTOR times", results, /^interleaving\/.*-compile$/, "loss"],
+  ["up to FACTOR times the memory", results, /^interleaving\/.*-memory$/, "loss"],
   ["FACTOR times slower than pgledger's transfer", results, /add-clients-/, "loss"],
 ] as const)("why.md quotes the results in: %s", ([phrase, candidates, pattern, direction]) => {
   const worst = Math.min(...selectGains(candidates, pattern));
