@@ -1,9 +1,9 @@
 import { spawn } from "node:child_process";
-import { appendFileSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { appendFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { fixturePath, readTree } from "./fixture-files.ts";
-import { installedPackages, runNode } from "./installed-packages.ts";
+import { compileAndRun, installedPackages } from "./installed-packages.ts";
 import { buildProject, forgePage, listResults } from "./project-site.ts";
 import { readRecordings, restoreProject } from "./restored-project.ts";
 
@@ -112,16 +112,8 @@ await once(fork("../order.cjs"), "exit");
   });
 
   test("gives its cells to a program that was written for the released types", () => {
-    const directory = openProject().inProject("..");
-    const modules = path.dirname(installed.directoryOf("receipts"));
-    symlinkSync(modules, path.join(directory, "node_modules"));
-    const compiler = path.resolve("node_modules/typescript-native/bin/tsc");
-    const options = "--strict --skipLibCheck --target es2022 --module nodenext --types node";
-    const typeRoots = ["--typeRoots", path.resolve("node_modules/@types")];
-    expect(
-      runNode([compiler, ...options.split(" "), ...typeRoots, "cells.mts"], directory),
-    ).toMatchObject({ status: 0, stdout: "" });
-    expect(runNode(["cells.mjs"], directory)).toMatchObject({ status: 0, stderr: "" });
+    const outcome = { status: 0, stderr: "" };
+    expect(compileAndRun(installed, openProject().inProject(".."), "cells")).toMatchObject(outcome);
   });
 
   test("builds the same files, outputs and figures, without the hidden code and output", async () => {

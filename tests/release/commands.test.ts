@@ -176,6 +176,7 @@ const programCommands = [
   "0.9.0",
   "0.10.0",
   "0.11.0",
+  "0.13.0",
 ]
   .flatMap(readFlags)
   .filter(({ command }) => !command.startsWith("npm "));

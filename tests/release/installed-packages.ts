@@ -84,6 +84,20 @@ export function checkTypes(installed: Installed, name: PackageName, program: str
   return runNode([compiler, ...options.split(" ")], directory);
 }
 
+/** Compiles `NAME.mts` in a directory against the installed packages, and runs it unless the compiler fails. */
+export function compileAndRun(installed: Installed, directory: string, name: string): Ended {
+  const modules = path.dirname(installed.directoryOf("receipts"));
+  symlinkSync(modules, path.join(directory, "node_modules"));
+  const compiler = path.resolve("node_modules/typescript-native/bin/tsc");
+  const options = "--strict --skipLibCheck --target es2022 --module nodenext --types node";
+  const typeRoots = ["--typeRoots", path.resolve("node_modules/@types")];
+  const compiled = runNode(
+    [compiler, ...options.split(" "), ...typeRoots, `${name}.mts`],
+    directory,
+  );
+  return compiled.status === 0 ? runNode([`${name}.mjs`], directory) : compiled;
+}
+
 async function createProject(names: readonly PackageName[]): Promise<string> {
   const project = realpathSync(createTemporaryDirectory(path.join(tmpdir(), "release-installed-")));
   for (const name of names) {
