@@ -177,7 +177,7 @@ const hotConnections = readReport("admission")
 
 test("why.md gives the connections of the hot account's baseline", () => {
   expect(readProse("docs/why.md")).toContain(
-    `best pool size, which is ${hotConnections} connection`,
+    `best of 1, 4 and 16 connections, which is ${hotConnections}.`,
   );
 });
 
