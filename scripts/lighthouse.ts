@@ -41,21 +41,28 @@ await runAsScript(
 be measured.`,
     flags: {
       runs: { valueName: "n", description: "number of runs per page", default: "5" },
-      only: { valueName: "text", description: "only pages whose path contains this text" },
+      only: {
+        valueName: "text",
+        description: "only pages whose path contains this text",
+        many: "repeated",
+      },
     },
-    run: ({ runs, only = "" }) => measureAll(Number(runs), only),
+    run: ({ runs, only }) => measureAll(Number(runs), only),
   }),
 );
 
-async function measureAll(runs: number, only: string): Promise<number> {
-  const pages = samplePagePaths.filter((it) => it.includes(only));
+async function measureAll(runs: number, only: readonly string[]): Promise<number> {
+  const pages = samplePagePaths.filter(
+    (page) => only.length === 0 || only.some((text) => page.includes(text)),
+  );
   if (!Number.isInteger(runs) || runs < 1) {
     printError("lighthouse: --runs must be a positive integer, such as --runs 5");
     return 2;
   }
-  if (pages.length === 0) {
+  const unmatched = only.find((text) => !pages.some((page) => page.includes(text)));
+  if (unmatched !== undefined) {
     printError(
-      `lighthouse: no page path contains ${only}. Available pages: ${samplePagePaths.join(" ")}`,
+      `lighthouse: no page path contains ${unmatched}. Available pages: ${samplePagePaths.join(" ")}`,
     );
     return 2;
   }

@@ -14,7 +14,7 @@ await runAsScript(
     notes: "Cached results are never used. Outputs are written to artifacts/.",
     exitCodes,
     flags: {
-      only: { valueName: "id", description: selection },
+      only: { valueName: "id", description: selection, many: "repeated" },
       shard: {
         valueName: "i/n",
         description: "split the runs into N shards, and run only shard I",
@@ -30,6 +30,7 @@ await runAsScript(
       },
       json: { description: "print the report as JSON, and progress to standard error" },
     },
-    run: ({ only, ...options }) => rerunProject(only, { ...options, all: true }),
+    run: ({ only, ...options }) =>
+      rerunProject(only.length === 0 ? undefined : only, { ...options, all: true }),
   }),
 );

@@ -21,17 +21,30 @@ test.each([
   expect(result).toMatchObject({ status: 2, stdout: "", stderr });
 });
 
-// `test` and `test:e2e` forward their arguments, and `check` takes none.
-const scriptsWithOptions = ownScripts.filter(
-  ({ name }) => !["test", "test:e2e", "check"].includes(name),
-);
+test.each([
+  ["scripts/rerun.ts", "--only typo --only admission/escrow", 2],
+  ["scripts/lighthouse.ts", "--only typo --only en/", 2],
+  ["scripts/test.ts", "ledger/money/split.test.ts typo", 1],
+  ["tests/fuzz/fuzz.ts", "--runs 1 --only typo --only e", 2],
+  ["tests/programs/repeat-races.ts", "--runs 1 relay-deletes typo", 2],
+])("%s %s names the typo, and does nothing", (script, line, status) => {
+  const result = spawnSync(process.execPath, [inRoot(script), ...line.split(" ")], {
+    encoding: "utf8",
+  });
+  expect(result).toMatchObject({ status, stdout: "", stderr: expect.stringContaining("typo") });
+});
+
+// `test` and `test:e2e` forward their arguments.
+const scriptsWithOptions = ownScripts.filter(({ name }) => !["test", "test:e2e"].includes(name));
 
 test("package.json has scripts that take options, including build", () => {
   expect(scriptsWithOptions.map(({ name }) => name)).toContain("build");
 });
 
 test.each(
-  scriptsWithOptions.filter(({ name }) => includesNightly || name === "build" || name === "dev"),
+  scriptsWithOptions.filter(
+    ({ name }) => includesNightly || ["build", "check", "dev"].includes(name),
+  ),
 )(
   "npm run $name rejects an unknown option with an error that names the script",
   ({ name, file }) => {

@@ -60,6 +60,13 @@ describe("rerunning after a change to something other than the inputs", () => {
     }
   }
 
+  test("a repeated --only selects the runs of both prefixes", () => {
+    const only = ["--only", "admission/escrow", "--only", "admission/parity"];
+    const { status, output } = copy.run("rerun.ts", ...only);
+    expect(output).toContain("2 runs, 2 good");
+    expect(status).toBe(0);
+  });
+
   test("an accepted file that differs from its digest makes the run bad and is named", () => {
     const name = "accepted/admission/escrow/admission.json";
     const { status, output } = rerunWith(name, (text) => text.replace('"admitted"', '"deferred"'));

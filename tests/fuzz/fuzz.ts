@@ -15,13 +15,17 @@ and is shown minimized.`,
     flags: {
       runs: { valueName: "n", description: "number of inputs per parser", default: "1000" },
       seed: { valueName: "seed", description: "the same seed gives the same inputs", default: "1" },
-      only: { valueName: "text", description: "only the subjects whose names contain this text" },
+      only: {
+        valueName: "text",
+        description: "only the subjects whose names contain this text",
+        many: "repeated",
+      },
       out: {
         valueName: "file",
         description: "write the counts; the Benchmarks page shows tests/results/fuzz.json",
       },
     },
-    run: ({ runs, seed, only = "", out }) =>
+    run: ({ runs, seed, only, out }) =>
       fuzzMatching(only, { runs: Number(runs), seed: Number(seed), out }),
   }),
 );
@@ -32,16 +36,19 @@ type FuzzOptions = {
   readonly out: string | undefined;
 };
 
-async function fuzzMatching(nameFilter: string, options: FuzzOptions): Promise<number> {
+async function fuzzMatching(only: readonly string[], options: FuzzOptions): Promise<number> {
   const { runs, seed } = options;
   if (!Number.isSafeInteger(runs) || runs < 1 || !Number.isSafeInteger(seed))
     throw new CannotRunError("--runs and --seed must be integers.");
   // Import the subjects last, since this loads every parser.
   const { subjects } = await import("./subjects.ts");
-  const selected = subjects.filter(({ name }) => name.includes(nameFilter));
-  if (selected.length > 0) return fuzzAll(selected, options);
+  const selected = subjects.filter(
+    ({ name }) => only.length === 0 || only.some((text) => name.includes(text)),
+  );
+  const unmatched = only.find((text) => !selected.some(({ name }) => name.includes(text)));
+  if (unmatched === undefined) return fuzzAll(selected, options);
   const names = subjects.map(({ name }) => name).join(", ");
-  throw new CannotRunError(`no subject matches ${nameFilter}. Available subjects: ${names}.`);
+  throw new CannotRunError(`no subject matches ${unmatched}. Available subjects: ${names}.`);
 }
 
 async function fuzzAll(

@@ -42,10 +42,15 @@ async function repeatRaces(
     .filter((name) => name.endsWith(".sql"))
     .filter((name) => requested.length === 0 || requested.includes(path.basename(name, ".sql")))
     .sort();
-  if (names.length === 0 || !Number.isSafeInteger(runs) || runs < 1) {
-    printError(
-      "races: each NAME must be a race in content/demos/race/, and --runs must be a positive integer.",
-    );
+  const unknown = requested.find(
+    (each) => !names.some((name) => path.basename(name, ".sql") === each),
+  );
+  if (unknown !== undefined) {
+    printError(`races: content/demos/race/ has no ${unknown}.sql. Name a race in that directory.`);
+    return 2;
+  }
+  if (!Number.isSafeInteger(runs) || runs < 1) {
+    printError("races: --runs must be a positive integer.");
     return 2;
   }
   const extraLevels = (["repeatable read", "serializable"] as const).slice(0, allLevels ? 2 : 0);

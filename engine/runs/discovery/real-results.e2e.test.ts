@@ -127,7 +127,7 @@ describe.for(anyMachine)("with $name", (machine) => {
     );
     expect(readStdout()).toBe("new\n");
     const flags = { all: false, twice: false, json: false };
-    expect((await printed(() => rerunProject("demo/b", flags))).output).toContain(
+    expect((await printed(() => rerunProject(["demo/b"], flags))).output).toContain(
       "the cache _freeze/",
     );
   });
