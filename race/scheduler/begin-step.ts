@@ -39,6 +39,7 @@ export async function runBeginStep(
     observation: {
       accessSets: [{ ...access, startsTransaction: true }],
       hazards: new Set(),
+      sessions: [],
       resumesSession: false,
       // Another connection of the call may hold some.
       holdsLocks: true,

@@ -22,10 +22,12 @@ const settings = {
 
 const update = "update bill set version = version + 1";
 const insert = "insert into events select version from bill";
+const claim = "insert into claims values (1)";
+const hasEvent = "select count(*) > 0 from events";
 const inOrder = "select array(select version from events order by place, version) = array[1, 2]";
 
 function createSchema(place = "pg_current_xact_id()::text::bigint"): string {
-  return `create table bill as select 0 as version; create sequence places;
+  return `create table bill as select 0 as version; create sequence places; create table claims (id int primary key);
 create function get_id() returns bigint language sql as 'select txid_current()';
 create table events (version int, place bigint default ${place});
 create table unused (place bigint default txid_current());`;
@@ -35,13 +37,22 @@ type Outbox = {
   /** The default of the column by which the events are ordered. */
   readonly place?: string;
   readonly statements?: readonly string[];
+  /** The statements of ben, if they differ from ana's. */
+  readonly ben?: readonly string[];
   readonly rule?: string;
   readonly isExhaustive?: boolean;
 };
 
-function raceOutbox({ place, statements = [update, insert], rule = inOrder, ...options }: Outbox) {
-  const transactions = ["ana", "ben"].map(
-    (name) => `-- transaction ${name}\nbegin;\n${statements.join(";\n")};\ncommit;\n`,
+function raceOutbox(outbox: Outbox) {
+  const {
+    place,
+    statements = [update, insert],
+    ben = statements,
+    rule = inOrder,
+    ...options
+  } = outbox;
+  const transactions = Object.entries({ ana: statements, ben }).map(
+    ([name, texts]) => `-- transaction ${name}\nbegin;\n${texts.join(";\n")};\ncommit;\n`,
   );
   const parsed = parseRaceFile(
     `-- setup\n${createSchema(place)}\n${transactions.join("")}-- rule: in order\n${rule};`,
@@ -51,13 +62,27 @@ function raceOutbox({ place, statements = [update, insert], rule = inOrder, ...o
 }
 
 const hasWarning = (race: RaceResult) =>
-  /WARNING: If you order by transaction ID.*advisory lock/.test(renderRaceText(race, 100));
+  /WARNING: If you order by transaction ID.*advisory lock.*order by position/.test(
+    renderRaceText(race, 100),
+  );
 
 test.for<[string, Outbox]>([
   ["a default", {}],
   ["a default, without footprints", { isExhaustive: true }],
   ["a function", { place: "get_id()" }],
   ["a statement", { place: "0", statements: [update, insert, "select TXID_CURRENT () > 0"] }],
+  ["only one call", { ben: [update], rule: hasEvent }],
+  [
+    "a default, after a function has caught a duplicate key",
+    {
+      statements: [`do $$ begin ${claim}; exception when unique_violation then end $$`, insert],
+      rule: hasEvent,
+    },
+  ],
+  [
+    "a default, after an upsert",
+    { statements: [`${claim} on conflict do nothing`, update, insert] },
+  ],
 ])(
   "a race that waits for a row and reads its transaction ID in %s warns, but passes --strict and --expect",
   async ([, outbox]) => {
@@ -79,10 +104,19 @@ test.for<[string, Outbox]>([
     "has unknown footprints, but reaches no code that reads an ID",
     { place: "nextval('places')", statements: [update, advisoryLock, insert] },
   ],
+  ["ends its wait in a duplicate key", { statements: [claim, insert], rule: hasEvent }],
+  [
+    "reads an ID in one call, and waits for a row only in the other",
+    {
+      // ben undoes its update at once, so ana never waits.
+      ben: [`do $$ begin ${update}; raise 'undo'; exception when raise_exception then end $$`],
+      rule: hasEvent,
+    },
+  ],
   ["fails", { rule: "select false" }],
 ])("a race that %s has no warning about transaction IDs", async ([, outbox]) => {
   const race = await raceOutbox(outbox);
-  expect(isPassingRace(race)).toBe(outbox.rule === undefined);
+  expect(isPassingRace(race)).toBe(outbox.rule !== "select false");
   expect(hasWarning(race)).toBe(false);
 });
 
