@@ -120,6 +120,28 @@ describe("a held client", () => {
     expect(await readSteps(client)).toBe("ab.a.b.1.a.b");
     expect(client.query).toBe(query);
   });
+
+  test("makes a late query of a finished call's instrumentation wait for the next call", async () => {
+    const client = await connectWithSteps();
+    const send = client.query.bind(client);
+    const nextCall = Promise.withResolvers<void>();
+    let late: Promise<unknown> | undefined;
+    const query = (config: string | pg.QueryConfig) => {
+      late ??= nextCall.promise.then(() => client.query(append(".")));
+      return send(config);
+    };
+    Object.assign(client, { query });
+    const { queue, direct } = holdDuringTasks(client);
+    await Promise.all([
+      hold(client),
+      queue(async () => {
+        nextCall.resolve();
+        for (const step of "cd") await direct.query({ text: append(step) });
+      }),
+    ]);
+    await late;
+    expect(await readSteps(client)).toBe("abcd.");
+  });
 });
 
 describe("a client that cannot be held", () => {
