@@ -7,6 +7,10 @@ import { refreshPreview } from "./index.ts";
 import { manifestPath } from "./project.ts";
 import { machines, newProjectOn } from "./runs/discovery/machines.testing.ts";
 import { acceptAll, added, newProject, read, write } from "./runs/discovery/project.testing.ts";
+import { createRunGraph } from "./runs/inputs/run-graph.ts";
+import { emptyProvider } from "./runs/programs/provider.ts";
+import { createInputTracker } from "./watch/replaced-inputs.ts";
+import { rerunEdited } from "./watch/rerun-edited.ts";
 
 const config = { "receipts.config.mjs": 'export const codeBlocks = ["posts"];' };
 const notebook = (id: string, code: string) => `---\nreceipt: ${id}\n---\n~~~{sh}\n${code}\n~~~\n`;
@@ -105,6 +109,40 @@ test("a run ends although a program keeps appending to its input", async () => {
   onTestFinished(() => clearInterval(writer));
   await startPreview().preview;
   expect(readOutput("oak")).toBe("42\n7\n");
+});
+
+test("after many restarts, a saved script stops its run and that run's reader at once, but saved data does not", async () => {
+  const script = "fs.copyFileSync(process.argv[2], 'copy.txt');";
+  newProject({ "count.mjs": `import fs from "node:fs"; ${script}`, "events.txt": "1" });
+  const entries = [
+    await added("count", ["node", "count.mjs", "events.txt"]),
+    await added("show", ["cat", "copy.txt"]),
+  ];
+  const restarts = new Map(["count.mjs", "events.txt"].map((name) => [name, 30]));
+  const track = createInputTracker({ entries }, restarts);
+  const tracked = entries.map((run) => track(run, createRunGraph(entries)));
+  const listReplaced = () => Promise.all(tracked.map(({ findReplaced }) => findReplaced()));
+  write("events.txt", "12");
+  expect(await listReplaced()).toEqual([undefined, undefined]);
+  write("count.mjs", "console.log(42);");
+  expect(await listReplaced()).toEqual(["count.mjs", "count.mjs"]);
+});
+
+test("receipts dev gives the reader of a stopped run no verdict until that run has a result", async () => {
+  const stall = createStall();
+  newProject({ "make.sh": "echo 1 >made.txt" });
+  await added("make", ["sh", "make.sh"]);
+  await added("show", ["cat", "made.txt"]);
+  await acceptAll();
+  write("make.sh", stall.command);
+  const verdicts: string[] = [];
+  const finished = rerunEdited(new Set(["make"]), emptyProvider, ({ run, verdict }) => {
+    verdicts.push(`${verdict} ${run.id}`);
+  });
+  await stall.started();
+  write("make.sh", "echo 42 >made.txt");
+  await finished;
+  expect(verdicts).toEqual(["edited make", "edited show"]);
 });
 
 test("deleting the endless cell of an accepted notebook ends the preview, which marks its result as outdated", async () => {

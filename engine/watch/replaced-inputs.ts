@@ -2,6 +2,7 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { manifestPath } from "../project.ts";
 import { type RunGraph, withProducers } from "../runs/inputs/run-graph.ts";
 import { readManifest } from "../runs/manifest/manifest-file.ts";
+import { findExecutedFile } from "./executed-file.ts";
 import { type ChangeCheck, checkAfterSave, trackContent, trackSources } from "./saved-files.ts";
 
 /** The versions that the runs of one pass get. */
@@ -20,8 +21,8 @@ type TrackedInputs = {
 };
 
 /**
- * A file other than a post stops only an execution that is this old, and the age doubles each time. A run therefore
- * ends even if a program keeps writing the file.
+ * A file other than a post or the command's script stops only an execution that is this old, and the age doubles each
+ * time. A run therefore ends even if a program keeps writing the file.
  */
 const graceMs = 250;
 
@@ -54,15 +55,16 @@ export function createInputTracker(
       for (const name of names) if (await checks.get(name)?.()) return name;
       return undefined;
     };
+    const code = new Set([...scripts.keys(), ...runs.map(findExecutedFile)]);
     const isDue = (name: string) =>
-      performance.now() - started >= graceMs * 2 ** (restarts.get(name) ?? 0);
+      code.has(name) || performance.now() - started >= graceMs * 2 ** (restarts.get(name) ?? 0);
     let listSaved: (() => readonly string[]) | undefined;
     return {
       includeSources() {
         listSaved ??= trackSources(run, graph.runs);
       },
       async findReplaced() {
-        const input = await findChanged(inputs.filter((name) => scripts.has(name) || isDue(name)));
+        const input = await findChanged(inputs.filter(isDue));
         if (input !== undefined) return input;
         if (await hasNewEntry()) return manifestPath;
         if (listSaved === undefined) return undefined;
