@@ -51,7 +51,7 @@ export async function convert(file: string, chosenId: string | undefined): Promi
   if (conversion.hasCells) await checkNotebookId(id, directories, runs);
   const target = path.join(directory, id, "index.mdx");
   savePost(target, conversion);
-  for (const line of formatReport(target, conversion)) printLine(line);
+  for (const line of await formatReport(target, conversion)) printLine(line);
   return 0;
 }
 

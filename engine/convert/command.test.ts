@@ -84,6 +84,49 @@ test.each([
   expect(read(target).includes("\ndraft: true\n")).toBe(isDraft);
 });
 
+test.each(["old", "old/posts"])(
+  "%s/_metadata.yml wins over _quarto.yml, so its hidden code stays hidden",
+  async (directory) => {
+    newBlog({
+      "old/_quarto.yml": "execute: {echo: true}",
+      [`${directory}/_metadata.yml`]: "execute: {echo: false}",
+      "old/posts/tea.qmd": notebook,
+    });
+    await receipts("convert", "old/posts/tea.qmd");
+    expect(read(target)).toContain("#| echo: false\n");
+  },
+);
+
+test.each([
+  ["2021-05-04-tea.qmd", "2021-05-04"],
+  ["2021-5-4_tea/index.qmd", "2021-05-04"],
+  ["2020-01-01/2021-05-04-tea.qmd", "2021-05-04"],
+  ["2021-04-31-tea.qmd", undefined],
+  ["tea-2021-05-04.qmd", undefined],
+  ["2021-05-04/notes/tea.qmd", undefined],
+])("the post %s, which has no date, gets the date %s", async (name, date) => {
+  newBlog({ [name]: "Tea." });
+  const { output } = await receipts("convert", name, "--id", "tea");
+  expect(/^date: "(.*)"/m.exec(read(target))?.[1]).toBe(date);
+  expect(output.includes("the post has no date")).toBe(date === undefined);
+});
+
+test.each([
+  ["<i>More\n</i>", true, `${target}:6: this is invalid MDX (Expected a closing tag for \`<i>\``],
+  ["<i>More\n</i>", false, undefined],
+  ["$\\{a<b$ costs $3 or {4}.\n\n$$\\frac{1}{2 +}$$", true, undefined],
+])(
+  "for %j, with the blog's parser installed (%s), the report has the error %s",
+  async (body, isInstalled, error) => {
+    newBlog({ "tea.qmd": `---\ntitle: Tea\ndate: 2026-03-04\n---\n${body}` });
+    if (isInstalled)
+      fs.symlinkSync(`${import.meta.dirname}/../../node_modules`, inRoot("node_modules"));
+    const { status, output } = await receipts("convert", "tea.qmd");
+    expect(status).toBe(0);
+    expect(/\S+ this is invalid MDX.*?`<i>`|invalid MDX/.exec(output)?.[0]).toBe(error);
+  },
+);
+
 test.each([
   ["tea.qmd", `${target} exists`, { [target]: "" }],
   ["tea.qmd", "src/posts/tea.md exists", { "src/posts/tea.md": "" }],

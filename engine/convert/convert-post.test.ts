@@ -42,6 +42,13 @@ test.each([
     "a<BR>b<sub>2</sub> <a href='https://example.com'>c</a>",
     "a<br />b<sub>2</sub> [c](https://example.com)",
   ],
+  [
+    "an initial, a page and a letter in a line",
+    "B. Russell,\np. 12, case a. too",
+    "B. Russell,\np. 12, case a. too",
+  ],
+  ["a list of one caption", cell("#| fig-cap: [May]\nx"), cell('#| fig-cap: "May"\nx')],
+  ["a late #hide in a .qmd cell", cell("x\n#hide"), cell("x\n#hide")],
   ["a colon after bold text", "**Cups**: three", "**Cups**: three"],
   [
     "a callout with a heading",
@@ -127,6 +134,19 @@ test.each([
     cell("#| include: false\nx"),
     "6-9: task: a deploy publishes this cell's hidden code and output",
   ],
+  [
+    cell("#| fig-cap: [May, June]\nx"),
+    '7: task: the option fig-cap: ["May","June"] became "May June"',
+  ],
+  [cell("#| fig-alt:\n#|  - A\n#|  - B\nx"), '7: task: the option fig-alt: ["A","B"] became "A B"'],
+  [cell("#| echo: fenced\nx"), "7: task: the option echo: fenced became true"],
+  [cell("#| eval: [1]\nx"), '7: task: the option eval: ["1"] became false'],
+  ...["a.", "#.", "iv)", "II.", "A)", "A. ", "(a)", "(1)", "(@)"].map((marker) => [
+    `${marker} 12\n${marker} 14`,
+    `6: task: the list with the marker ${marker.trim()} is`,
+  ]),
+  ["1. Tea\n   a. Green", "7: task: the list with the marker a."],
+  ["> Tea\n>\n> a. Green", "8: task: the list with the marker a."],
   [cell("x", "{julia}"), "6-8: task: this {julia} cell is not executed"],
 ])("%j is listed at line %s", (source, note) => {
   expect(convertBody(source).report).toContain(`post.qmd:${note}`);
@@ -168,6 +188,18 @@ test.each([
 ])("the date %s becomes %s", (text, date) => {
   expect(convertDate(text)).toBe(date);
 });
+
+test.each(["12/03/2026", "03/12/2026", "1.12.2026"])(
+  "the ambiguous date %s is listed, and neither guessed nor taken from the file's name",
+  (date) => {
+    const { mdx, report } = summarize(
+      `---\ntitle: Tea\ndate: ${date}\n---\n`,
+      "2021-05-04-tea.qmd",
+    );
+    expect(mdx).toContain(date);
+    expect(report).toContain(`:3: task: the date ${date} is unclear`);
+  },
+);
 
 test("a byte order mark and CRLF change neither the post nor the report", () => {
   const post = `---\ndraft: true\n---\n\n::: hidden\na\n:::\n\n${cell("#| echo: false\nx")}\n`;

@@ -42,7 +42,7 @@ function runSteps({ file, content, id, project, checkFormula }: ConversionReques
   const notes = createNotes();
   const source = parseSource(file, content, notes);
   const { marks, metadata } = scanPost(source, notes);
-  const frontMatter = readFrontMatter(source, metadata);
+  const frontMatter = readFrontMatter(source, metadata, notes);
   const layers = [
     ...project.layers,
     ...withMetadataFiles(frontMatter.fields, project.postDirectory),
@@ -57,14 +57,16 @@ function runSteps({ file, content, id, project, checkFormula }: ConversionReques
     references: listReferences(tree),
     pictures: new Map(),
     footnotes: [],
-    footnoteCount: 0,
-    cellDefaults: getCellDefaults(mergeLayers(layers), source.isJupyter),
-    hasCells: false,
+    state: {
+      footnoteCount: 0,
+      cellDefaults: getCellDefaults(mergeLayers(layers), source.isJupyter),
+      hasCells: false,
+    },
   };
   const body = writeMdx(convertBlocks(tree, context));
   return {
     mdx: `${writeFrontMatter(frontMatter, layers, context)}\n${body}`,
-    hasCells: context.hasCells,
+    hasCells: context.state.hasCells,
     pictures: context.pictures,
     notes: notes.list().map((note) => ({ ...note, place: source.locate(note) })),
   };

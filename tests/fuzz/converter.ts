@@ -12,6 +12,11 @@ const posts = [
     ["markdown", "<div hidden>a</div> $x$\n\n```sh\nls"],
     ["code", "#| echo: false\n!ls", { tags: ["hide-output"] }],
   ),
+  formatJupyter(
+    ["markdown", '# "Tea"\n> Cups\n\n- toc: true\n- categories: [a, b]'],
+    ["markdown", "#hide\na"],
+    ["code", "x\n# hide_input"],
+  ),
 ];
 
 /** A converted post must be valid MDX, in which no text has become JavaScript. */

@@ -10,7 +10,7 @@ import { convertCodeBlock } from "./code-blocks.ts";
 import type { Context } from "./context.ts";
 import { convertDisplayFormula } from "./formulas.ts";
 import { convertFigure, convertLine } from "./inlines.ts";
-import { checkLink, listMarkup } from "./leftovers.ts";
+import { checkLink, checkListMarkers, listMarkup } from "./leftovers.ts";
 
 type Block = Blockquote["children"][number];
 
@@ -45,10 +45,12 @@ function convertBlock(source: SourceNode, context: Context): readonly Block[] {
       checkLink(node.url, source, context);
       return [node];
     case "thematicBreak":
+      // `--- ---` is the rule of a Pandoc table with two columns.
       if (/-- +--/.test(context.source.text.slice(source.start, source.end)))
         context.notes.addTask(source, "this table is shown as text. Put | between its columns");
       return [node];
     default:
+      checkListMarkers(source, context);
       return convertParagraph(children, context);
   }
 }
@@ -99,6 +101,7 @@ function convertDivision(
   context: Context,
 ): readonly Block[] {
   const { classes, values } = parseAttributes(mark.raw);
+  // `::: {.callout-tip}` and `::: aside` are valid, and `::: {.aside} Some words` is not.
   const isValid = /^:+ *(?:\{.*\}|[^\s:]+)[\s:]*$/s.test(mark.raw);
   const kind = classes.find((name) => /^(?:callout(?:-\w+)?|column-margin|aside)$/.test(name));
   const { title, ...others } = values;
@@ -132,10 +135,8 @@ function convertTitle(title: string, mark: Opening, context: Context): PhrasingC
     parseMarked(source.text, scanPost(source, notes).marks),
     notes,
   );
-  const inner = { ...context, source, notes };
-  const words = convertLine(heading?.children ?? [], inner);
-  context.footnoteCount = inner.footnoteCount;
-  context.hasCells = inner.hasCells;
+  const words = convertLine(heading?.children ?? [], { ...context, source, notes });
+  // The offsets of these notes refer to the title alone, so each gets the place of the callout.
   for (const { kind, message } of notes.list())
     (kind === "task" ? context.notes.addTask : context.notes.addDropped)(mark, message);
   return words;

@@ -1,5 +1,6 @@
 import { createPartFinder, formatExcerpt } from "../notes.ts";
 import { isHidden } from "../pandoc/attributes.ts";
+import { findLeadingFlag } from "../source/fastpages.ts";
 import { type Fields, getFields, isOff, isOn, listTexts, parseFields } from "../source/fields.ts";
 import type { SourceCell } from "../source/source.ts";
 import type { Context } from "./context.ts";
@@ -43,10 +44,9 @@ export function readCellOptions(cell: SourceCell, context: Context): CellOptions
   const count = lines.findIndex((line) => line.trim() !== "" && !optionLine.test(line));
   const head = lines.splice(0, count < 0 ? lines.length : count);
   const written = parseOptionLines(head, cell, context);
-  const all = { ...context.cellDefaults, ...cell.options, ...written };
+  const all = { ...context.state.cellDefaults, ...cell.options, ...written };
   const tags = [...listTexts(cell.options["tags"]), ...listTexts(written["tags"])];
-  // The first line of a fastpages cell can be a comment such as #hide_input.
-  tags.push(/^# ?(hide\S*)\s*$/.exec(lines[0] ?? "")?.[1] ?? "");
+  tags.push(findLeadingFlag(lines[0] ?? "") ?? "");
   const hasTag = (pattern: RegExp) => tags.some((tag) => pattern.test(tag.replace("_", "-")));
   const allows = (key: string) =>
     isOn(all[key] ?? true) || all[key] === "fenced" || all[key] === "asis";
@@ -89,6 +89,32 @@ export function listDroppedOptions(
     if (value === "asis" || /cap$|^file$/.test(key))
       notes.addTask(place, `${option} is dropped. Write its content in the post`);
     else notes.addDropped(place, option);
+  }
+}
+
+/** Lists the options that a cell has with another value in the new post, such as a list of captions that became one. */
+export function listChangedOptions(
+  cell: SourceCell,
+  { written, kept, isEvaluated, showsCode, showsOutput }: CellOptions,
+  { source, notes }: Context,
+): void {
+  const switches: Fields = {
+    eval: isEvaluated,
+    echo: showsCode,
+    output: showsOutput,
+    include: showsCode || showsOutput,
+  };
+  for (const [key, value] of Object.entries({ ...cell.options, ...written })) {
+    const isChanged = Object.hasOwn(switches, key)
+      ? !isOn(value) && !isOff(value) && value !== "asis"
+      : Object.hasOwn(kept, key) && Array.isArray(value) && value.length > 1;
+    if (!isChanged) continue;
+    const before = typeof value === "string" ? value : JSON.stringify(value);
+    const after = JSON.stringify(switches[key] ?? kept[key]);
+    notes.addTask(
+      createPartFinder(source.text, cell)(`${key}:`),
+      `the option ${key}: ${formatExcerpt(before)} became ${formatExcerpt(after)}. Check the cell`,
+    );
   }
 }
 

@@ -5,7 +5,12 @@ import type { Range } from "../../markdown/markdown-layout.ts";
 import { createPartFinder, formatExcerpt } from "../notes.ts";
 import { isOn } from "../source/fields.ts";
 import type { SourceCell } from "../source/source.ts";
-import { type CellOptions, listDroppedOptions, readCellOptions } from "./cell-options.ts";
+import {
+  type CellOptions,
+  listChangedOptions,
+  listDroppedOptions,
+  readCellOptions,
+} from "./cell-options.ts";
 import type { Context } from "./context.ts";
 import { isFile } from "./pictures.ts";
 
@@ -23,7 +28,7 @@ export function convertCell(
   const options = readCellOptions(cell, context);
   // An R cell can hide all later ones.
   if (/opts_chunk\$set\(.*\b(?:echo|include) *= *F/s.test(cell.code))
-    context.cellDefaults = { ...context.cellDefaults, echo: false };
+    context.state.cellDefaults = { ...context.state.cellDefaults, echo: false };
   if (options.isRemoved) {
     notes.addDropped(cell, "a cell that is tagged remove-cell, although later cells may need it");
     return [];
@@ -39,6 +44,7 @@ export function convertCell(
     return [];
   }
   listDroppedOptions(cell, { ...options, kept: {} }, context);
+  listChangedOptions(cell, { ...options, kept: {} }, context);
   return [createListing(cell.language, options.code)];
 }
 
@@ -53,8 +59,8 @@ export function convertInlineCode(code: string, range: Range, context: Context):
   const [prefix = "", language = ""] =
     /^\{(\w+)\}\s+(?=\S)/.exec(code) ?? /^(?=(r) +[\w(])/.exec(code) ?? [];
   if (!languages.has(language) && language !== "r" && language !== "julia") return code;
-  if (language === "python" && isOn(context.cellDefaults["eval"] ?? true)) {
-    context.hasCells = true;
+  if (language === "python" && isOn(context.state.cellDefaults["eval"] ?? true)) {
+    context.state.hasCells = true;
     return code;
   }
   context.notes.addTask(
@@ -80,6 +86,7 @@ function convertPythonCell(
     return [];
   }
   listDroppedOptions(cell, options, context);
+  listChangedOptions(cell, options, context);
   listObstacles(code, cell, context);
   const hidden = [!options.showsCode && "code", !options.showsOutput && "output"].filter(Boolean);
   if (hidden.length > 0)
@@ -87,7 +94,7 @@ function convertPythonCell(
       cell,
       `a deploy publishes this cell's hidden ${hidden.join(" and ")}. Remove anything private`,
     );
-  context.hasCells = true;
+  context.state.hasCells = true;
   const head = Object.entries(options.kept).map(
     ([key, value]) => `#| ${key}: ${JSON.stringify(value)}\n`,
   );

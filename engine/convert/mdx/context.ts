@@ -20,7 +20,6 @@ export type Context = {
   readonly pictures: Map<string, string>;
   /** The inline footnotes of the current block. */
   readonly footnotes: FootnoteDefinition[];
-  footnoteCount: number;
-  cellDefaults: Fields;
-  hasCells: boolean;
+  /** The values that change. They are one object, so that a copy of the context shares them. */
+  readonly state: { footnoteCount: number; cellDefaults: Fields; hasCells: boolean };
 };

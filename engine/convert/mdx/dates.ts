@@ -1,3 +1,4 @@
+import path from "node:path";
 import { z } from "zod";
 
 const months = "jan feb mar apr may jun jul aug sep oct nov dec".split(" ");
@@ -7,6 +8,15 @@ export function convertDate(text: string): string | undefined {
   const parts = parseYearFirst(text) ?? parseYearLast(text) ?? parseMonthName(text);
   const date = parts.map((part) => `${part}`.padStart(2, "0")).join("-");
   return z.iso.date().safeParse(date).data;
+}
+
+/** Returns the first date with which the last part of a path starts: `posts/2021-05-04-rain` gives 2021-05-04. */
+export function findDateInNames(paths: readonly string[]): string | undefined {
+  return paths
+    .map((each) => path.basename(each))
+    .filter((name) => /^\d{4}-/.test(name))
+    .map(convertDate)
+    .find((date) => date !== undefined);
 }
 
 function parseYearFirst(text: string): readonly number[] | undefined {

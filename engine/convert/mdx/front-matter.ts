@@ -1,15 +1,15 @@
 import { stringify as formatYaml } from "yaml";
 import type { Range } from "../../markdown/markdown-layout.ts";
 import { UnusableFileError } from "../../unusable-file.ts";
-import { formatExcerpt, wholePost } from "../notes.ts";
+import { formatExcerpt, type Notes, wholePost } from "../notes.ts";
 import { type Fields, getFields, isOff, listTexts, parseFields } from "../source/fields.ts";
 import { mergeLayers } from "../source/quarto-project.ts";
 import type { Source } from "../source/source.ts";
 import { inheritedOptions } from "./cell-options.ts";
 import type { Context } from "./context.ts";
-import { convertDate } from "./dates.ts";
+import { convertDate, findDateInNames } from "./dates.ts";
 
-/** The fields in a post's own YAML blocks. */
+/** The fields in a post's own YAML blocks and fastpages header. */
 type FrontMatter = { readonly fields: Fields; readonly places: ReadonlyMap<string, Range> };
 
 const textFields = [
@@ -24,7 +24,11 @@ const textFields = [
 ];
 
 /** Throws `UnusableFileError`, because invalid front matter may be that of a draft. */
-export function readFrontMatter(source: Source, blocks: readonly Range[]): FrontMatter {
+export function readFrontMatter(
+  source: Source,
+  blocks: readonly Range[],
+  notes: Notes,
+): FrontMatter {
   const fields: Record<string, unknown> = {};
   const places = new Map<string, Range>();
   for (const block of blocks) {
@@ -41,6 +45,13 @@ export function readFrontMatter(source: Source, blocks: readonly Range[]): Front
     ))
       places.set(key, { start: block.start + index, end: block.start + index + field.length });
   }
+  // YAML wins over a fastpages header, and a later line of the header over an earlier one.
+  for (const { key, value, place } of source.header.toReversed())
+    if (places.has(key)) notes.addDropped(place, `the field ${key}, which is set twice`);
+    else {
+      fields[key] = value;
+      places.set(key, place);
+    }
   return { fields, places };
 }
 
@@ -50,7 +61,7 @@ export function writeFrontMatter(
   layers: readonly Fields[],
   context: Context,
 ): string {
-  const { id, notes, project, hasCells } = context;
+  const { id, notes, project, source, state } = context;
   const settings = mergeLayers(layers);
   const locate = (key: string) => own.places.get(key) ?? wholePost;
   const getTexts = (key: string) =>
@@ -62,7 +73,9 @@ export function writeFrontMatter(
       "the post has no title, so it got its ID as one. Correct the front matter",
     );
   const [writtenDate] = listTexts(settings["date"]);
-  const date = convertDate(writtenDate ?? "");
+  const date = writtenDate
+    ? convertDate(writtenDate)
+    : findDateInNames([source.file, project.postDirectory]);
   if (date === undefined) {
     const problem = writtenDate
       ? `the date ${formatExcerpt(writtenDate)} is unclear`
@@ -89,7 +102,7 @@ export function writeFrontMatter(
     author: authors.length > 1 ? authors : authors[0],
     categories: categories.length > 0 ? [...new Set(categories)] : undefined,
     draft: draftReason ? true : undefined,
-    receipt: hasCells ? id : undefined,
+    receipt: state.hasCells ? id : undefined,
   };
   // Astro reads an unquoted date as a Date, even if it is a title.
   return `---\n${formatYaml(fields, { compat: "yaml-1.1", lineWidth: 0 })}---\n`;

@@ -162,9 +162,9 @@ function addFootnote(
     );
     return [createText(" ")];
   }
-  do context.footnoteCount += 1;
-  while (context.references.has(`note-${context.footnoteCount}`));
-  const identifier = `note-${context.footnoteCount}`;
+  do context.state.footnoteCount += 1;
+  while (context.references.has(`note-${context.state.footnoteCount}`));
+  const identifier = `note-${context.state.footnoteCount}`;
   context.footnotes.push({
     type: "footnoteDefinition",
     identifier,

@@ -3,7 +3,8 @@ import { z } from "zod";
 import { createLineFinder, parseMarkdown, type Range } from "../../markdown/markdown-layout.ts";
 import { UnusableFileError } from "../../unusable-file.ts";
 import { formatExcerpt, type Notes, wholePost } from "../notes.ts";
-import { getFields, listTexts } from "./fields.ts";
+import { type Header, listHideFlags, parseHeader } from "./fastpages.ts";
+import { type Fields, getFields, listTexts } from "./fields.ts";
 import { formatSpan, normalizeLineEnds, type Source, type SourceCell } from "./source.ts";
 
 const cellSchema = z.object({
@@ -43,27 +44,56 @@ export function joinJupyterCells(file: string, notebook: JupyterNotebook, notes:
   ]).map((name) => name.toLowerCase().replace(/^python\d$/, "python"));
   const starts: number[] = [];
   const cells: SourceCell[] = [];
+  const firstText = notebook.cells.find((cell) => cell.cell_type !== "code" && !findHiding(cell));
+  let header: Header | undefined;
   let text = "";
+  const readText = (cell: JupyterCell, start: number): string => {
+    if (header === undefined && cell.cell_type === "markdown" && !findHiding(cell)) {
+      header = parseHeader(cell.source, start, cell === firstText);
+      // Spaces keep the places of the header's lines.
+      if (header) return cell.source.replaceAll(/[^\n]/g, " ");
+    }
+    return getProse(cell, { start, end: start }, notes);
+  };
   for (const cell of notebook.cells) {
-    const { cell_type: type, source: code, metadata: options } = cell;
+    const { cell_type: type, source: code } = cell;
     const start = text.length;
     starts.push(start);
     if (type === "code" && code.trim() !== "")
-      cells.push({ start, end: start + code.length, language, code, options });
-    text += `${type === "code" ? code : getProse(cell, { start, end: start }, notes)}\n\n`;
+      cells.push({ start, end: start + code.length, language, code, options: getOptions(cell) });
+    text += `${type === "code" ? code : readText(cell, start)}\n\n`;
   }
+  for (const line of header?.unshown ?? [])
+    notes.addDropped(
+      line,
+      `the header's line ${formatExcerpt(line.text)}, which fastpages does not show`,
+    );
   if (notebook.cells.some(({ outputs }) => outputs.length > 0))
     notes.addDropped(wholePost, "the stored outputs of all cells");
-  return { file, text, isJupyter: true, cells, locate: createLocator(file, text, starts) };
+  const locate = createLocator(file, text, starts);
+  return { file, text, isJupyter: true, cells, header: header?.fields ?? [], locate };
 }
 
-/** Returns the Markdown of a text cell. Quarto's front matter and `:::` lines can be in raw cells. */
-function getProse({ cell_type: type, source, metadata }: JupyterCell, place: Range, notes: Notes) {
-  if (type === "raw" && /^\s*---/.test(source)) return source.trimStart();
+/** Returns the metadata of a code cell, with its fastpages flags among the tags. */
+function getOptions({ source, metadata }: JupyterCell): Fields {
+  return { ...metadata, tags: [...listTexts(metadata["tags"]), ...listHideFlags(source, true)] };
+}
+
+/** Returns why a text cell is hidden, if it is. */
+function findHiding({ source, metadata }: JupyterCell): string | undefined {
   const tag = listTexts(metadata["tags"]).find((each) =>
     /^(?:remove|hide)(?:[-_](?:cell|input))?$/.test(each),
   );
-  if (tag) notes.addDropped(place, `the whole cell, which is tagged ${tag}`);
+  if (tag) return `is tagged ${tag}`;
+  return listHideFlags(source, false).length > 0 ? "has the line #hide" : undefined;
+}
+
+/** Returns the Markdown of a text cell. Quarto's front matter and `:::` lines can be in raw cells. */
+function getProse(cell: JupyterCell, place: Range, notes: Notes): string {
+  const { cell_type: type, source } = cell;
+  if (type === "raw" && /^\s*---/.test(source)) return source.trimStart();
+  const hiding = findHiding(cell);
+  if (hiding) notes.addDropped(place, `the whole cell, which ${hiding}`);
   else if (type === "raw" && !/^\s*(?::::|<!--|-->|$)/.test(source))
     notes.addTask(place, "this raw cell is dropped. Rewrite it in MDX");
   else return closeFence(source);

@@ -40,6 +40,7 @@ export function parseSource(file: string, content: string, notes: Notes): Source
     text,
     isJupyter: false,
     cells: [],
+    header: [],
     locate: ({ start, end }) => `${file}:${formatSpan(findLine(start), findLine(end - 1))}`,
   };
 }

@@ -8,6 +8,8 @@ export type Source = {
   readonly isJupyter: boolean;
   /** The parts of the text that are the code cells of a Jupyter notebook. */
   readonly cells: readonly SourceCell[];
+  /** The fields of a fastpages header, whose cell is blank in the text. */
+  readonly header: readonly PlacedField[];
   /** Returns the file's name with the lines or cells of a range. */
   readonly locate: (range: Range) => string;
 };
@@ -18,6 +20,8 @@ export type SourceCell = Range & {
   /** The options outside the code: a fence's attributes, or a Jupyter cell's metadata. */
   readonly options: Fields;
 };
+
+export type PlacedField = { readonly key: string; readonly value: unknown; readonly place: Range };
 
 export function normalizeLineEnds(text: string): string {
   return text.replaceAll(/\r\n?/g, "\n");

@@ -1,0 +1,108 @@
+import { expect, test } from "vitest";
+import { convertText, formatJupyter, parseMdx } from "./convert.testing.ts";
+
+function convertCells(...cells: Parameters<typeof formatJupyter>) {
+  const { mdx, notes } = convertText(formatJupyter(...cells), "2021-05-04-rain.ipynb");
+  parseMdx(mdx);
+  const [, front = "", body = ""] = /^---\n(.*?)\n---\n(.*)/s.exec(mdx) ?? [];
+  const report = notes.map(({ place, message }) => `${place.replace(/^\S+ /, "")}: ${message}`);
+  return { front, body: body.trim(), report };
+}
+
+const title = ["markdown", "# Rain"] as const;
+
+test.each([
+  ["import os\n#hide\nx", "#| include: false", "code and output"],
+  ["# A comment\r\n  # hide \r\nx", "#| include: false", "code and output"],
+  ["%matplotlib inline\nx\n#hide_input", "#| echo: false", "code"],
+  ["#collapse\n# hide-output\nx", "#| output: false", "output"],
+  ["#hide_input\n#hide_output\nx", "#| include: false", "code and output"],
+])("the code cell %j gets %j, and is listed", (code, option, hidden) => {
+  const { body, report } = convertCells(title, ["code", code]);
+  expect(body.split("\n")[1]).toBe(option);
+  expect(report.join()).toContain(`a deploy publishes this cell's hidden ${hidden}.`);
+});
+
+test.each(["#hide\nSECRET", "SECRET\n\n# hide", "# SECRET\n- toc: true\n#hide"])(
+  "the Markdown cell %j is dropped and listed",
+  (text) => {
+    expect(convertCells(["markdown", text], title, ["markdown", "Text"])).toEqual({
+      front: 'title: Rain\ndate: "2021-05-04"',
+      body: "Text",
+      report: ["cell 1: the whole cell, which has the line #hide"],
+    });
+  },
+);
+
+test.each([
+  ["code", "x\n# hide the axes"],
+  ["code", "x  #hide"],
+  ["markdown", "Text\n#hide_input"],
+  ["markdown", "# Hide"],
+  ["markdown", "Write `#hide`."],
+])("the %s cell %j is not hidden", (type, text) => {
+  const { body, report } = convertCells(title, [type, text]);
+  expect(body.replace("\\#", "#")).toContain(text);
+  expect(report).toEqual([]);
+});
+
+test("a header becomes front matter, and its other settings and lines are listed", () => {
+  const header = `# "Rain: a count"
+> 'Twelve wet days'
+
+- toc:true
+- hide: true
+- author: Ana & Noor
+- image: images/rain.png
+- categories: [weather, 2021]
+
+A remark.`;
+  expect(convertCells(["markdown", "A badge"], ["markdown", header], ["markdown", "@ana"])).toEqual(
+    {
+      front: `title: "Rain: a count"
+date: "2021-05-04"
+description: Twelve wet days
+author: Ana & Noor
+categories:
+  - weather
+  - "2021"
+draft: true`,
+      body: "A badge\n\n@ana",
+      report: [
+        "cell 2:4: the field toc",
+        expect.stringMatching(/^cell 2:5: the post is a draft/),
+        "cell 2:7: the field image",
+        "cell 2:10: the header's line A remark., which fastpages does not show",
+        expect.stringMatching(/^cell 3:1: the citation/),
+      ],
+    },
+  );
+});
+
+test.each([
+  ["# Rain #1: [a] count", 'title: "Rain #1: [a] count"\ndate: "2021-05-04"'],
+  ["# Rain\n- hide: false", 'title: Rain\ndate: "2021-05-04"'],
+  ["# Rain\n> Wet\n- date: 2020-01-02", 'title: Rain\ndate: "2020-01-02"\ndescription: Wet'],
+])("the header %j gives %j", (header, front) => {
+  expect(convertCells(["markdown", header])).toEqual({ front, body: "", report: [] });
+});
+
+test.each([
+  [["# Fruit\n\n- apples: 3"]],
+  [["# Fruit\n\n- comments: what buyers said"]],
+  [["# Fruit\n\n> A quotation\n\nProse."]],
+  [["Prose.", "# Fruit"]],
+])("the cells %j have no header, and stay prose", (cells) => {
+  const { body } = convertCells(...cells.map((text) => ["markdown", text] as const));
+  expect(body).toBe(cells.join("\n\n"));
+});
+
+test("a hidden first heading is no header, and still hides its section", () => {
+  expect(convertCells(["markdown", "# Notes {.hidden}"], ["markdown", "SECRET"]).body).toBe("");
+});
+
+test("YAML front matter wins over a header, whose field is listed", () => {
+  const { front, report } = convertCells(title, ["markdown", "---\ntitle: Snow\n---"]);
+  expect(front).toContain("title: Snow");
+  expect(report).toEqual(["cell 1:1: the field title, which is set twice"]);
+});

@@ -1,0 +1,84 @@
+// The conventions of fastpages, a blog generator for Jupyter files.
+import type { Range } from "../../markdown/markdown-layout.ts";
+import { parseFields } from "./fields.ts";
+import type { PlacedField } from "./source.ts";
+
+type Line = Range & { readonly text: string };
+
+export type Header = {
+  /** The title, the summary and the settings, under Quarto's names. */
+  readonly fields: readonly PlacedField[];
+  /** The cell's other lines, which fastpages does not show. */
+  readonly unshown: readonly Line[];
+};
+
+/** `#hide`, `# hide_input` or `#hide-output`, alone on any line. */
+const flagLine = /^[ \t]*#[ \t]*(hide(?:[_-](?:input|output))?)[ \t]*$/gm;
+
+/** `# Counting rain` */
+const titleLine = /^# +(\S.*)/;
+/** `> Twelve wet days` */
+const summaryLine = /^> *(.*)/;
+/** `- toc: true` */
+const settingLine = /^- +([\w-]+) *: *(.*)/;
+/** The settings that tell a header from a list in prose, such as `- apples: 3`. */
+const ownSetting =
+  /^- +(?:toc|badges|branch|comments|hide|search_exclude) *: *(?:true|false|master|main)$|^- +categories *: *\[/i;
+
+/** Lists the flags in a Jupyter cell that hide it, or a part of it. In a text cell, only `hide` has an effect. */
+export function listHideFlags(source: string, isCode: boolean): readonly string[] {
+  const flags = [...source.matchAll(flagLine)].map(([, flag = ""]) => flag);
+  return flags.filter((flag) => isCode || flag === "hide");
+}
+
+/** Returns the flag in the first line of any cell's code, also in a .qmd file: `#hide_code` gives `hide_code`. */
+export function findLeadingFlag(line: string): string | undefined {
+  return /^# ?(hide\S*)\s*$/.exec(line)?.[1];
+}
+
+/**
+ * Reads a Markdown cell at the offset `start` as a header, or returns undefined if it is prose. Without a setting that
+ * only fastpages has, a header is the first text cell, and has only a title, or also a summary and then any settings.
+ */
+export function parseHeader(source: string, start: number, isFirst: boolean): Header | undefined {
+  const [heading, ...lines] = listLines(source, start);
+  const [, title] = titleLine.exec(heading?.text ?? "") ?? [];
+  if (heading === undefined || title === undefined) return undefined;
+  const [, summary] = summaryLine.exec(lines[0]?.text ?? "") ?? [];
+  const quotation = summary === undefined ? undefined : lines.shift();
+  const unshown = lines.filter(({ text }) => !settingLine.test(text));
+  // Markup such as {.hidden} or <!-- can hide the cells that follow.
+  const isPlain = (quotation ? unshown : lines).length === 0 && !/[<{]/.test(source);
+  if (!(isFirst && isPlain) && !lines.some(({ text }) => ownSetting.test(text))) return undefined;
+  const fields = [
+    { place: heading, key: "title", value: unquote(title) },
+    ...(quotation ? [{ place: quotation, key: "subtitle", value: unquote(summary ?? "") }] : []),
+    ...lines.flatMap(parseSetting),
+  ];
+  return { fields, unshown };
+}
+
+function listLines(source: string, start: number): Line[] {
+  return [...source.matchAll(/\S.*/g)].map(({ 0: text, index }) => ({
+    text: text.trimEnd(),
+    start: start + index,
+    end: start + index + text.length,
+  }));
+}
+
+/** Returns `Rain: #1` for `"Rain: #1"`. Other text is kept whole, even where YAML would see a comment or a list. */
+function unquote(text: string): unknown {
+  return /^(["']).*\1$/.test(text) ? parseValue(text) : text;
+}
+
+function parseSetting(place: Line): readonly PlacedField[] {
+  const [, key, text = ""] = settingLine.exec(place.text) ?? [];
+  if (key === undefined) return [];
+  return [{ place, key: key === "hide" ? "draft" : key, value: parseValue(text) }];
+}
+
+/** Returns a YAML value, or else the text itself. */
+function parseValue(text: string): unknown {
+  const parsed = parseFields(`value: ${text}`);
+  return parsed.ok ? parsed.value["value"] : text;
+}
