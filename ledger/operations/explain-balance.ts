@@ -19,7 +19,7 @@ export async function readLog(
   const groupResult = await resolveGroupId(database, group, rule);
   if (!groupResult.ok) return groupResult;
   const { groups } = await readLedgerSnapshot(database, { group: groupResult.value });
-  const logs = groups.map(buildDetailedLog);
+  const logs = groups.map((each) => buildDetailedLog(each));
   return success(logs.map((log) => ({ ...log, entries: log.entries.toReversed() })));
 }
 
