@@ -56,26 +56,31 @@ async function submitGroups(
   return outcomes.join(" ");
 }
 
-// tests/packages/quick-starts.test.ts follows the whole quick start, with psql and the packed package.
-test("the quick start commits a batch, and the service example then runs on the same database", async () => {
+/** Follows the quick start to its end. tests/packages/quick-starts.test.ts does so with psql and the packed package. */
+async function followQuickStart() {
   const cwd = createProject();
   const db = await createDatabase(readCodeBlock("quick-start", "sql"));
   const env = { ...process.env, PATH, DATABASE_URL: db.url };
-  const blocks = readCodeBlocks("quick-start", "## Write the rules")
-    .slice(0, 4)
-    .map((block) => ({ ...block, text: block.text.replaceAll('"public"', `"${db.role}"`) }));
-  expect(blocks.at(-1)?.text).toContain("Committed");
+  const blocks = readCodeBlocks("quick-start", "## Write the rules").map((block) => ({
+    ...block,
+    text: block.text.replaceAll('"public"', `"${db.role}"`),
+  }));
+  expect(blocks.at(-1)?.text).toContain("Already applied");
   expect(followGuide(blocks, { directory: cwd, environment: env })).toEqual(blocks);
+  return { cwd, db, env };
+}
+
+test("the quick start commits a batch, and the service example then runs on the same database", async () => {
+  const { cwd, db, env } = await followQuickStart();
   writeFileSync(join(cwd, "service.mts"), readCodeBlock("services", "ts"));
   const service = spawnSync(process.execPath, ["service.mts"], { cwd, env, encoding: "utf8" });
   expect(service).toMatchObject({ status: 0, stdout: "admitted\n", stderr: "" });
-  expect(await db.readBalances()).toEqual({ ann: "100", bo: "140", cy: "60" });
+  expect(await db.readBalances()).toEqual({ ann: "20", bo: "140", cy: "140" });
 });
 
-test("the further examples of the service guide print the output that they show, and end on SIGTERM", async () => {
-  const cwd = createProject();
-  const db = await createDatabase(`${readCodeBlock("quick-start", "sql")}
-    update accounts set balance = 160 where account = 'bo'; create table outbox (event jsonb)`);
+test("after the quick start, the further examples of the service guide print the output that they show, and end on SIGTERM", async () => {
+  const { cwd, db, env } = await followQuickStart();
+  await db.sql("create table outbox (event jsonb)");
   await (await db.connect()).query("begin; select from accounts where account = 'ann' for update");
   const blocks = readCodeBlocks("services").filter(
     ({ section }) => section !== "Without a database",
@@ -91,9 +96,7 @@ test("the further examples of the service guide print the output that they show,
     return `{ ${text} ${use} ${text.includes("openAdmitter") ? close : ""} }`;
   });
   const script = [first.replace(close, ""), ...scoped, 'process.kill(process.pid, "SIGTERM");'];
-  writeFileSync(join(cwd, "rules.json"), readCodeBlock("quick-start", "json"));
   writeFileSync(join(cwd, "service.mts"), script.join("\n"));
-  const env = { ...process.env, DATABASE_URL: db.url };
   const service = spawnSync(process.execPath, ["service.mts"], { cwd, env, encoding: "utf8" });
   expect(service).toMatchObject({ status: 0, stdout: `admitted\n${listTexts("text").join("")}` });
   const [leg = ""] = listTexts("json");
