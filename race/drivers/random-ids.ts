@@ -7,7 +7,7 @@ import { getColumnKeys } from "../database/object-ids.ts";
 import type { SchemaTable } from "../database/schema.ts";
 import { formatParameter } from "../database/session.ts";
 import { listRowChanges } from "../result/diagnosis/row-changes.ts";
-import type { RowFact } from "../result/facts.ts";
+import { newId, type RowFact } from "../result/facts.ts";
 import type { RaceDatabaseState, TableSnapshot } from "../scheduler/database-state.ts";
 import type { ExecutedStep } from "../scheduler/executed-step.ts";
 import { isMasked, maskComparedValue, type VaryingValues } from "../scheduler/varying.ts";
@@ -201,7 +201,7 @@ function listRandomIds(
 /** `compared` is the value in the row's fact. */
 function isRandom(value: string, compared: unknown): boolean {
   // A sequence may have given the same number to a row of another table.
-  const isSerial = compared === 0 && /^-?\d+$/.test(value);
+  const isSerial = compared === newId && /^-?\d+$/.test(value);
   return compared !== value && !isSerial && !timePattern.test(value);
 }
 

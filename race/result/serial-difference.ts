@@ -1,12 +1,12 @@
-import type { RaceValue } from "@receipts/formats/solver/race.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { distinguishValues } from "../common/abridge.ts";
 import { diffRows, type Rows } from "../common/row-diff.ts";
 import type { Difference } from "../common/violation.ts";
 import type { MaskingContext } from "./committed.ts";
+import { type ComparedValue, newId } from "./facts.ts";
 
-/** The rows of each table as they are compared: varying values are masked, and a generated id is 0. */
-export type ComparedTables = readonly Rows<RaceValue | 0>[];
+/** The rows of each table as they are compared: varying values are masked, and a generated id is `newId`. */
+export type ComparedTables = readonly Rows<ComparedValue>[];
 
 type Table = MaskingContext["tables"][number];
 
@@ -38,7 +38,7 @@ function listValueDifferences(
     JSON.stringify([primaryKey.map((number) => row[numbers.indexOf(number)]), row]);
   const sort = (rows: ComparedTables[number]) =>
     rows.toSorted((one, other) => (toKey(one) < toKey(other) ? -1 : 1));
-  const toValue = (value: RaceValue | 0 = null) => (value === 0 ? "a new id" : value);
+  const toValue = (value: ComparedValue = null) => (value === newId ? "a new id" : value);
   const { removed, added } = diffRows(serial, actual);
   const serialRows = sort(removed);
   return sort(added).flatMap((row, rowIndex) =>
