@@ -44,11 +44,9 @@ const lossSentences = {
 
 test.for([
   ["docs/why.md", "en"],
-  ["docs/admit/limitations.md", "en"],
   ["content/posts/en/admission-without-locks.mdx", "en"],
   ["site/i18n/en/benchmark.ts", "en"],
   ["docs/ja/why.md", "ja"],
-  ["docs/ja/admit/limitations.md", "ja"],
   ["content/posts/ja/admission-without-locks.mdx", "ja"],
   ["site/i18n/ja/benchmark.ts", "ja"],
 ] as const)("%s says when plain SQL is faster", ([file, language]) => {
@@ -68,8 +66,8 @@ test("plain SQL is faster in no workload that the pages omit", () => {
   expect(others.filter(({ verdict }) => verdict === "worse")).toEqual([]);
 });
 
-test("plain SQL has about the same throughput when a few transfers are deferred, as the limitations say", () => {
-  expect(readProse("docs/admit/limitations.md")).toContain(
+test("plain SQL has about the same throughput when a few transfers are deferred, as why.md says", () => {
+  expect(readProse("docs/why.md")).toContain(
     "about the same throughput when a few transfers are deferred",
   );
   const gains = selectGains(throughputs, tiePattern);
@@ -87,16 +85,15 @@ test("across a network, plain SQL wins only with 16 callers and a lack of funds,
   ]);
 });
 
-test("a hand-written batch wins most comparisons, as the manuals say", () => {
-  expect(readProse("docs/admit/limitations.md")).toContain("in PL/pgSQL is usually faster");
+test("a hand-written batch wins most comparisons, as why.md says", () => {
   expect(readProse("docs/why.md")).toContain("It is usually faster.");
   const comparisons = results.filter(({ id }) => id.includes("postgres-loop-"));
   const losses = comparisons.filter(({ verdict }) => verdict === "worse");
   expect(losses.length).toBeGreaterThan(comparisons.length / 2);
 });
 
-test("refused transfers favour the hand-written batch, and plain SQL with 16 callers, as the article and the limitations say", () => {
-  expect(readProse("docs/admit/limitations.md")).toContain(
+test("refused transfers favour the hand-written batch, and plain SQL with 16 callers, as the article and why.md say", () => {
+  expect(readProse("docs/why.md")).toContain(
     "Even 16 at once can be too few, if some lack funds or you use Bosatsu handlers",
   );
   const losing = [
