@@ -44,11 +44,32 @@ test.for([
   ["sh", "echo fine", "`{sh} seq 2`", /a\.mdx:7: .*more than one line/],
   ["sh", "echo fine", "echo '[[cell 1]]'", /a\.mdx:7: .*out of place/],
   ["sh", "echo fine", ': >"$(date +%N)"', /a file whose name varies/],
-  ["sh", "echo fine", "date +%N", /a\.mdx:7: the cell's output differs.*receipt: birds recorded/s],
+  [
+    "sh",
+    "echo fine",
+    "date +%N",
+    /a\.mdx:7: .* accepted: the cell's output differs.*birds recorded/s,
+  ],
 ] as const)("a new %s notebook with %j and %j is refused", async ([name, first, second, error]) => {
   newBlog(notebook(name, first, second));
   expect(await receipts("accept", 1)).toMatch(error);
   expect(listIds()).toEqual([]);
+});
+
+test("a varying picture is reported first, at its cell and without its lines", async () => {
+  const draw = (shape: string) =>
+    `echo "<svg>${shape}</svg>" >cell-output-1.svg; echo "[[file cell-output-1.svg]]"`;
+  const expectRefusal = async () => {
+    write(post, notebook("sh", "echo 1", draw("$(date +%N)")));
+    const output = await receipts("accept", 1);
+    expect(/a\.mdx:\d+: .*/.exec(output)?.[0]).toMatch(/^a\.mdx:7: .*output.* differs/);
+    expect(output).not.toContain("<svg");
+  };
+  newBlog("");
+  await expectRefusal();
+  write(post, notebook("sh", "echo 1", draw("")));
+  await receipts("accept");
+  await expectRefusal();
 });
 
 test("an edit that fails, exits or varies is refused at its cell, and changes no result", async () => {

@@ -35,6 +35,7 @@ type Runs = readonly Run[];
 
 test.for<[name: string, ours: Runs, theirs: Runs, merged: Runs]>([
   ["both branches add a run", [a, b], [a, c], [a, b, c]],
+  ["theirs adds a run before an old one", [a, b], [c, a], [c, a, b]],
   ["both add the same run", [a, b], [a, b], [a, b]],
   ["one removes a run that the other only accepted again", [b], [accepted("1")], [b]],
   ["only theirs accepts a new result", [a], [accepted("1")], [accepted("1")]],

@@ -14,7 +14,7 @@ export function mergeManifests(
 ): Manifest {
   const byId = (side: Manifest | undefined) => new Map(side?.runs.map((run) => [run.id, run]));
   const [original, left, right] = [byId(base), byId(ours), byId(theirs)];
-  const runs = [...new Set([...left.keys(), ...right.keys()])].flatMap(
+  const runs = mergeOrder([...left.keys()], [...right.keys()]).flatMap(
     (id) => mergeRun(original.get(id), left.get(id), right.get(id)) ?? [],
   );
   // A file stays withheld unless a branch published it.
@@ -24,6 +24,17 @@ export function mergeManifests(
       [ours, theirs].every((side) => side.withheld?.includes(name)),
   );
   return { schema: ours.schema, runs, ...(withheld.length > 0 && { withheld: withheld.sort() }) };
+}
+
+/** Keeps each new run of the other branch before its successor there: `a c` and `a b c d` give `a b c d`. */
+function mergeOrder(ours: readonly string[], theirs: readonly string[]): readonly string[] {
+  const ids = [...ours];
+  let place = ids.length;
+  for (const id of theirs.toReversed()) {
+    if (ids.includes(id)) place = ids.indexOf(id);
+    else ids.splice(place, 0, id);
+  }
+  return ids;
 }
 
 function mergeRun(

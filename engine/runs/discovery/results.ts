@@ -35,7 +35,7 @@ export function findResultDifferences(
     const file = name === "standard output" ? "stdout.txt" : name;
     const cell = locateVaryingCell(run, file, [one.stdout, other.stdout]);
     const subject = cell ? `${cell}: the cell's output` : name;
-    return [`${subject} differs:`, ...indent(formatDifferingLines(before, after, run))];
+    return [`${subject} differs:`, ...indent(formatDifferingLines(file, before, after, run))];
   });
 }
 
