@@ -1,5 +1,6 @@
 import type * as z from "zod";
 import { buildersSchema } from "./engine/builders.ts";
+import { correctionsSchema } from "./engine/corrections.ts";
 import { deployDiffSchema } from "./engine/deploy-diff.ts";
 import { executionSchema } from "./engine/execution.ts";
 import { historySchema } from "./engine/history.ts";
@@ -52,6 +53,7 @@ export const documentSchemas: ReadonlyMap<string, z.core.$ZodType> = indexSchema
   ledgerSnapshotV1Schema,
   buildersSchema,
   compactSchema,
+  correctionsSchema,
   deferredSchema,
   deferredV2Schema,
   deferredV3Schema,

@@ -46,6 +46,7 @@ const purposes: Readonly<Record<string, string>> = {
   "evenly.why": "The entries that add up to a member's balances.",
   "receipts.benchmark": "The measurements of one `npm run bench`.",
   "receipts.builders": "The verdicts of different machines on one manifest.",
+  "receipts.corrections": "The corrections of one run, which its pages show to readers.",
   "receipts.diff": "The changes since the previous deploy.",
   "receipts.execution": "The record of one build, with its times.",
   "receipts.history": "Every deploy, oldest first.",

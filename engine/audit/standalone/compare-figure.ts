@@ -235,7 +235,7 @@ function compareText(
 }
 
 /** Returns the text of a value, or undefined if the value does not fit the layout at `index`. */
-function formatAsMarked(
+export function formatAsMarked(
   value: string,
   format: MarkFormat | undefined,
   index: number,

@@ -270,7 +270,7 @@ describe("a second execution with varied settings", () => {
     expect(comparison.run).toBe(once.run);
   });
 
-  test("appends the location and both digests to the earlier findings", async () => {
+  test("puts the location and both digests before the earlier findings", async () => {
     const { once } = await first();
     const before = {
       ...once,
@@ -279,8 +279,8 @@ describe("a second execution with varied settings", () => {
     } as const;
     const second = { ...execution, products: otherProduct() };
     const { findings } = compareSecondExecution(before, execution, second);
-    expect(findings.map(about)).toEqual(["material a.txt", `process ${product}`]);
-    expect(findings[1]).toMatchObject({
+    expect(findings.map(about)).toEqual([`process ${product}`, "material a.txt"]);
+    expect(findings[0]).toMatchObject({
       differences: [{ pointer: "/unbalancedJournals/0/sum", before: '"500"', after: '"501"' }],
       differing: 1,
       accepted: run.products[0]?.digest?.sha256,
