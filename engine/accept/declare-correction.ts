@@ -13,7 +13,8 @@ import {
 } from "../corrections/corrections-file.ts";
 import { findPrivateRuns } from "../corrections/private-runs.ts";
 import { createGitRunner } from "../git/repositories.ts";
-import { readReportFile, writeReportFile } from "../ownership/run-files.ts";
+import { replaceFile } from "../ownership/files.ts";
+import { readReportFile } from "../ownership/run-files.ts";
 import { getStreamPath, listRunOutputs } from "../paths/outputs.ts";
 import { findGitIgnored } from "../privacy/git-ignored.ts";
 import { artifactsDirectory, inRoot, root } from "../project.ts";
@@ -140,7 +141,8 @@ function saveCorrection(
   const valueCount = Math.max(found.length, hasDeletions ? values.length + 1 : 0);
   const entry = { date: getToday(), reason, commit, outputs, valueCount, values };
   writeCorrections(id, [...corrections.filter((each) => each !== pending), entry], root);
-  writeReportFile(declaredName, JSON.stringify([...new Set([...declared, key])]));
+  // A rerun would delete an owned file that belongs to no run.
+  replaceFile(inRoot(artifactsDirectory), declaredName, JSON.stringify([...new Set([...declared, key])]));
   const file = getCorrectionsPath(id);
   const others = outputs.filter((each) => each.hasOtherChanges).map(({ name }) => name);
   const notes = [

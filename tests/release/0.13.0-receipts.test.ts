@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, test } from "vitest";
 import { fixturePath, readTree } from "./fixture-files.ts";
@@ -86,6 +86,28 @@ describe("a project with converted posts, created by release 0.13.0", () => {
       /\{20, 40\}.*alt="A round cup".*<summary[^>]*>Sums: by year/s,
     );
   });
+});
+
+test("a blog of release 0.13.0 shows a correction with only new packages, and passes that release's audit", async () => {
+  const { inProject, receipts } = openProject();
+  const edit = (name: string, from: string, to: string) =>
+    writeFileSync(inProject(name), readFileSync(inProject(name), "utf8").replace(from, to));
+  edit("src/posts/shop.mdx", "jars + 11", "jars + 12");
+  receipts("accept folds --correction <i>Miscounted</i>");
+  const site = await buildProject(inProject("."), "/blog/");
+  const noted = Object.entries(readTree(site)).filter(([, text]) => text.includes("Miscounted"));
+  expect(noted.map(([name]) => name).sort()).toEqual([
+    "posts/shop/index.html",
+    "receipts/runs/folds/index.html",
+  ]);
+  expect(Object.fromEntries(noted)["posts/shop/index.html"]).toMatch(
+    /<\/header><div class="receipts-corrections.*<time.*&lt;i&gt;Miscounted.*<del>653 jars<\/del> → <ins>654 jars</,
+  );
+  const audit = [storedPath("published/receipts/audit.mjs"), path.join(site, "receipts")];
+  expect(execFileSync(process.execPath, audit, { encoding: "utf8" })).toMatch(/13 figures/);
+  const record = readFileSync(path.join(site, "receipts/build-record/index.html"), "utf8");
+  expect(record).not.toContain('data-record="diff.json"');
+  expect(record).toContain('id="since"');
 });
 
 test("a backup of a replaced script, made by release 0.13.0, stays out of git and of the site", () => {
