@@ -63,22 +63,27 @@ test("without a remote, accept reminds of nothing, and a correction starts from 
   expect(await accept("655", "--correction Why")).toMatch(/compared with HEAD.*565 → 655/s);
 });
 
-test.for(["values", "entry"])("repeating a correction does not restore its deleted %s", async (part) => {
-  await openPublished();
-  await accept("655", "--correction Why");
-  const entries = readCorrections("rides", [], root).map((each) => ({ ...each, values: [] }));
-  write(file, encodeCorrections(part === "values" ? entries : []));
-  for (const value of ["655", "661"]) await accept(value, "--correction Why");
-  expect(listEntries()).toEqual(["Why"]);
-  expect(readAllBelow(inRoot("accepted"))).not.toContain('"565"');
-});
+test.for(["values", "entry"])(
+  "repeating a correction does not restore its deleted %s",
+  async (part) => {
+    await openPublished();
+    await accept("655", "--correction Why");
+    const entries = readCorrections("rides", [], root).map((each) => ({ ...each, values: [] }));
+    write(file, encodeCorrections(part === "values" ? entries : []));
+    for (const value of ["655", "661"]) await accept(value, "--correction Why");
+    expect(listEntries()).toEqual(["Why"]);
+    expect(readAllBelow(inRoot("accepted"))).not.toContain('"565"');
+  },
+);
 
 test("withholding an input deletes the stored values, and a result that had one is never quoted", async () => {
   await openPublished();
   await accept("655", "--correction Why");
   await accept("655", "--withhold rides.txt");
   push();
-  expect(await accept("661", "--publish rides.txt --correction Again")).toContain("No value is quoted");
+  expect(await accept("661", "--publish rides.txt --correction Again")).toContain(
+    "No value is quoted",
+  );
   expect(listEntries()).toEqual(["Why", "Again"]);
 });
 

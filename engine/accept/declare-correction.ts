@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printLine } from "@receipts/command-line/terminal.ts";
-import { type Correction } from "@receipts/formats/engine/corrections.ts";
+import type { Correction } from "@receipts/formats/engine/corrections.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { differsOnlyInNumbers } from "../corrections/changed-values.ts";
 import {
@@ -42,7 +42,8 @@ export function prepareCorrection(
   reason: string,
   runs: readonly Run[],
 ): CorrectionRequest {
-  const refuse = (problem: string) => new CannotRunError(`accept: ${problem} Nothing was accepted.`);
+  const refuse = (problem: string) =>
+    new CannotRunError(`accept: ${problem} Nothing was accepted.`);
   if (reason.trim() === "")
     throw refuse('--correction needs a reason, as in --correction "Sundays were missing."');
   const published = readPublishedResults(findPublishedBranch() ?? "HEAD");
@@ -55,7 +56,9 @@ export function prepareCorrection(
       );
     checkPathIsFree(id, runs);
     if (findGitIgnored([file], root).size > 0)
-      throw refuse(`git ignores ${file}, so a deploy would lack it. Add the line !${correctionsName} to .gitignore.`);
+      throw refuse(
+        `git ignores ${file}, so a deploy would lack it. Add the line !${correctionsName} to .gitignore.`,
+      );
     readCorrections(id, runs, root);
     return old;
   });
@@ -67,7 +70,9 @@ export async function declareCorrection(
   { reason, olds, published }: CorrectionRequest,
   runs: readonly Run[],
 ): Promise<void> {
-  const pairs = olds.flatMap((old) => runs.filter(({ id }) => id === old.id).map((run) => ({ run, old })));
+  const pairs = olds.flatMap((old) =>
+    runs.filter(({ id }) => id === old.id).map((run) => ({ run, old })),
+  );
   const changed = pairs.filter(({ run, old }) => listDifferingOutputs(old, run).length > 0);
   const same = pairs.filter((pair) => !changed.includes(pair)).map(({ run }) => run.id);
   const unchanged = `the result of ${same.join(", ")} is the same as in ${published.name}, so it gets no correction.`;
@@ -83,7 +88,10 @@ export async function declareCorrection(
     const lines = [
       `\nCorrection of ${run.id}, compared with ${published.name}. Readers will see:`,
       `  ${getToday()}  ${reason}`,
-      ...values.map(({ output, pointer = "", before, after }) => `  ${before.trim()} → ${after.trim()}  (${output}${pointer})`),
+      ...values.map(
+        ({ output, pointer = "", before, after }) =>
+          `  ${before.trim()} → ${after.trim()}  (${output}${pointer})`,
+      ),
       ...notes,
     ];
     for (const line of lines) printLine(line);
@@ -101,8 +109,14 @@ export function deletePrivateValues(runs: readonly Run[]): void {
   for (const id of ids.filter((each) => privateRuns?.has(each))) {
     const corrections = readCorrections(id, runs, root);
     if (corrections.every(({ values }) => values.length === 0)) continue;
-    writeCorrections(id, corrections.map((each) => ({ ...each, values: [] })), root);
-    printLine(`deleted  the values in ${getCorrectionsPath(id)}, because ${id} now has private data`);
+    writeCorrections(
+      id,
+      corrections.map((each) => ({ ...each, values: [] })),
+      root,
+    );
+    printLine(
+      `deleted  the values in ${getCorrectionsPath(id)}, because ${id} now has private data`,
+    );
   }
 }
 
@@ -132,24 +146,34 @@ function saveCorrection(
   const pending = corrections.slice(-1).find((each) => each.commit === commit);
   const declared = [readReportFile(declaredName) ?? []].flat();
   const key = `${id} ${commit}`;
-  const kept = (pending?.values ?? []).filter((it) => differsOnlyInNumbers(it.output, it.before, it.after));
+  const kept = (pending?.values ?? []).filter((it) =>
+    differsOnlyInNumbers(it.output, it.before, it.after),
+  );
   const hasDeletions = pending ? kept.length < pending.valueCount : declared.includes(key);
   const values = found.filter(
     ({ output, pointer, before }) =>
-      !hasDeletions || kept.some((it) => it.output === output && it.pointer === pointer && it.before === before),
+      !hasDeletions ||
+      kept.some((it) => it.output === output && it.pointer === pointer && it.before === before),
   );
   const valueCount = Math.max(found.length, hasDeletions ? values.length + 1 : 0);
   const entry = { date: getToday(), reason, commit, outputs, valueCount, values };
   writeCorrections(id, [...corrections.filter((each) => each !== pending), entry], root);
   // A rerun would delete an owned file that belongs to no run.
-  replaceFile(inRoot(artifactsDirectory), declaredName, JSON.stringify([...new Set([...declared, key])]));
+  replaceFile(
+    inRoot(artifactsDirectory),
+    declaredName,
+    JSON.stringify([...new Set([...declared, key])]),
+  );
   const file = getCorrectionsPath(id);
   const others = outputs.filter((each) => each.hasOtherChanges).map(({ name }) => name);
   const notes = [
     values.length > 0 &&
       `A page quotes only the values that it shows. If an old one is private, delete it from "values" in ${file} before you commit.`,
-    isPrivate && "No value is quoted, because the run depends on a withheld file or a secret variable.",
-    !isPrivate && others.length > 0 && `The changes in ${others.join(", ")} that are hidden, or are more than a changed number, are not quoted.`,
+    isPrivate &&
+      "No value is quoted, because the run depends on a withheld file or a secret variable.",
+    !isPrivate &&
+      others.length > 0 &&
+      `The changes in ${others.join(", ")} that are hidden, or are more than a changed number, are not quoted.`,
     values.length < found.length &&
       `The values that you deleted stay deleted. To start again, delete the entry in ${file}, and the file ${artifactsDirectory}/${declaredName}.`,
   ];

@@ -44,7 +44,9 @@ export function formatCorrectionReminder(changes: readonly RunChange[]): string 
   if (branch === undefined) return undefined;
   const { runs } = readPublishedResults(branch);
   const ids = changed
-    .filter((run) => runs.some((it) => it.id === run.id && listDifferingOutputs(it, run).length > 0))
+    .filter((run) =>
+      runs.some((it) => it.id === run.id && listDifferingOutputs(it, run).length > 0),
+    )
     .map(({ id }) => id);
   if (ids.length === 0) return undefined;
   return `This changes a result that is on ${branch}. To tell readers: npx --no -- receipts accept ${ids.join(" ")} --correction "REASON"`;

@@ -101,7 +101,8 @@ function pairItems(olds: readonly Item[], items: readonly Item[]): (readonly [It
 }
 
 function listItems(output: string, text: string): readonly Item[] {
-  const document = output.endsWith(".json") || isStreamName(output) ? tryParseJson(text) : undefined;
+  const document =
+    output.endsWith(".json") || isStreamName(output) ? tryParseJson(text) : undefined;
   return typeof document === "object" ? listValues(text, document) : listLines(output, text);
 }
 
@@ -136,7 +137,8 @@ function listValues(text: string, document: unknown): readonly Item[] {
     for (const key of splitPointer(pointer)) {
       const child: unknown = Object(value)[key];
       if (Array.isArray(value)) {
-        const describe = (list: readonly unknown[]) => `${list.length} ${getShape("", JSON.stringify(child))}`;
+        const describe = (list: readonly unknown[]) =>
+          `${list.length} ${getShape("", JSON.stringify(child))}`;
         const context = contexts.get(child) ?? sha256(Buffer.from(describe(value))).slice(0, 8);
         if (typeof child === "object") contexts.set(child, context);
         return context;

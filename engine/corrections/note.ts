@@ -33,7 +33,8 @@ function renderCorrection(
   const lines = quotations.map(renderQuotation);
   const folded = lines.splice(unfoldedValuesMax);
   const more = escapeHtml(interpolate(messages.more, { count: folded.length }));
-  if (folded.length > 0) lines.push(`<details><summary>${more}</summary>${folded.join("")}</details>`);
+  if (folded.length > 0)
+    lines.push(`<details><summary>${more}</summary>${folded.join("")}</details>`);
   const time = `<time datetime="${date}">${format.format(new Date(date))}</time>`;
   return `<li>${time} <div><p>${escapeHtml(reason)}</p>${lines.join("")}</div></li>`;
 }

@@ -7,7 +7,13 @@ import { escapeHtml } from "@receipts/formats/text/escape-html.ts";
 import { expect, onTestFinished, test } from "vitest";
 import { builtInMessages } from "../presentation/language/messages.ts";
 import type { NumberFormat } from "../results/figure-format.ts";
-import { type MarkAttributes, markAttribute, markFigure, markTable, markText } from "../results/marks.ts";
+import {
+  type MarkAttributes,
+  markAttribute,
+  markFigure,
+  markTable,
+  markText,
+} from "../results/marks.ts";
 import { readComponentTable } from "../results/result-table.ts";
 import { getResultValue } from "../results/result-value.ts";
 import { findChangedValues, undoValues } from "./changed-values.ts";
@@ -77,7 +83,14 @@ function correct(output: string, before: string, after: string, at: number): Cor
   const values = [...findChangedValues(output, { text: before }, { text: after })];
   const hasOtherChanges = undoValues(output, after, values).text !== before;
   const outputs = [{ name: output, hasOtherChanges }];
-  return { date: `2027-01-0${at}`, reason: "Why.", commit: "", outputs, valueCount: values.length, values };
+  return {
+    date: `2027-01-0${at}`,
+    reason: "Why.",
+    commit: "",
+    outputs,
+    valueCount: values.length,
+    values,
+  };
 }
 
 type Options = {

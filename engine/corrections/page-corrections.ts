@@ -68,7 +68,9 @@ function listShownOutputs(html: string, runs: readonly Run[]): readonly ShownOut
     const kind = getSourceKind(written);
     const output = kind === "marker" ? expandMarkerFile(run, source.output) : source.output;
     const figure =
-      written.kind === "marker" ? { ...written, target: { ...written.target, file: output } } : written;
+      written.kind === "marker"
+        ? { ...written, target: { ...written.target, file: output } }
+        : written;
     const isOutput = listRunOutputs(run).some(({ file }) => file === output);
     if (kind !== "input" && isOutput) return { run: run.id, output, figure };
     const [input] = findNamedInputs(run, output);

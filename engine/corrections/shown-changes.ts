@@ -115,5 +115,7 @@ function formatValue(value: string, format: MarkFormat | undefined, row: number)
   const text = formatAsMarked(value.trim(), format, row);
   if (text !== undefined || typeof format !== "object") return text;
   const { language, options } = format;
-  return Object.keys(options).length > 0 ? formatFigureValue(value.trim(), language, options) : undefined;
+  return Object.keys(options).length > 0
+    ? formatFigureValue(value.trim(), language, options)
+    : undefined;
 }
