@@ -15,14 +15,15 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }));
 test("a backup covers every table, column and sequence of every schema that it can have", async () => {
   const database = await openPglite();
   onTestFinished(() => database.close());
-  // A sequence or a materialized view has columns too, so one that a migration adds is listed here.
+  // A sequence or a materialized view has columns too, so one that a migration adds is listed here. The outbox's
+  // counter may start again, because a restore starts a new epoch.
   const readColumns = async () => {
     const rows = await database.transaction("owner", (session) =>
       session.query(`
         select relname || '.' || attname as name
         from pg_class join pg_attribute on attrelid = pg_class.oid
         where relnamespace::regnamespace::text !~ '^(pg_|information_schema$)' and relkind in ('r', 'p', 'S', 'm')
-          and relname <> 'schema_migrations' and attnum > 0 and not attisdropped`),
+          and relname not in ('schema_migrations', 'outbox_insert_number_seq') and attnum > 0 and not attisdropped`),
     );
     return rows.map((row) => getText(row, "name")).sort();
   };

@@ -7,9 +7,9 @@ import type { Event } from "@receipts/formats/ledger/events.ts";
 const MAX_EVENTS_PER_BATCH = 250;
 
 /**
- * Splits events into consecutive batches, each of which can be written in one transaction. The relay reads the events
- * of a transaction in id order. A new batch therefore starts whenever an event's id is lower than that of the previous
- * event with the same `getOrderKey` result.
+ * Splits events into consecutive batches, each of which can be written in one transaction. Before migration 0018, the
+ * relay reads the events of a transaction in id order. A new batch therefore starts whenever an event's id is lower
+ * than that of the previous event with the same `getOrderKey` result.
  */
 export function splitIntoBatches(
   events: readonly Event[],

@@ -201,9 +201,9 @@ export function transactionOrderConformance(
       return relayEventIds(ledger);
     };
 
-    test("a transaction that writes before waiting for the group lock is delivered before its predecessor", async () => {
+    test("a transaction that writes before waiting for the group lock is delivered after its predecessor", async () => {
       const writeFirst = (session: Session) => session.query("insert into diary values ('hello')");
-      expect(await raceForGroupLock(writeFirst)).toEqual([version3Event.id, version2Event.id]);
+      expect(await raceForGroupLock(writeFirst)).toEqual([version2Event.id, version3Event.id]);
     });
 
     test("transactions that take the group lock before any write are delivered in commit order", async () => {

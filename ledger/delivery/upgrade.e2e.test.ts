@@ -12,7 +12,7 @@ import { migrate } from "../store/migrate.ts";
 import { openPostgres } from "../store/postgres.ts";
 import { eventsFile, expense, id, testIdsAndClock } from "../testing/event-fixtures.ts";
 import { applyEventsFile } from "./apply.ts";
-import { checkTransactionIds } from "./outbox.ts";
+import { checkTransactionIds } from "./epochs.ts";
 import { recordEvent } from "./record.ts";
 import { relayRound } from "./relay.ts";
 

@@ -3,6 +3,9 @@ import pg from "pg";
 import { afterAll, expect, onTestFinished } from "vitest";
 import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
 import { addPeople, migrate, open, orThrow, type Result } from "../index.ts";
+import { migrationSources } from "../migrations/sources.ts";
+import { migrate as applyMigrations } from "../store/migrate.ts";
+import { openPostgres } from "../store/postgres.ts";
 
 export const now = () => ({ at: "2026-10-03T09:00:00.000Z", seed: randomUUID() });
 export const tea = { group: "Flat", title: "Tea", amount: "10 EUR", paid: "Ann" };
@@ -25,6 +28,27 @@ export async function useServerLedgers() {
     return { url, ledger, client: await connect(url) };
   };
   return { server, setUp };
+}
+
+/**
+ * Creates a database whose ledger has the migrations up to a number, such as "0017", and returns its name. The login
+ * `shop` has the application's role.
+ */
+export async function createLedgerAt(
+  server: { readonly url: (user?: string, database?: string) => string },
+  schema: string,
+): Promise<string> {
+  const name = `ledger_${randomUUID().slice(0, 8)}`;
+  const client = await connect(server.url());
+  await client.query(`create database ${name}`);
+  const database = await openPostgres(server.url("postgres", name));
+  const migrations = migrationSources.filter((migration) => migration.name.slice(0, 4) <= schema);
+  expect(await applyMigrations(database, migrations)).toMatchObject({ ok: true });
+  await database.close();
+  await client.query(
+    "do $$ begin create role shop login in role ledger_app; exception when duplicate_object then null; end $$",
+  );
+  return name;
 }
 
 /** Opens a connection that ends with the test. */

@@ -19,7 +19,7 @@ writeFileSync(
   begin
     for name in select tablename from pg_tables where schemaname = current_schema() loop
       execute format(
-        'select jsonb_agg(r order by r) from (select to_jsonb(t) - ''inserted_xid'' - ''applied_at'' - ''written_at'' as r from %I as t) as rows', name
+        'select jsonb_agg(r order by r) from (select to_jsonb(t) - ''inserted_xid'' - ''after_xid'' - ''insert_number'' - ''applied_at'' - ''written_at'' as r from %I as t) as rows', name
       ) into content;
       dump := dump || jsonb_build_object(name, content);
     end loop;

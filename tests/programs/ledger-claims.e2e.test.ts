@@ -5,16 +5,14 @@ import { expectNoRace } from "../../race/expect-no-race.ts";
 import type { RaceOptions } from "../../race/front-ends/functions/types.ts";
 import { nightly } from "../support/nightly.ts";
 
-// The build checks that each claim holds. These tests check that it holds because of the lock that the articles credit.
+// The build checks that each claim holds. These tests check that it holds for the reason that the articles give.
 
 const faults = {
-  "a transaction gets its ID before the lock": (claim) =>
-    toRaceOptions(
+  "an early transaction ID is an event's position": (claim) =>
+    alterSchema(
+      withEarlyId(claim),
       claim,
-      alterSessions(async (session) => {
-        await session.query("select pg_current_xact_id() is null");
-        return session;
-      }),
+      "alter table outbox alter column after_xid set default '0'",
     ),
   "the balances table is not locked": (claim) =>
     toRaceOptions(
@@ -24,31 +22,54 @@ const faults = {
         script: async (sql) => (sql.startsWith("lock table") ? undefined : session.script(sql)),
       })),
     ),
-  "the group is not locked": (claim) => ({
-    ...toRaceOptions(claim),
-    schema: async (pool) => {
-      await claim.race.schema(pool);
-      await pool.query(
-        "create or replace function lock_group(of_group uuid) returns void language sql as ''",
-      );
-    },
-  }),
+  "the group is not locked": (claim) =>
+    alterSchema(
+      toRaceOptions(claim),
+      claim,
+      "create or replace function lock_group(of_group uuid) returns void language sql as ''",
+    ),
 } satisfies Record<string, (claim: Claim) => RaceOptions>;
 
 test.for([
-  ["ordered", "a transaction gets its ID before the lock"],
+  ["ordered", "an early transaction ID is an event's position"],
   ["rebuilt", "the balances table is not locked"],
   ["repaired", "the group is not locked"],
-  ...nightly(["edited", "a transaction gets its ID before the lock"]),
+  ...nightly(["edited", "an early transaction ID is an event's position"]),
 ] as const)("the claim %s fails if %s", async ([name, fault]) => {
   const race = expectNoRace({ ...faults[fault](claims[name]), first: true });
   await expect(race).rejects.toThrow("rule failed");
+});
+
+test("the claim ordered holds even if a transaction gets its ID before the lock", async () => {
+  const { runs } = await expectNoRace(withEarlyId(claims.ordered));
+  expect(runs).toBeGreaterThan(1);
 });
 
 test.for(nightly("edited"))("the claim %s, which no build runs, holds", async (name) => {
   const { runs } = await expectNoRace(toRaceOptions(claims[name]));
   expect(runs).toBeGreaterThan(1);
 });
+
+/** Returns the race of a claim, in which each writing transaction gets its ID first. */
+function withEarlyId(claim: Claim): RaceOptions {
+  return toRaceOptions(
+    claim,
+    alterSessions(async (session) => {
+      await session.query("select pg_current_xact_id() is null");
+      return session;
+    }),
+  );
+}
+
+function alterSchema(options: RaceOptions, claim: Claim, sql: string): RaceOptions {
+  return {
+    ...options,
+    schema: async (pool) => {
+      await claim.race.schema(pool);
+      await pool.query(sql);
+    },
+  };
+}
 
 /** Returns a change to a ledger, after which each writing transaction passes its session through `alter` first. */
 function alterSessions(alter: (session: Session) => Promise<Session>) {

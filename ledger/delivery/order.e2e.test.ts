@@ -1,0 +1,105 @@
+import { afterAll, expect, onTestFinished, test } from "vitest";
+import { findPgbouncer, startPooler } from "../../scripts/servers/pgbouncer.ts";
+import { nightly } from "../../tests/support/nightly.ts";
+import { deliver, migrate, open, orThrow, verify } from "../index.ts";
+import {
+  consumeWhile,
+  findOvertaking,
+  runWriters,
+  setUpStress,
+  type WrittenEvent,
+} from "../testing/order-stress.testing.ts";
+import {
+  connect,
+  createLedgerAt,
+  now,
+  useServerLedgers,
+} from "../testing/server-ledgers.testing.ts";
+
+// An event arrives after every event that its writer could see, and none is skipped.
+
+const { server } = await useServerLedgers();
+const pgbouncer = findPgbouncer();
+const pooler =
+  pgbouncer === undefined ? undefined : await startPooler(pgbouncer, server, { connections: 10 });
+afterAll(() => pooler?.stop());
+
+const testSeed = process.env["TEST_SEED"] ?? "7";
+
+test.for([
+  { seed: 1, transactions: 30 },
+  ...nightly({ seed: 2, transactions: 200 }, { seed: 3, transactions: 200 }),
+])(
+  "a failing consumer and the relay get the events of concurrent writers once and in order (seed $seed)",
+  async ({ seed, transactions }) => {
+    const { url, ledger, owner } = await setUp("0018");
+    const writing = runWriters(url, `${testSeed}.${seed}`, transactions);
+    const [written, received] = await Promise.all([writing, consumeWhile(ledger, writing)]);
+    expect(new Set(written.map(({ writer }) => writer)).size).toBe(4);
+    expectEachOnce(written, received);
+    expect(findOvertaking(written, received)).toEqual([]);
+
+    expect(orThrow(await deliver(ledger, now()))).toMatchObject({ waiting: 0, parked: 0 });
+    const { rows } = await owner.query(
+      "select payload ->> 'title' as label from journals join outbox using (event_id) order by sequence",
+    );
+    const logged = rows.map(({ label }) => label);
+    expectEachOnce(written, logged);
+    // `add` appends its journal at once, without the relay.
+    const relayed = written.filter(({ writer }) => writer !== "add");
+    for (const events of Map.groupBy(relayed, ({ group }) => group).values())
+      expect(findOvertaking(events, logged)).toEqual([]);
+    expect(orThrow(await verify(ledger)).findings).toEqual([]);
+  },
+);
+
+test("on schema 0017, the same writers lose no event, but some arrive out of order", async () => {
+  const { url, ledger } = await setUp("0017");
+  const writing = runWriters(url, testSeed, 10);
+  const [written, received] = await Promise.all([writing, consumeWhile(ledger, writing)]);
+  expectEachOnce(written, received);
+  expect(findOvertaking(written, received)).not.toEqual([]);
+});
+
+test.for(["directly", "through PgBouncer"])(
+  "a migration under writers that connect %s fails none, and their running consumer switches to the true order",
+  async (route, { skip }) => {
+    if (route !== "directly" && !pooler) return skip("PgBouncer is not installed");
+    const { url, ownerUrl, ledger } = await setUp(
+      "0017",
+      route === "directly" ? undefined : pooler?.url,
+    );
+    const writeAndMigrate = async () => {
+      const before = await runWriters(url, `${testSeed}.before`, 2);
+      const [during, applied] = await Promise.all([
+        runWriters(url, `${testSeed}.during`, 10),
+        migrate({ server: ownerUrl }),
+      ]);
+      expect(orThrow(applied)).toContain("0018_2027-01-02_delivery_order.sql");
+      const after = await runWriters(url, `${testSeed}.after`, 8);
+      return { written: [...before, ...during, ...after], after };
+    };
+    const writing = writeAndMigrate();
+    const [{ written, after }, received] = await Promise.all([
+      writing,
+      consumeWhile(ledger, writing),
+    ]);
+    expectEachOnce(written, received);
+    expect(findOvertaking(after, received)).toEqual([]);
+  },
+);
+
+async function setUp(schema: string, getPooledUrl?: (database: string) => string) {
+  const name = await createLedgerAt(server, schema);
+  const url = getPooledUrl?.(name) ?? server.url("shop", name);
+  const ownerUrl = getPooledUrl?.(name) ?? server.url("postgres", name);
+  const ledger = orThrow(await open({ server: url, exactNames: true }));
+  onTestFinished(ledger.close);
+  const owner = await connect(ownerUrl);
+  await setUpStress(ledger, owner);
+  return { url, ownerUrl, ledger, owner };
+}
+
+function expectEachOnce(written: readonly WrittenEvent[], labels: readonly string[]): void {
+  expect(labels.toSorted()).toEqual(written.map(({ label }) => label).sort());
+}
