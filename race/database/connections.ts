@@ -22,7 +22,8 @@ export type RaceConnections = {
   readonly sessions: readonly (readonly ManagedSession[])[];
   /** The sessions that have state which only a new connection clears. */
   readonly dirtySessions: Set<RaceSession>;
-  readonly openSession: (participantIndex: number) => Promise<ManagedSession>;
+  /** Opens a session for a participant. The caller must close one that belongs to none. */
+  readonly openSession: (participantIndex?: number) => Promise<ManagedSession>;
   /** Clears or closes each session, sets its default isolation level, and flushes all write statistics. */
   readonly clear: (level?: RaceLevel["level"]) => Promise<void>;
   readonly close: () => Promise<void>;
@@ -70,7 +71,7 @@ export function createConnections(
     dirtySessions,
     openSession: async (participantIndex) => {
       const session = await openSession(address);
-      sessions[participantIndex]?.push(session);
+      if (participantIndex !== undefined) sessions[participantIndex]?.push(session);
       await sendCommand(session, getResetSql(level));
       return session;
     },

@@ -53,7 +53,7 @@ test.for([
   ],
   ["sql-files", ["Example"]],
   ["results", ["Diagnosis", "Verified fixes", "Apply the fix"]],
-  ["search", ["Bounded checks", "Start times"]],
+  ["search", ["Bounded checks", "Start times", "Deadlocks inside statements"]],
 ] as const)("docs/race/%s.md shows the actual output of its example", async ([page, sections]) => {
   const install = inSections(readBlocks("quick-start"), "Install");
   const raceFile = readBlocks("sql-files").filter(({ attributes }) => attributes.has("file"));

@@ -20,6 +20,7 @@ async function runCommand(
   server: RaceServer,
   sql: string | undefined,
   options: Partial<RaceCommandOptions> = {},
+  isTerminal = false,
 ): Promise<CommandRun> {
   const printed = { out: "", error: "" };
   const defaults = { call: [], header: [], rule: [], restart: false, noSandbox: false };
@@ -37,6 +38,7 @@ async function runCommand(
         printed.error += text;
       },
       progress: () => undefined,
+      isTerminal,
       width: 100,
       withServer: (work) => work(server.directory),
       watchMs: 20,

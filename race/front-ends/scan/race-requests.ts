@@ -224,7 +224,7 @@ export function adaptToRecording(backend: RaceBackend, statuses: readonly number
     ...backend,
     // A rule concerns a few of the requests, and must not leave the others unchecked.
     rules: rules && { ...rules, keepsDefault: true },
-    skipsBeginPass: true,
+    skipsLatePasses: true,
     coverage: { ...coverage, getStatus },
     notes: { ...notes, omitsOvertaking: true, getCallNotes: () => [] },
   };

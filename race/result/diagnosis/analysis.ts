@@ -1,4 +1,5 @@
 import { type ResolvedStep, walkInterleaving } from "@receipts/formats/solver/race-graph.ts";
+import { findPausedStep } from "../paused-step.ts";
 import type { RaceResult } from "../race-result.ts";
 import type { RaceFailure } from "../verdict.ts";
 import { type Dependency, listDependencies } from "./dependencies.ts";
@@ -19,6 +20,8 @@ export type FailureAnalysis = RaceFailure & {
   readonly writes: readonly Write[];
   readonly dependencies: readonly Dependency[];
   readonly window: StepWindow | undefined;
+  /** The index of the statement that the pause pass has stopped between two rows. */
+  readonly pausedStep: number | undefined;
   readonly serial: ReturnType<typeof listSerialExecutions>;
 };
 
@@ -42,9 +45,15 @@ export function analyzeFailure(race: RaceResult, failure: RaceFailure): FailureA
   const exchanges = traceExchanges(race, steps);
   const keys = getRowKeys(race, exchanges);
   const writes = listWrites(race, steps, exchanges, keys);
-  const window = findWindow(race, failure, steps);
-  const facts = { race, pass, exchanges, writes, window };
-  const serial = listSerialExecutions(race, pass);
+  const pausedStep = pass.undecidedCode === "pause_pass" ? findPausedStep(steps) : undefined;
+  // A window lies between two steps, and a pause lies inside one.
+  const window = pausedStep === undefined ? findWindow(race, failure, steps) : undefined;
+  const facts = { race, pass, exchanges, writes, window, pausedStep };
+  // The pause pass has no serial order, although its steps look like one if the paused statement is the last of its call.
+  const serial =
+    pausedStep === undefined
+      ? listSerialExecutions(race, pass)
+      : { executions: [], isComplete: false };
   return { ...facts, outcome, steps, keys, dependencies: listDependencies(facts), serial };
 }
 

@@ -1,0 +1,79 @@
+// What the BEGIN pass and the pause pass share. Each follows a level that has passed, and appears in the result only if it
+// fails the race.
+
+import { AssumptionError } from "../common/assumptions.ts";
+import type { Note } from "../common/note.ts";
+import { RaceProblem, RuleProblem, UndecidedError } from "../common/problem.ts";
+import { isResultOnly, type Violation } from "../common/violation.ts";
+import { isSqlState } from "../database/sql-state.ts";
+import type { ResultRule } from "../result/race-result.ts";
+import { type ExplorationResult, listGraphNodes } from "../search/graph.ts";
+import type { LevelOptions } from "../search/options.ts";
+import type { ExploredLevel } from "../search/race-level.ts";
+import type { RaceBackend } from "./backend.ts";
+
+export type LatePassInput = {
+  readonly backend: RaceBackend;
+  /** The earlier passes of the level. */
+  readonly explored: ExploredLevel;
+  /** The options of those passes. */
+  readonly options: LevelOptions;
+  /** The rules of the result, to which the checker adds. */
+  readonly rules: ResultRule[];
+  readonly failsOnErrors: boolean;
+};
+
+/** `failure` is the pass, if it fails the race. */
+export type LatePassResult = { readonly failure?: ExploredLevel; readonly notes: readonly Note[] };
+
+/** Makes a checker accept an interleaving in which only the results of the calls differ from every serial order. */
+export function acceptOtherResults(checker: Pick<LevelOptions, "checkRules" | "getViolation">) {
+  let accepted: Violation | undefined;
+  const checkRules: LevelOptions["checkRules"] = async (executed) => {
+    const broken = await checker.checkRules(executed);
+    const violation = checker.getViolation?.();
+    if (violation === undefined || !isResultOnly(violation)) return broken;
+    accepted ??= violation;
+    return [];
+  };
+  return { checkRules, getAccepted: () => accepted };
+}
+
+/** Returns a function that resets the varying values, the loops and the rules to their present state. */
+export function saveKnowledge({ backend, options: { varying }, rules }: LatePassInput): () => void {
+  const { loops } = backend.dbState;
+  const [loopCount, ruleCount] = [loops.length, rules.length];
+  const sets = [varying.columns, varying.positions].map((keys) => [keys, new Set(keys)] as const);
+  return () => {
+    loops.splice(loopCount);
+    rules.splice(ruleCount);
+    for (const [keys, saved] of sets) for (const key of keys) if (!saved.has(key)) keys.delete(key);
+  };
+}
+
+/** Returns the pass, or the message of the error that has stopped it. An error in the user's rule is rethrown. */
+export async function exploreLate(
+  { backend, explored, options }: LatePassInput,
+  passOptions: Partial<LevelOptions>,
+): Promise<ExploredLevel | string> {
+  try {
+    const onRun = (runs: number) => options.onRun?.(explored.runs + runs);
+    return await backend.explore({ ...options, ...passOptions, onRun, onViolation: undefined });
+  } catch (error) {
+    if (error instanceof AssumptionError) return "the calls behaved differently than before";
+    const isObstacle = error instanceof RaceProblem || error instanceof UndecidedError;
+    if (isObstacle && !(error instanceof RuleProblem)) return error.message;
+    throw error;
+  }
+}
+
+/** Lists the SQLSTATEs that end a call in a late pass, and in none of the level's earlier passes. */
+export function listNewErrors(pass: ExplorationResult, explored: ExploredLevel): readonly string[] {
+  const known = [explored, explored.overlap ?? explored].flatMap(listErrors);
+  return listErrors(pass).filter((code) => !known.includes(code));
+}
+
+function listErrors({ graph }: ExplorationResult): readonly string[] {
+  const ends = listGraphNodes(graph).flatMap(({ end }) => end?.ends ?? []);
+  return [...new Set(ends.filter(isSqlState))].sort();
+}
