@@ -23,16 +23,18 @@ test.each([
   expect(report.join()).toContain(`a deploy publishes this cell's hidden ${hidden}.`);
 });
 
-test.each(["#hide\nSECRET", "SECRET\n\n# hide", "# SECRET\n- toc: true\n#hide"])(
-  "the Markdown cell %j is dropped and listed",
-  (text) => {
-    expect(convertCells(["markdown", text], title, ["markdown", "Text"])).toEqual({
-      front: 'title: Rain\ndate: "2021-05-04"',
-      body: "Text",
-      report: ["cell 1: the whole cell, which has the line #hide"],
-    });
-  },
-);
+test.each([
+  "#hide\nSECRET",
+  "SECRET\n\n# hide",
+  "#\u00a0hide\nSECRET",
+  "# SECRET\n- toc: true\n#hide",
+])("the Markdown cell %j is dropped and listed", (text) => {
+  expect(convertCells(["markdown", text], title, ["markdown", "Text"])).toEqual({
+    front: 'title: Rain\ndate: "2021-05-04"',
+    body: "Text",
+    report: ["cell 1: the whole cell, which has the line #hide"],
+  });
+});
 
 test.each([
   ["code", "x\n# hide the axes"],
@@ -81,6 +83,7 @@ draft: true`,
 
 test.each([
   ["# Rain #1: [a] count", 'title: "Rain #1: [a] count"\ndate: "2021-05-04"'],
+  ["#\u00a0Rain\n-\u00a0hide:\u00a0false", 'title: Rain\ndate: "2021-05-04"'],
   ["# Rain\n- hide: false", 'title: Rain\ndate: "2021-05-04"'],
   ["# Rain\n> Wet\n- date: 2020-01-02", 'title: Rain\ndate: "2020-01-02"\ndescription: Wet'],
 ])("the header %j gives %j", (header, front) => {
@@ -95,6 +98,12 @@ test.each([
 ])("the cells %j have no header, and stay prose", (cells) => {
   const { body } = convertCells(...cells.map((text) => ["markdown", text] as const));
   expect(body).toBe(cells.join("\n\n"));
+});
+
+test("a link in a header's author, which the blog shows as typed, is listed", () => {
+  expect(
+    convertCells(["markdown", "# Rain\n- hide: false\n- author: <a href='/'>Ana</a>"]).report,
+  ).toEqual(["cell 1:3: the markup in this field is shown as typed. Write plain text"]);
 });
 
 test("a hidden first heading is no header, and still hides its section", () => {

@@ -91,7 +91,10 @@ export function writeFrontMatter(
       `the post is a draft, because ${draftReason}. To publish it, delete "draft: true"`,
     );
   listDroppedFields(own, context);
-  const authors = [settings["author"], settings["authors"]].flat().flatMap(getAuthorName);
+  const authors = [settings["author"], settings["authors"]]
+    .flat()
+    .flatMap(getAuthorName)
+    .map((name) => convertText(name, locate("author"), context));
   const categories = layers
     .flatMap((layer) => [layer["categories"], layer["tags"]].flatMap(listTexts))
     .filter(hasWord);
@@ -108,7 +111,7 @@ export function writeFrontMatter(
   return `---\n${formatYaml(fields, { compat: "yaml-1.1", lineWidth: 0 })}---\n`;
 }
 
-/** Returns a title or description as one line. Quarto reads it as Markdown, and the starter blog as plain text. */
+/** Returns a title, description or name as one line. Quarto reads it as Markdown, and the starter blog as plain text. */
 function convertText(text: string, place: Range, { notes }: Context): string {
   const visible = text.replaceAll(/<!--.*?(?:-->|$)/gs, "");
   if (visible !== text) notes.addDropped(place, "a comment");

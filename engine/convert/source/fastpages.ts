@@ -13,7 +13,7 @@ export type Header = {
 };
 
 /** `#hide`, `# hide_input` or `#hide-output`, alone on any line. */
-const flagLine = /^[ \t]*#[ \t]*(hide(?:[_-](?:input|output))?)[ \t]*$/gm;
+const flagLine = /^[^\S\n]*#[^\S\n]*(hide(?:[_-](?:input|output))?)[^\S\n]*$/gm;
 
 /** `# Counting rain` */
 const titleLine = /^# +(\S.*)/;
@@ -60,7 +60,8 @@ export function parseHeader(source: string, start: number, isFirst: boolean): He
 
 function listLines(source: string, start: number): Line[] {
   return [...source.matchAll(/\S.*/g)].map(({ 0: text, index }) => ({
-    text: text.trimEnd(),
+    // A no-break space counts as a space.
+    text: text.replaceAll("\u00a0", " ").trimEnd(),
     start: start + index,
     end: start + index + text.length,
   }));
