@@ -49,7 +49,8 @@ export function isComputedColumn(
   });
 }
 
-function showsAmount({ text, amount, currency }: CheckedCell): boolean {
+/** Returns whether a cell has its amount, apart from rounding. */
+export function showsAmount({ text, amount, currency }: CheckedCell): boolean {
   return parseCell(text).some((shown) => absAmount(shown - amount) <= getMinorUnit(currency));
 }
 

@@ -6,7 +6,15 @@ const unspacedPattern =
   /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{scx=Hangul}\p{scx=Thai}]+/gu;
 
 /** The words that may join the names of a list. */
-const conjunctions = new Set(["and", "und", "et", "y", "e", "en", "と"]);
+export const conjunctions: ReadonlySet<string> = new Set([
+  "and",
+  "und",
+  "et",
+  "y",
+  "e",
+  "en",
+  "と",
+]);
 
 const listSeparator = new RegExp(`[,;/&+\\n、，・と]| (?:${[...conjunctions].join("|")}) `);
 
@@ -76,6 +84,15 @@ export function containsName(text: string, name: string): boolean {
   return includesWords(toWords(text), toWords(name));
 }
 
+/** Returns a text in lower case and without accents: "zoe's gift". */
+export function toPlainText(text: string): string {
+  return text
+    .normalize("NFKD")
+    .replaceAll(/[\u0300-\u036f]/g, "")
+    .normalize()
+    .toLowerCase();
+}
+
 function includesWords(words: string, name: string): boolean {
   return name.trim() !== "" && words.includes(toSearchText(name));
 }
@@ -87,10 +104,6 @@ function toSearchText(name: string): string {
 
 /** Returns a text in lower case and without accents, with a space around each word: " zoe s gift ". */
 function toWords(text: string): string {
-  const plain = text
-    .normalize("NFKD")
-    .replaceAll(/[\u0300-\u036f]/g, "")
-    .normalize()
-    .toLowerCase();
+  const plain = toPlainText(text);
   return ` ${plain.replaceAll(unspacedPattern, " $& ")} `.replaceAll(/[^\p{L}\p{M}\p{N}]+/gu, " ");
 }

@@ -4,6 +4,7 @@ import type { UnreadSharers } from "../import-problem.ts";
 import type { Person } from "../matching/match-people.ts";
 import type { UnknownColumn } from "../parsed-export.ts";
 import { isComputedColumn } from "./computed-columns.ts";
+import { agreesWithEqualSplit, createAmountListParser } from "./listed-amounts.ts";
 import type { SheetColumn } from "./sheet-columns.ts";
 import {
   containsName,
@@ -50,7 +51,9 @@ export function listUnknownColumns(
  * a cell under "Entered by", says nothing about sharing.
  */
 export function findUnreadSharers(sheet: SheetColumns, people: readonly Person[]): ColumnFindings {
-  const lists = sheet.hasSharersColumn ? [] : findMemberLists(sheet.unknownColumns, people);
+  const lists = sheet.hasSharersColumn
+    ? []
+    : [...findMemberLists(sheet.unknownColumns, people), ...findAmountLists(sheet, people)];
   return {
     problem: lists.find(({ isRare }) => !isRare)?.list ?? findMemberColumns(sheet, people),
     notes: lists.filter(({ isRare }) => isRare).map(({ list }) => list),
@@ -70,6 +73,29 @@ function findMemberLists(columns: readonly UnknownColumn[], people: readonly Per
     const naming = new Set(values.filter(namesMember));
     const isRare = 2 * [...cells.values()].filter((text) => naming.has(text)).length < cells.size;
     return [{ list: { code: "member_lists", row, column: header, example } as const, isRare }];
+  });
+}
+
+/**
+ * Finds the columns in which a list of people with amounts differs from the equal split. It `isRare` unless most cells
+ * are such lists, with only members.
+ */
+function findAmountLists({ unknownColumns, bills }: SheetColumns, people: readonly Person[]) {
+  const parse = createAmountListParser(people);
+  return unknownColumns.flatMap(({ row, header, cells }) => {
+    const lists = new Map([...cells].map(([number, text]) => [number, parse(text)]));
+    const memberLists = [...lists.values()].filter(
+      (list) => list.length > 0 && list.every(({ member }) => member !== undefined),
+    );
+    const isRare = 2 * memberLists.length <= cells.size;
+    const unequal = bills.find((bill) => {
+      const list = lists.get(bill.row) ?? [];
+      if (bill.isPayment || list.every(({ member }) => member === undefined)) return false;
+      return (!isRare || list.length > 1) && !agreesWithEqualSplit(list, bill);
+    });
+    const example = unequal && cells.get(unequal.row);
+    if (example === undefined) return [];
+    return [{ list: { code: "amount_lists", row, column: header, example } as const, isRare }];
   });
 }
 
