@@ -7,6 +7,7 @@ import {
   mkdtempSync,
   readdirSync,
   rmSync,
+  symlinkSync,
   utimesSync,
   writeFileSync,
 } from "node:fs";
@@ -106,6 +107,14 @@ test("a locked directory cannot be opened again, even by the same process, until
   await (await open(directory)).close();
 });
 
+test("a symbolic link shares the lock of its directory", async () => {
+  const [directory, link] = [newDirectory(), newDirectory()];
+  const database = await open(directory);
+  symlinkSync(directory, link);
+  await expect(open(link)).rejects.toThrow(`${link} is in use by process ${process.pid} on `);
+  await database.close();
+});
+
 test("the lock is released if the directory cannot be opened as a ledger", async () => {
   const directory = newDirectory();
   const failedOpen = openLocked(directory, () => Promise.reject(new Error("no such engine")));
@@ -118,7 +127,7 @@ test("a directory written by another PostgreSQL version is reported and left unc
   mkdirSync(directory);
   writeFileSync(join(directory, "PG_VERSION"), "16\n");
   await expect(open(directory)).rejects.toThrow(
-    "was written by PostgreSQL 16, but this evenly embeds",
+    /was written by PostgreSQL 16, but this evenly embeds.*evenly backup .*evenly restore /,
   );
   expect(readdirSync(directory)).toEqual(["PG_VERSION"]);
 });

@@ -7,6 +7,7 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
@@ -195,4 +196,13 @@ test("one transaction can lock 14,000 groups, as in a cluster from initdb", asyn
     session.script("select lock_group(gen_random_uuid()) from generate_series(1, 14000)"),
   );
   await expect(written.finally(database.close)).resolves.toBeUndefined();
+});
+
+test("a ledger is created and opened through a symbolic link to its directory", async () => {
+  const directory = newDirectory();
+  const link = `${directory}-link`;
+  symlinkSync(directory, link);
+  expect(await run(createGroup, link)).toMatchObject({ status: 0, err: "" });
+  expect(await run("add Tea 9 EUR --paid Ann --yes", `${link}/`)).toMatchObject({ status: 0 });
+  await expectIntact(directory);
 });
