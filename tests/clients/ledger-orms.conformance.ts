@@ -21,6 +21,8 @@ export function describeJoinedOrms(server: Pick<PostgresServer, "url">, packages
       mkdirSync("build", { recursive: true });
       project = mkdtempSync(path.resolve("build/ledger-orms-"));
       symlinkSync(packages, path.join(project, "node_modules"));
+      const helper = recipes.find(({ text }) => text.includes("function withJoined"));
+      writeFileSync(path.join(project, "with-joined.ts"), helper?.text ?? "");
     });
     afterAll(() => rmSync(project, { recursive: true, force: true }));
 
@@ -74,6 +76,17 @@ export function describeJoinedOrms(server: Pick<PostgresServer, "url">, packages
           ]);
           expect(await added).toBe("ok");
         }
+        const rate = Promise.withResolvers<void>();
+        let late: Promise<string> | undefined;
+        const failed = transact((_, ledger) => {
+          late = rate.promise.then(() => add(ledger, tea, now())).then(getCode);
+          throw new Error("out of stock");
+        });
+        await expect(failed).rejects.toThrow("out of stock");
+        await transact(async () => {
+          rate.resolve();
+          expect(await late).toBe("closed");
+        });
         expect((await (await connect(url)).query("table orders")).rowCount).toBe(4);
         expect(await transact((_, ledger) => verify(ledger))).toMatchObject({
           value: { findings: [], journals: 4 },
