@@ -15,8 +15,12 @@ export type Headline = {
   readonly figure: MeasuredFigure | undefined;
 };
 
+/** The number of callers in the admission result that the page's summary and the README quote. */
+export const hotAccountCallers = 100;
+
 /** The ids of the results against each rival. A bar reads as a win or a loss, so a rival is another way to do the same work. */
 const rivalPatterns = {
+  hotAccount: new RegExp(`^admission/postgres-funds-paying-${hotAccountCallers}$`),
   statements: /^admission\/postgres-(?!loop-|.*-(own|p99)-)/,
   statementLatency: /^admission\/postgres-.*-p99-sql-/,
   batch: /^admission\/postgres-loop-/,
@@ -32,7 +36,11 @@ const rivalPatterns = {
 
 /** The groups of the chart, in order. */
 export const programs = [
-  { name: "yichus admit", anchor: "yichus", rivals: ["statements", "statementLatency", "batch"] },
+  {
+    name: "yichus admit",
+    anchor: "yichus",
+    rivals: ["hotAccount", "statements", "statementLatency", "batch"],
+  },
   { name: "yichus race", anchor: "yichus-race", rivals: ["isolationtester"] },
   { name: "yichus interleave", anchor: "yichus-interleave", rivals: ["spin", "spinWithCompiling"] },
   { name: "evenly", anchor: "evenly", rivals: ["pgledger", "hledger", "ledger"] },

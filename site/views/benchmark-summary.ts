@@ -1,11 +1,13 @@
 import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
 import { compareWithBaseline } from "@receipts/formats/site/benchmark-format.ts";
-import { type MeasuredFigure, type Rival, rankResults } from "../data/benchmark-headlines.ts";
+import {
+  hotAccountCallers,
+  type MeasuredFigure,
+  type Rival,
+  rankResults,
+} from "../data/benchmark-headlines.ts";
 import type { BenchmarkMessages } from "../i18n/en/benchmark.ts";
 import { formatVerdict } from "./benchmark-ratio.ts";
-
-/** The number of callers in the admission result that the README quotes too. */
-const callers = 100;
 
 /**
  * Writes one sentence for each program. The results supply each direction as well as each number, so a new measurement
@@ -17,15 +19,12 @@ export function summarizePrograms(
 ): readonly string[] {
   const { summary } = messages;
   const worst = (rival: Rival) => formatComparison(rankResults(figures, rival)[0], messages);
-  const paying = rankResults(figures, "statements").find(
-    ({ id }) => id === `admission/postgres-funds-paying-${callers}`,
-  );
   const batches = rankResults(figures, "batch");
   const losses = batches.filter((figure) => getVerdict(figure) === "worse");
   const [memory] = rankResults(figures, "spinMemory");
   const memoryVerdict = memory && formatVerdict(memory.outcome, memory, messages);
   return [
-    summary.admit(callers, formatComparison(paying, messages), losses.length, batches.length),
+    summary.admit(hotAccountCallers, worst("hotAccount"), losses.length, batches.length),
     summary.race(worst("isolationtester")),
     summary.interleave(worst("spin"), worst("spinWithCompiling"), memoryVerdict),
     summary.evenly(worst("pgledger"), worst("hledger"), worst("ledger")),

@@ -25,6 +25,19 @@ const faults = [
   ["relay-lock-first", "without its lock", advisoryLock, ""],
   ["relay-lock-first", "with a relay that delivers nothing", watermark, "'0'::xid8"],
   [
+    "relay-by-position",
+    "with the plain ID",
+    "greatest(pg_current_xact_id(), last_ended_xid())",
+    "pg_current_xact_id()",
+  ],
+  [
+    "relay-by-position",
+    "with a SQL function",
+    /language plpgsql volatile as \$\$ begin\s+return (.*);\s+end \$\$/g,
+    "language sql volatile return $1",
+  ],
+  ["relay-by-position", "with a relay that delivers nothing", watermark, "'0'::xid8"],
+  [
     "relay-deletes",
     "with a number that is drawn before the lock",
     "insert into events (version, amount) select *",

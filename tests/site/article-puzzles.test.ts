@@ -99,6 +99,58 @@ test("a fix replays only the turns played so far, including those played after a
     .toEqual(["Ben: logs, gets ID\u00a01", "Relay: finds nothing"]);
 });
 
+test("the second outbox puzzle is replayed by position with the same turns, and shows the deciding numbers", async () => {
+  const page = await openFreshTab({ viewport, reducedMotion: "reduce" });
+  await page.goto(site.url(`en/${outboxArticle}`));
+  const player = findPlayer(page, "relay-below-watermark");
+  await player.locator('[data-does="clearest"]').press("Enter");
+  await player.locator(".says .mark.bad").waitFor();
+  const failedSteps = await readSteps(player);
+  for (const key of ["ArrowRight", "ArrowRight"])
+    await player.locator("input[type=radio]:checked").press(key);
+  await expect.poll(() => readCounts(player)).toEqual([98]);
+  expect(await readSteps(player)).toEqual(failedSteps);
+  expect(await player.locator(".outbox-place").allTextContents()).toEqual([
+    ...["position 2", "seq 1"],
+    ...["position 2", "seq 2"],
+  ]);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(viewport.width);
+});
+
+test.for(["light", "dark"] as const)(
+  "each transaction has its own colour in its button, its lane and the panel, in the %s scheme",
+  async (colorScheme) => {
+    const page = await openFreshTab({ colorScheme, reducedMotion: "reduce" });
+    await page.goto(site.url(`en/${outboxArticle}`));
+    const player = findPlayer(page, "relay-below-watermark");
+    for (const turn of "01") await player.locator(`button[data-does="go ${turn}"]`).press("Enter");
+    await expect.poll(() => player.locator(".outbox-owner").count()).toBe(2);
+    const readColours = (selector: string, property: "backgroundColor" | "borderTopColor") =>
+      player
+        .locator(selector)
+        .evaluateAll((all, name) => all.map((it) => getComputedStyle(it)[name]), property);
+    const buttons = await readColours("button.go", "backgroundColor");
+    expect(new Set(buttons).size).toBe(3);
+    expect(await readColours(".box.ghost", "borderTopColor")).toEqual(buttons);
+    expect(await readColours(".outbox-owner, .outbox-cursor", "backgroundColor")).toEqual(buttons);
+  },
+);
+
+test.for([390, 1280])(
+  "at %i px, a read's line turns dashed where it turns stale",
+  async (width) => {
+    const page = await openFreshTab({ viewport: { width, height: 844 }, reducedMotion: "reduce" });
+    await page.goto(site.url("en/#r1:run=race/last-ticket&level=read-committed&turns=011110"));
+    const segments = findPlayer(page, "last-ticket").locator(".actor-0 .carry");
+    await expect.poll(() => segments.count()).toBe(6);
+    const areDashed = await segments.evaluateAll((all) =>
+      all.map((it) => getComputedStyle(it, "::before").borderStyle.includes("dashed")),
+    );
+    expect(areDashed).toEqual([false, false, false, false, true, true]);
+    expect(await listViolationsInBothSchemes(page, { within: ["race-here .board"] })).toEqual([]);
+  },
+);
+
 test("the panels of the failed outbox puzzles have no axe violations in either colour scheme", async () => {
   const page = await openFreshTab({ reducedMotion: "reduce" });
   await page.goto(site.url(`en/${outboxArticle}`));

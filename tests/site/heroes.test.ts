@@ -72,7 +72,7 @@ test.each(
 });
 
 test.each(["ja", "en"])(
-  "the outbox article shows the writer's statements before and after the fix, outside its folds, in %s",
+  "the outbox article shows the writer's statements and both fixes outside its folds, in %s",
   async (language) => {
     const page = await open(`${language}/blog/why-the-watermark/`);
     expect(await page.locator("article > .excerpt pre").allTextContents()).toEqual([
@@ -80,11 +80,12 @@ test.each(["ja", "en"])(
       expect.stringMatching(
         /begin;\s*select pg_advisory_xact_lock\(.*insert into requests .*commit;/s,
       ),
+      expect.stringMatching(/plpgsql volatile.*default greatest\(pg_current_xact_id\(\), last_/s),
     ]);
   },
 );
 
-test("the recorded load test reorders events only with the locks that the outbox article advises against", () => {
+test("the recorded load test reorders events only by ID, and only with the locks that the outbox article advises against", () => {
   const load = JSON.parse(readSiteFile("artifacts/race/outbox-load/load.json").toString());
   const reorders = { eightClients: expect.toSatisfy((count: number) => count > 0) };
   expect(load.reordered).toMatchObject([
@@ -93,6 +94,8 @@ test("the recorded load test reorders events only with the locks that the outbox
     { lock: "update", ...reorders },
     { lock: "for update; update", ...reorders },
   ]);
+  for (const row of load.reordered)
+    expect(row).toMatchObject({ twoClientsByPosition: 0, eightClientsByPosition: 0 });
 });
 
 describe("the ledger article's balances", () => {
@@ -175,9 +178,11 @@ describe("the widget that demonstrates ledger tampering", () => {
     expect((await readVisible(".journal-picture text")).join(" ")).toBe(
       "−15,867 +133 −17,867 −17,867 −867 0 +17,000 +17,000",
     );
-    // The evidence for the safeguards, the idempotency keys and parking.
-    expect(await readVisible(".attempt .mark")).toEqual([
+    // The evidence for the safeguards, the idempotency keys and parking is folded.
+    expect(await readVisible(".attempt .mark")).toEqual([]);
+    expect(await page.locator(".fold .attempt .mark").allTextContents()).toEqual([
       ...["rejected", "rejected", "rejected", "rejected", "rejected at COMMIT"],
+      ...["done", "done"],
       ...["done", "done", "rejected", "waiting", "parked"],
     ]);
     expect(await readVisible(".verification .has-reason")).toHaveLength(5);

@@ -259,11 +259,19 @@ test.for(["en", "ja"])("in %s, the header's links fit on one line of a phone", a
   expect(row?.height).toBeLessThan(1.5 * Number(link?.height));
 });
 
-test.for(["en", "ja"])(
-  "in %s, the whole header fits on one line of a desktop",
-  async (language) => {
-    const page = await openFreshTab({ viewport: { width: 1280, height: 800 } });
+// The site's name is wider in the fallback font, which a page shows until its own has loaded.
+test.for([
+  ["en", "with"],
+  ["en", "without"],
+  ["ja", "with"],
+  ["ja", "without"],
+])(
+  "in %s, the whole header fits on one line of a desktop, %s the site's fonts",
+  async ([language, fonts]) => {
+    const page = await openIsolatedTab(site, { viewport: { width: 1280, height: 800 } });
+    if (fonts === "without") await page.route("**/*.woff2", (route) => route.abort());
     await page.goto(site.url(`${language}/blog/`));
+    await page.evaluate(() => Promise.allSettled([...document.fonts].map((font) => font.load())));
     const tally = await page.locator(".site-header .tally").boundingBox();
     const nav = await page.locator(".site-header nav").boundingBox();
     expect(nav?.y).toBeLessThan(Number(tally?.y) + Number(tally?.height) / 2);

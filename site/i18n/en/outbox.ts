@@ -10,6 +10,9 @@ const messages = {
   edits: "committed edits",
   byNumber: "by sequence number",
   byId: "by transaction ID",
+  byPosition: "by position, then by seq",
+  position: (position: number) => `position ${position}`,
+  seq: (number: number) => `seq ${number}`,
   keepsLast: "keeps the last amount",
   cursor: "cursor",
   watermark: "watermark",
@@ -35,6 +38,8 @@ const messages = {
   cursorKey: " committed rows after the cursor, which marks the last delivered event.",
   watermarkKey:
     " committed rows after the cursor, up to the watermark: the lowest transaction ID still running.",
+  positionKey:
+    " committed rows after the cursor, up to the watermark. A position is the greater of the writer’s ID and the highest ID that had ended. The sequence number, seq, breaks a tie.",
   provenance: "The outbox is drawn from them, with IDs renumbered from 1.",
 
   // The status line.
@@ -44,6 +49,8 @@ const messages = {
     `${writer}’s event is held back while ${running}, with the lower ID, is running.`,
   reordered: (writer: string, bill: string, received: string) =>
     `${writer} got an ID first and edited last. The bill is ${bill}, but the consumer ends with ${received}.`,
+  tied: (position: number) =>
+    `Both events have position ${position}, so the sequence number decides.`,
   willDeliver: (events: readonly string[]) => `The next poll delivers ${events.join(", then ")}.`,
   allDelivered: "The relay has delivered both events.",
 

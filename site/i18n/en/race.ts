@@ -1,4 +1,7 @@
-/** Short labels for a statement's box in the player. `#` is a placeholder for the values that it read. */
+/**
+ * Short labels for a statement's box in the player. `#` is a placeholder for the values that it read. In an outbox race,
+ * `@` is one for its transaction ID.
+ */
 export type StatementLabels = {
   /** The labels apply to the SQL statements that start with this prefix. */
   readonly prefix: string;
@@ -34,6 +37,13 @@ export const messages = {
   isAborted: "is aborted",
   committed: "committed state",
   pointOfNoReturn: "too late from here",
+  /** The words on the line that carries a value from a read to a write. */
+  carriedRead: {
+    turnsStale: (value: string) => `${value} is stale`,
+    uses: (value: string) => `uses ${value}`,
+  },
+  /** The displayed names of transactions. Any other is shown as in its race, with a capital letter. */
+  names: {} as Readonly<Record<string, string>>,
   undo: "Undo",
   startOver: "Start over",
   showFailure: "Show a failure",

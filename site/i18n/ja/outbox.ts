@@ -9,6 +9,9 @@ export const messages: OutboxMessages = {
   edits: "確定した編集",
   byNumber: "連番順",
   byId: "ID順",
+  byPosition: "位置、連番の順",
+  position: (position) => `位置 ${position}`,
+  seq: (number) => `連番 ${number}`,
   keepsLast: "最後の値が残る",
   cursor: "カーソル",
   watermark: "ウォーターマーク",
@@ -29,9 +32,11 @@ export const messages: OutboxMessages = {
   now: "現在",
   endsAt: "最終値",
   keyTerm: "リレーが読む範囲",
-  cursorKey: "は、カーソル（最後に配信した位置）より後の、コミット済みの行です。",
+  cursorKey: "は、カーソル（最後に配信したイベント）より後の、コミット済みの行です。",
   watermarkKey:
     "は、カーソルより後で、ウォーターマーク（実行中の最小のトランザクションID）より前の、コミット済みの行です。",
+  positionKey:
+    "は、カーソルより後で、ウォーターマークより前の、コミット済みの行です。位置は、書き手のIDと、終了済みの最大のIDのうち、大きいほうです。位置が同じなら、連番の順に並べます。",
   provenance: "アウトボックスの図は応答をもとに描き、IDは1から振り直しています。",
 
   passed: (writer, event) => `${writer}がコミットする前に、カーソルが${event}を通り過ぎました。`,
@@ -39,6 +44,7 @@ export const messages: OutboxMessages = {
     `IDの小さい${running}が実行中の間、${writer}のイベントは保留されます。`,
   reordered: (writer, bill, received) =>
     `${writer}は先にIDを取り、後から編集しました。支出は${bill}ですが、コンシューマーには${received}が残ります。`,
+  tied: (position) => `位置はどちらも${position}なので、連番で順序が決まります。`,
   willDeliver: (events) => `次のポーリングで、${events.join("、続いて")}が届きます。`,
   allDelivered: "2件とも配信済みです。",
 

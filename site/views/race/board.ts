@@ -1,5 +1,6 @@
 import { getCommittedTables } from "@receipts/formats/solver/race-graph.ts";
 import { element, type Markup } from "../../markup/markup.ts";
+import { renderReadSegment, traceRead } from "./carried-reads.ts";
 import { getMaxStepsFrom, type PlayerState, type RaceView } from "./race-view.ts";
 import {
   buildTimeline,
@@ -29,11 +30,16 @@ export function renderBoard(playerState: PlayerState, mode: RenderMode): Markup 
   const statuses = getParticipantStatuses(playerState);
   const columns = getMaxStepsFrom(view, playerState.start);
   const remaining = columns - steps.length;
+  const reads = names.map((name, participantIndex) =>
+    traceRead(playerState, participantIndex).map(
+      (segment) => segment && renderReadSegment(segment, view, name),
+    ),
+  );
   return [
     element(
       "div",
       {
-        class: "players",
+        class: view.carriedColumn === undefined ? "players" : "players carrying",
         role: "group",
         "aria-label": mode === "interactive" ? messages.choosePrompt : undefined,
       },
@@ -55,7 +61,10 @@ export function renderBoard(playerState: PlayerState, mode: RenderMode): Markup 
         "aria-label": messages.steps,
       },
       steps.map((step, index) =>
-        renderStepColumn(step, names, { messages, isLast: index === steps.length - 1 }),
+        renderStepColumn(step, view, {
+          reads: reads.map((segments) => segments[index]),
+          isLast: index === steps.length - 1,
+        }),
       ),
       Array.from({ length: remaining }, (_, index) =>
         renderFutureColumn(
@@ -77,6 +86,7 @@ function renderParticipant(
   const { messages, names } = view;
   const name = element("b", {}, names[participantIndex]);
   const command = `go ${participantIndex}`;
+  const className = `go actor-${participantIndex}`;
   if (status.tag === "next") {
     const { statement } = status.step;
     const content = [
@@ -86,8 +96,8 @@ function renderParticipant(
       element("code", {}, view.formatSql?.(statement.text) ?? statement.text),
     ];
     return mode === "interactive"
-      ? element("button", { type: "button", class: "go", "data-does": command }, content)
-      : element("p", { class: "go" }, content);
+      ? element("button", { type: "button", class: className, "data-does": command }, content)
+      : element("p", { class: className }, content);
   }
   const statusLabels = {
     blocked: messages.waiting,
@@ -99,23 +109,29 @@ function renderParticipant(
   return mode === "interactive" && state.choices.length > 0
     ? element(
         "button",
-        { type: "button", class: "go", "data-does": command, "aria-disabled": "true" },
+        { type: "button", class: className, "data-does": command, "aria-disabled": "true" },
         content,
       )
-    : element("p", { class: "go" }, content);
+    : element("p", { class: className }, content);
 }
 
 function renderStepColumn(
   { boxes, values, isChanged, isPointOfNoReturn }: TimelineStep,
-  names: readonly string[],
-  { messages, isLast }: { readonly messages: RaceView["messages"]; readonly isLast: boolean },
+  { names, messages }: RaceView,
+  { reads, isLast }: { readonly reads: readonly Markup[]; readonly isLast: boolean },
 ): Markup {
   return element(
     "li",
     {
       class: ["turn", ...(isLast ? ["now"] : []), ...(isPointOfNoReturn ? ["late"] : [])].join(" "),
     },
-    boxes.map((box, participantIndex) => renderLaneBox(box, names[participantIndex] ?? "")),
+    boxes.map((box, participantIndex) =>
+      renderLane(
+        participantIndex,
+        box && renderBox(box, names[participantIndex] ?? ""),
+        reads[participantIndex],
+      ),
+    ),
     isPointOfNoReturn
       ? element("span", { class: "too-late" }, messages.pointOfNoReturn)
       : undefined,
@@ -123,17 +139,16 @@ function renderStepColumn(
   );
 }
 
-function renderLaneBox(box: StepBox | undefined, name: string): Markup {
-  if (box === undefined) return element("span", { class: "lane" });
+function renderLane(participantIndex: number, ...content: readonly Markup[]): Markup {
+  return element("span", { class: `lane actor-${participantIndex}` }, content);
+}
+
+function renderBox({ kind, text }: StepBox, name: string): Markup {
   return element(
     "span",
-    { class: "lane" },
-    element(
-      "span",
-      { class: `box ${box.kind}` },
-      element("span", { class: "visually-hidden" }, `${name}: `),
-      box.text,
-    ),
+    { class: `box ${kind}` },
+    element("span", { class: "visually-hidden" }, `${name}: `),
+    text,
   );
 }
 
@@ -172,11 +187,7 @@ function renderFutureColumn(
     "li",
     { class: "turn ahead", "aria-hidden": "true" },
     view.race.transactions.map((_, participantIndex) =>
-      element(
-        "span",
-        { class: "lane" },
-        renderPreview(statuses[participantIndex], participantIndex),
-      ),
+      renderLane(participantIndex, renderPreview(statuses[participantIndex], participantIndex)),
     ),
     isFirst
       ? renderWatchedValues(

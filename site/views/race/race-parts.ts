@@ -35,7 +35,10 @@ export function renderRacePart(part: RacePart, playerState: PlayerState, mode: R
     case "outbox":
       return outbox && renderOutboxPanel(outbox);
     case "says":
-      return renderRaceStatus(playerState, outbox && explainOutbox(outbox));
+      return renderRaceStatus(
+        playerState,
+        outbox && explainOutbox(outbox, playerState.view.messages.sentenceSeparator),
+      );
     case "controls":
       return renderControls(playerState);
     case "ways":

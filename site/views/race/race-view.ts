@@ -14,7 +14,7 @@ import {
   resolveSteps,
   type StepChoices,
 } from "./interleavings.ts";
-import type { OutboxDesign } from "./outbox/outbox-state.ts";
+import type { OutboxDesign } from "./outbox/outbox-writes.ts";
 
 /** A race with its messages, labels and precomputed interleaving counts. */
 export type RaceView = {
@@ -31,6 +31,10 @@ export type RaceView = {
   readonly markValue?: (pointer: string, value: string) => MarkAttributes;
   /** Formats a statement for the log and for the button that runs it. By default, it is shown as it was sent. */
   readonly formatSql?: (text: string) => string;
+  /** The column whose value the board carries from a read to a write, in the form `table.column`. */
+  readonly carriedColumn?: string | undefined;
+  /** Returns the ID of each transaction that has one after these steps, for the placeholder `@` in a label. */
+  readonly getTransactionIds?: (steps: readonly ResolvedStep[]) => ReadonlyMap<number, number>;
   /** Present if the race is shown with the outbox panel. */
   readonly outbox?: OutboxView | undefined;
 };

@@ -5,6 +5,7 @@ import { replayAttempt } from "./replay.ts";
 test.for([
   ["relay-by-number", "relay-by-xid", 0],
   ["relay-below-watermark", "relay-lock-first", 0],
+  ["relay-below-watermark", "relay-by-position", 0],
   ["total-lost-update", "total-in-update", 0],
   ["last-ticket", "last-ticket-for-update", 0],
   ["last-ticket", "last-ticket", 1],

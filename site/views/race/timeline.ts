@@ -39,6 +39,7 @@ export function buildTimeline({ view, state, steps, start }: PlayerState): reado
   let isPastPointOfNoReturn =
     getLevel(race, state.level).orders === null || alwaysFails(view, start);
   let previousValues = formatWatchedValues(watchedColumns, getCommittedTables(race, race.initial));
+  const ids = view.getTransactionIds?.(steps);
   return steps.map((step) => {
     pendingStatements[step.participantIndex] = step.statement;
     const boxes = race.transactions.map((_, participantIndex): StepBox | undefined => {
@@ -49,7 +50,9 @@ export function buildTimeline({ view, state, steps, start }: PlayerState): reado
       if (statement === undefined) return undefined;
       if (answer === undefined) return { kind: "waits", text: messages.waits };
       pendingStatements[participantIndex] = undefined;
-      return createStepBox(view, statement, answer);
+      const box = createStepBox(view, statement, answer);
+      const id = ids?.get(participantIndex);
+      return id === undefined ? box : { ...box, text: box.text.replace("@", String(id)) };
     });
     const values = formatWatchedValues(watchedColumns, step.committed);
     const isChanged = values.some((value, index) => value !== previousValues[index]);

@@ -1,6 +1,6 @@
 import { element, type Markup } from "../../../markup/markup.ts";
 import type { OutboxScene } from "./outbox-scene.ts";
-import type { OutboxRow } from "./outbox-state.ts";
+import { getSortKey, type OutboxRow } from "./outbox-state.ts";
 import { describeOutbox } from "./outbox-text.ts";
 
 /** The centre of each writer's slot, in percent of a tier's width. It matches the columns in `race-outbox.css`. */
@@ -8,32 +8,37 @@ const slotCentres = [22, 61];
 
 /** Renders three tiers that are joined by arrows: the commits, the outbox and the consumer. */
 export function renderOutboxPanel(scene: OutboxScene): Markup {
-  const { messages, hasWatermark } = scene;
+  const { messages, hasWatermark, hasPosition } = scene;
+  const plainKey = hasWatermark ? messages.watermarkKey : messages.cursorKey;
   return element(
     "div",
-    { class: "outbox", role: "img", "aria-label": describeOutbox(scene) },
+    {
+      class: hasPosition ? "outbox by-position" : "outbox",
+      role: "img",
+      "aria-label": describeOutbox(scene),
+    },
     renderCommits(scene),
     renderRows(scene),
     renderConsumer(scene),
     part(
       "key",
       element("span", {}, messages.keyTerm),
-      hasWatermark ? messages.watermarkKey : messages.cursorKey,
+      hasPosition ? messages.positionKey : plainKey,
     ),
   );
 }
 
 function renderCommits(scene: OutboxScene): Markup {
-  const { messages, hasBill, commits, formatWriter } = scene;
-  const slots = renderSlots(commits, (row, position) =>
+  const { messages, hasBill, rows, commits, formatWriter } = scene;
+  const slots = renderSlots(commits, (row, slot) =>
     part(
-      `commit ${getFaultClass(scene, row)}`,
-      small(messages.ordered(position, hasBill ? formatWriter(row) : "")),
+      `commit ${getRowClasses(scene, row)}`,
+      small(messages.ordered(slot, hasBill ? formatWriter(row) : "")),
       bold(hasBill ? row.value : formatWriter(row)),
     ),
   );
-  const arrows = commits.map((row, position) =>
-    renderArrow(position, row.id - 1, getFaultClass(scene, row)),
+  const arrows = commits.map((row, slot) =>
+    renderArrow(slot, rows.indexOf(row), getRowClasses(scene, row)),
   );
   return [
     hasBill
@@ -48,17 +53,19 @@ function renderRows(scene: OutboxScene): Markup {
   const { messages, hasWatermark, rows, cursor, watermark } = scene;
   const slots = renderSlots(rows, (row) =>
     part(
-      `event is-${row.status} ${getFaultClass(scene, row)}`,
-      small(scene.formatOwner(row)),
+      `event is-${row.status} ${getRowClasses(scene, row)}`,
+      part("owner", small(scene.formatOwner(row))),
+      scene.formatPlace(row).map((text) => part("place", small(text))),
       bold(scene.formatEvent(row) || "…"),
       small(messages.statuses[row.status]),
     ),
   );
+  const watermarkSlot = rows.filter((row) => getSortKey(row) < watermark).length + 1;
   const isPastAllRows = !hasWatermark && cursor === slotCentres.length;
   return [
-    part("title", bold(messages.outbox), small(hasWatermark ? messages.byId : messages.byNumber)),
+    part("title", bold(messages.outbox), small(scene.orderLabel)),
     part(
-      `rows cursor-${cursor} ${hasWatermark ? `watermark-${watermark}` : ""}`,
+      `rows cursor-${cursor} ${hasWatermark ? `watermark-${watermarkSlot}` : ""}`,
       part("range"),
       slots,
       isPastAllRows ? part("aside", small(messages.looksHere)) : undefined,
@@ -72,16 +79,19 @@ function renderRows(scene: OutboxScene): Markup {
 function renderConsumer(scene: OutboxScene): Markup {
   const { messages, hasBill, isFinished, rows, delivered, nextPoll } = scene;
   const arrivals = isFinished ? [...delivered, ...nextPoll] : delivered;
-  const slots = renderSlots(rows, (row, position) => {
+  const slots = renderSlots(rows, (row, slot) => {
     if (row.status === "skipped") return part("slot is-faulty", bold(messages.neverArrives));
     if (!arrivals.includes(row)) return undefined;
     return part(
-      `event is-${row.status}`,
+      `event is-${row.status} actor-${row.writer}`,
       row.status === "ready" ? small(messages.nextPoll) : undefined,
-      bold(hasBill ? messages.ordered(position, row.value) : scene.formatEvent(row)),
+      bold(hasBill ? messages.ordered(slot, row.value) : scene.formatEvent(row)),
     );
   });
-  const arrows = arrivals.map(({ id, status }) => renderArrow(id - 1, id - 1, `is-${status}`));
+  const arrows = arrivals.map((row) => {
+    const slot = rows.indexOf(row);
+    return renderArrow(slot, slot, `is-${row.status} actor-${row.writer}`);
+  });
   return [
     element("svg", { class: "outbox-arrows" }, arrows),
     part("title", bold(messages.consumer), hasBill ? small(messages.keepsLast) : undefined),
@@ -95,11 +105,11 @@ function renderConsumer(scene: OutboxScene): Markup {
 
 function renderSlots(
   rows: readonly OutboxRow[],
-  render: (row: OutboxRow, position: number) => Markup,
+  render: (row: OutboxRow, slot: number) => Markup,
 ): Markup {
-  return slotCentres.map((_, position) => {
-    const row = rows[position];
-    return (row && render(row, position)) ?? part("slot");
+  return slotCentres.map((_, slot) => {
+    const row = rows[slot];
+    return (row && render(row, slot)) ?? part("slot");
   });
 }
 
@@ -133,8 +143,8 @@ function renderArrow(fromSlot: number, toSlot: number, className: string): Marku
   );
 }
 
-function getFaultClass({ faultyRow }: OutboxScene, row: OutboxRow): string {
-  return row === faultyRow ? "is-faulty" : "";
+function getRowClasses({ faultyRow }: OutboxScene, row: OutboxRow): string {
+  return `actor-${row.writer}${row === faultyRow ? " is-faulty" : ""}`;
 }
 
 /** Renders a part of the panel. The first class is the part's name, and gets the prefix `outbox-`. */

@@ -1,12 +1,5 @@
 import type { CommittedTable, ResolvedStep } from "@receipts/formats/solver/race-graph.ts";
-
-/** The design of a race in which two writers each add an event to an outbox, and a relay polls it. */
-export type OutboxDesign = {
-  /** Whether the relay reads by transaction ID below the watermark, instead of by sequence number. */
-  readonly hasWatermark: boolean;
-  /** Whether the events are edits of one bill, so that their order matters. */
-  readonly hasBill: boolean;
-};
+import { type OutboxDesign, readWrites, type Write } from "./outbox-writes.ts";
 
 /** The runs that are shown with the outbox panel. */
 export const outboxDesigns: ReadonlyMap<string, OutboxDesign> = new Map([
@@ -14,20 +7,12 @@ export const outboxDesigns: ReadonlyMap<string, OutboxDesign> = new Map([
   ["race/relay-by-xid", { hasWatermark: true, hasBill: false }],
   ["race/relay-below-watermark", { hasWatermark: true, hasBill: true }],
   ["race/relay-lock-first", { hasWatermark: true, hasBill: true }],
+  ["race/relay-by-position", { hasWatermark: true, hasBill: true, hasPosition: true }],
 ]);
 
 type RowStatus = "empty" | "uncommitted" | "held" | "ready" | "delivered" | "skipped";
 
-/** A writer's place in the outbox, which its first write decides. */
-export type OutboxRow = {
-  /** The index of the transaction. */
-  readonly writer: number;
-  /** The sequence number, or the transaction ID renumbered from 1. */
-  readonly id: number;
-  /** The event's sequence number or amount. Empty until the event is written. */
-  readonly value: string;
-  readonly status: RowStatus;
-};
+export type OutboxRow = Write & { readonly status: RowStatus };
 
 export type OutboxState = {
   /** In the relay's order. */
@@ -36,7 +21,7 @@ export type OutboxState = {
   readonly commits: readonly OutboxRow[];
   readonly delivered: readonly OutboxRow[];
   readonly nextPoll: readonly OutboxRow[];
-  /** The highest delivered ID, or 0. */
+  /** The number of rows up to and including the last delivered one. */
   readonly cursor: number;
   /** The lowest running ID, or else the next ID. Infinite for a relay without a watermark. */
   readonly watermark: number;
@@ -45,24 +30,23 @@ export type OutboxState = {
 };
 
 /** Derives the outbox after some steps from PostgreSQL's recorded responses and the committed tables. */
-export function getOutboxState(
-  steps: readonly ResolvedStep[],
-  { hasWatermark, hasBill }: OutboxDesign,
-): OutboxState {
-  const { writes, committers } = readResponses(steps, hasBill);
+export function getOutboxState(steps: readonly ResolvedStep[], design: OutboxDesign): OutboxState {
+  const { hasWatermark, hasBill } = design;
+  const { writes, committers, ids } = readWrites(steps, design);
+  const sorted = writes.toSorted(compareWrites);
   const tables = steps.at(-1)?.committed ?? [];
   const deliveredValues = readColumn(tables, "delivered", hasBill ? "amount" : "seq");
-  const cursor = writes.findLast(({ value }) => deliveredValues.includes(value))?.id ?? 0;
+  const cursor = sorted.findLastIndex(({ value }) => deliveredValues.includes(value)) + 1;
   const oldestRunning = writes.find(({ writer }) => !committers.includes(writer));
-  const watermark = hasWatermark ? (oldestRunning?.id ?? writes.length + 1) : Infinity;
-  const getStatus = ({ writer, id, value }: Write): RowStatus => {
-    if (value === "") return "empty";
-    if (!committers.includes(writer)) return "uncommitted";
-    if (deliveredValues.includes(value)) return "delivered";
-    if (id <= cursor) return "skipped";
-    return id < watermark ? "ready" : "held";
+  const watermark = hasWatermark ? (oldestRunning?.id ?? ids.size + 1) : Infinity;
+  const getStatus = (write: Write, index: number): RowStatus => {
+    if (write.value === "") return "empty";
+    if (!committers.includes(write.writer)) return "uncommitted";
+    if (deliveredValues.includes(write.value)) return "delivered";
+    if (index < cursor) return "skipped";
+    return getSortKey(write) < watermark ? "ready" : "held";
   };
-  const rows = writes.map((write) => ({ ...write, status: getStatus(write) }));
+  const rows = sorted.map((write, index) => ({ ...write, status: getStatus(write, index) }));
   const commits = committers.flatMap((writer) => rows.filter((row) => row.writer === writer));
   return {
     rows,
@@ -72,9 +56,14 @@ export function getOutboxState(
     cursor,
     watermark,
     faultyRow: hasBill
-      ? commits.find((row, position) => rows.indexOf(row) < position)
-      : rows.find(({ id, status }) => id <= cursor && status !== "delivered"),
+      ? commits.find((row, index) => rows.indexOf(row) < index)
+      : rows.slice(0, cursor).find(({ status }) => status !== "delivered"),
   };
+}
+
+/** Returns the number that the relay sorts by. Until an event has a position, its writer's ID is the lowest possible. */
+export function getSortKey({ id, place }: Write): number {
+  return place?.position ?? id;
 }
 
 /** Returns a column's values, or none if there is no such table. */
@@ -87,32 +76,7 @@ export function readColumn(
   return table?.rows.map((row) => String(row[table.columns.indexOf(column)])) ?? [];
 }
 
-type Write = Omit<OutboxRow, "status">;
-
-/**
- * Reads the writes in ID order, and the writers in commit order. A result has no transaction IDs, because they vary.
- * But the statement that assigns one also returns a number from a sequence, so those numbers are in the same order.
- */
-function readResponses(
-  steps: readonly ResolvedStep[],
-  hasBill: boolean,
-): { readonly writes: readonly Write[]; readonly committers: readonly number[] } {
-  const responses = steps
-    .flatMap((step) => step.responses)
-    .flatMap(({ participantIndex: writer, response }) =>
-      "done" in response ? [{ writer, ...response }] : [],
-    );
-  const listReturned = (column: string) =>
-    responses
-      .filter(({ columns }) => columns?.[0] === column)
-      .map(({ writer, rows }) => ({ writer, value: String(rows?.[0]?.[0]) }));
-  const events = listReturned(hasBill ? "edit" : "seq");
-  return {
-    writes: listReturned(hasBill ? "id" : "seq").map(({ writer, value: id }) => ({
-      writer,
-      id: Number(id),
-      value: events.find((event) => event.writer === writer)?.value ?? "",
-    })),
-    committers: responses.filter(({ done }) => done === "COMMIT").map(({ writer }) => writer),
-  };
+function compareWrites(first: Write, second: Write): number {
+  const getSeq = ({ place }: Write) => place?.seq ?? Infinity;
+  return getSortKey(first) - getSortKey(second) || getSeq(first) - getSeq(second);
 }

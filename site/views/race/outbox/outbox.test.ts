@@ -19,8 +19,8 @@ const readCommitted = ({ steps }: PlayerState, table: string, column: string) =>
 const playTurns = (name: string, turns: string) =>
   play(loadAcceptedView(`race/${name}`), [...turns].map(Number));
 
-test("the outbox races have 230 interleavings", () => {
-  expect(races.flatMap(({ ends }) => ends)).toHaveLength(230);
+test("the outbox races have 328 interleavings", () => {
+  expect(races.flatMap(({ ends }) => ends)).toHaveLength(328);
 });
 
 describe.for(races)("the outbox panel of $run", ({ run, design, states, ends }) => {
@@ -89,6 +89,16 @@ test.for([
     "Ana got an ID first and edited last. The bill is 40, but the consumer ends with 50.",
   ],
   ["relay-lock-first", "211110000", "in order. The next poll delivers 50, then 40."],
+  [
+    "relay-by-position",
+    "01112",
+    "Ben’s event is held back while Ana, with the lower ID, is running.",
+  ],
+  [
+    "relay-by-position",
+    "0111200",
+    "Both events have position 2, so the sequence number decides. The next poll delivers 50, then 40.",
+  ],
 ] as const)("the status line of %s explains the turns %s", ([name, turns, ending]) => {
   const text = render("says", playTurns(name, turns)).replace(/<[^>]*>/g, "");
   expect(text.slice(-ending.length)).toBe(ending);
@@ -99,6 +109,41 @@ test("the outbox panel describes each of its parts to a screen reader", () => {
     'aria-label="Commits: Ben. Bill: 50. Outbox by transaction ID: ID 1 · Ana no event yet, then ID 2 · Ben 50 held back. ' +
       'cursor: at the start. watermark: ID 1. Consumer: nothing. next poll: nothing."',
   );
+});
+
+test("the panel by position shows sequence numbers in exactly the 28 interleavings that fail by ID", () => {
+  const byId = listPlayerStates(loadAcceptedView("race/relay-below-watermark"));
+  const byPosition = listPlayerStates(loadAcceptedView("race/relay-by-position"));
+  const listTurns = (states: readonly PlayerState[]) => states.map(({ state }) => state.choices);
+  const tied = byPosition.filter(
+    (state) => state.next.length === 0 && /seq 1<.*seq 2</.test(render("outbox", state)),
+  );
+  expect(tied).toHaveLength(28);
+  expect(listTurns(tied)).toEqual(listTurns(byId.filter((state) => getVerdict(state) === "fails")));
+});
+
+test.for([
+  ["0111200", "ID 2 · Ben 50 ready position 2 seq 1, then ID 1 · Ana 40 ready position 2 seq 2."],
+  ["0100211", "ID 1 · Ana 40 delivered position 1, then ID 2 · Ben 50 ready position 3."],
+  ["0002111", "ID 1 · Ana 40 delivered position 1, then ID 3 · Ben 50 ready position 3."],
+] as const)("after the turns %s, the panel by position shows %s", ([turns, rows]) => {
+  expect(render("outbox", playTurns("relay-by-position", turns))).toContain(rows);
+});
+
+test("by position, the board counts the ID that a delivering poll takes", () => {
+  const board = render("board", playTurns("relay-by-position", "00021"));
+  expect(board.match(/\w+ ?\d*, gets ID\s\d/g)).toEqual([
+    "logs, gets ID\u00a01",
+    "delivers 40, gets ID\u00a02",
+    "logs, gets ID\u00a03",
+  ]);
+});
+
+test.for([
+  ["relay-by-number", ["Ana", "Ben", "リレー"]],
+  ["total-lost-update", ["タクシー", "昼食"]],
+] as const)("in Japanese, the transactions of %s are shown as %j", ([name, names]) => {
+  expect(loadAcceptedView(`race/${name}`, "ja").names).toEqual(names);
 });
 
 test("a race without an outbox has no panel", () => {
