@@ -7,13 +7,13 @@ import { nightly } from "../support/nightly.ts";
 
 // The build checks that each claim holds. These tests check that it holds for the reason that the articles give.
 
+const withoutPositions = "alter table outbox alter column after_xid set default '0'";
+
 const faults = {
+  "an event's position is its transaction ID": (claim) =>
+    alterSchema(toRaceOptions(claim), claim, withoutPositions),
   "an early transaction ID is an event's position": (claim) =>
-    alterSchema(
-      withEarlyId(claim),
-      claim,
-      "alter table outbox alter column after_xid set default '0'",
-    ),
+    alterSchema(withEarlyId(claim), claim, withoutPositions),
   "the balances table is not locked": (claim) =>
     toRaceOptions(
       claim,
@@ -32,6 +32,7 @@ const faults = {
 
 test.for([
   ["ordered", "an early transaction ID is an event's position"],
+  ["joined", "an event's position is its transaction ID"],
   ["rebuilt", "the balances table is not locked"],
   ["repaired", "the group is not locked"],
   ...nightly(["edited", "an early transaction ID is an event's position"]),
