@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { convertText, formatJupyter, parseMdx } from "./convert.testing.ts";
 
-function convertCells(...cells: Parameters<typeof formatJupyter>) {
+function convertCells(...cells: readonly (readonly [type: string, source: string])[]) {
   const { mdx, notes } = convertText(formatJupyter(...cells), "2021-05-04-rain.ipynb");
   parseMdx(mdx);
   const [, front = "", body = ""] = /^---\n(.*?)\n---\n(.*)/s.exec(mdx) ?? [];

@@ -16,5 +16,6 @@ test.for([
   ["sh -ec cat events.txt", undefined],
   ["perl -ne print events.txt", undefined],
 ] as const)("in rain/, the command %s executes the file %s", ([line, file]) => {
-  expect(findExecutedFile({ command: line.split(" "), directory: "rain" })).toBe(file);
+  const [program = "", ...args] = line.split(" ");
+  expect(findExecutedFile({ command: [program, ...args], directory: "rain" })).toBe(file);
 });
