@@ -8,7 +8,7 @@ import pg from "pg";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
 import { createNodeServices } from "../commands/node-services.ts";
-import { balances, deliver, open, orThrow, record, verify } from "../index.ts";
+import { balances, consume, deliver, type Ledger, migrate, open, orThrow, record, verify } from "../index.ts";
 import { runEvenlyWith } from "./evenly.ts";
 
 // The fixtures are one ledger that evenly 0.1.0 wrote, stored both as a dump and as a data directory. Every later
@@ -54,6 +54,12 @@ function unpackDataDirectory(): void {
   const input = brotliDecompressSync(readFileSync(join(fixtureDirectory, "folder.tar.br")));
   const { status, stderr } = spawnSync("tar", ["-xf", "-", "-C", directory], { input });
   if (status !== 0) throw new Error(`tar: ${stderr}`);
+}
+
+async function receive(ledger: Ledger, consumer: string): Promise<readonly string[]> {
+  const ids: string[] = [];
+  orThrow(await consume(ledger, { consumer }, async (events) => void ids.push(...events.map(({ id }) => id))));
+  return ids;
 }
 
 function throwNoBalances(): never {
@@ -187,7 +193,16 @@ describe.each(storedLedgers)(
         findings: [{ code: "parkedEvents" }],
         journals: 19,
       });
+
+      // The newest migration keeps the stored events in their order, and the consumers at their checkpoints.
+      const received = await receive(ledger, "before");
+      expect(received).toHaveLength(19);
       await ledger.close();
+      orThrow(await migrate(apiLocation));
+      const migrated = orThrow(await open(apiLocation));
+      expect(await receive(migrated, "before")).toEqual([]);
+      expect(await receive(migrated, "after")).toEqual(received);
+      await migrated.close();
     });
   },
 );

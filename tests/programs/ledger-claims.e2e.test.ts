@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
 import { type Claim, claims, toRaceOptions } from "../../examples/ledger-races/claims.ts";
+import { recordEvent } from "../../ledger/delivery/record.ts";
+import { expense, id } from "../../ledger/testing/event-fixtures.ts";
 import type { Database, Session } from "../../ledger/store/database.ts";
 import { expectNoRace } from "../../race/expect-no-race.ts";
 import type { RaceOptions } from "../../race/front-ends/functions/types.ts";
@@ -44,6 +46,17 @@ test.for([
 test("the claim ordered holds even if a transaction gets its ID before the lock", async () => {
   const { runs } = await expectNoRace(withEarlyId(claims.ordered));
   expect(runs).toBeGreaterThan(1);
+});
+
+test("the default rule accepts calls whose events interleave, although their positions and numbers differ", async () => {
+  const recordTwo = (name: string) => async (ledger: Database) => {
+    for (const suffix of [`${name}1`, `${name}2`])
+      await recordEvent(ledger, expense({ event: id(`e${suffix}`), expense: id(suffix), minor: 300n }));
+  };
+  const race = { ...claims.once.race, calls: { ann: recordTwo("a"), bea: recordTwo("b") } };
+  const { rule: _, ...options } = toRaceOptions({ ...claims.once, race });
+  const { notes } = await expectNoRace({ ...options, preemptions: 1 });
+  expect(notes.join()).toContain("outbox.after_xid");
 });
 
 test.for(nightly("edited"))("the claim %s, which no build runs, holds", async (name) => {

@@ -19,7 +19,7 @@ const rebase = command({
 
 export const relay = command({
   name: "relay",
-  description: "deliver outbox events to the ledger in transaction order",
+  description: "deliver outbox events to the ledger in order",
   examples: ["--database postgres:///ledger --follow"],
   commonFlags: ["database", "follow"],
   flags: {
