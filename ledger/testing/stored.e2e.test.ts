@@ -8,7 +8,17 @@ import pg from "pg";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
 import { createNodeServices } from "../commands/node-services.ts";
-import { balances, consume, deliver, type Ledger, migrate, open, orThrow, record, verify } from "../index.ts";
+import {
+  balances,
+  consume,
+  deliver,
+  type Ledger,
+  migrate,
+  open,
+  orThrow,
+  record,
+  verify,
+} from "../index.ts";
 import { runEvenlyWith } from "./evenly.ts";
 
 // The fixtures are one ledger that evenly 0.1.0 wrote, stored both as a dump and as a data directory. Every later
@@ -58,7 +68,13 @@ function unpackDataDirectory(): void {
 
 async function receive(ledger: Ledger, consumer: string): Promise<readonly string[]> {
   const ids: string[] = [];
-  orThrow(await consume(ledger, { consumer }, async (events) => void ids.push(...events.map(({ id }) => id))));
+  orThrow(
+    await consume(
+      ledger,
+      { consumer },
+      async (events) => void ids.push(...events.map(({ id }) => id)),
+    ),
+  );
   return ids;
 }
 

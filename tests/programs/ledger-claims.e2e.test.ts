@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { type Claim, claims, toRaceOptions } from "../../examples/ledger-races/claims.ts";
 import { recordEvent } from "../../ledger/delivery/record.ts";
-import { expense, id } from "../../ledger/testing/event-fixtures.ts";
 import type { Database, Session } from "../../ledger/store/database.ts";
+import { expense, id } from "../../ledger/testing/event-fixtures.ts";
 import { expectNoRace } from "../../race/expect-no-race.ts";
 import type { RaceOptions } from "../../race/front-ends/functions/types.ts";
 import { nightly } from "../support/nightly.ts";
@@ -51,7 +51,10 @@ test("the claim ordered holds even if a transaction gets its ID before the lock"
 test("the default rule accepts calls whose events interleave, although their positions and numbers differ", async () => {
   const recordTwo = (name: string) => async (ledger: Database) => {
     for (const suffix of [`${name}1`, `${name}2`])
-      await recordEvent(ledger, expense({ event: id(`e${suffix}`), expense: id(suffix), minor: 300n }));
+      await recordEvent(
+        ledger,
+        expense({ event: id(`e${suffix}`), expense: id(suffix), minor: 300n }),
+      );
   };
   const race = { ...claims.once.race, calls: { ann: recordTwo("a"), bea: recordTwo("b") } };
   const { rule: _, ...options } = toRaceOptions({ ...claims.once, race });
