@@ -43,7 +43,7 @@ test("a correction starts from the pushed result, is replaced until it is pushed
   expect(existsSync(inRoot(file))).toBe(false);
   commit();
   const output = await accept("650", "--correction First");
-  expect(output).toMatch(/compared with origin\/main.*First\n {2}565 → 650/s);
+  expect(output).toMatch(/compared with origin\/main.*First\n.* {2}565 → 650/s);
   expect(output).not.toContain("REASON");
   commit();
   await accept("655", "--correction Second");

@@ -88,6 +88,7 @@ export async function declareCorrection(
     const lines = [
       `\nCorrection of ${run.id}, compared with ${published.name}. Readers will see:`,
       `  ${getToday()}  ${reason}`,
+      ...(values.length > 0 ? ["Of these values, each page quotes the parts that it shows:"] : []),
       ...values.map(
         ({ output, pointer = "", before, after }) =>
           `  ${before.trim()} → ${after.trim()}  (${output}${pointer})`,
@@ -168,7 +169,7 @@ function saveCorrection(
   const others = outputs.filter((each) => each.hasOtherChanges).map(({ name }) => name);
   const notes = [
     values.length > 0 &&
-      `A page quotes only the values that it shows. If an old one is private, delete it from "values" in ${file} before you commit.`,
+      `If an old value is private, delete it from "values" in ${file} before you commit.`,
     isPrivate &&
       "No value is quoted, because the run depends on a withheld file or a secret variable.",
     !isPrivate &&

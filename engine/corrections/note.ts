@@ -7,7 +7,7 @@ import type { Quotation } from "./shown-changes.ts";
 
 type Tag = Extract<HtmlToken, { kind: "tag" }>;
 
-/** Further values of a correction are folded. */
+/** With more values, the last line of a correction is a fold that has the rest. */
 const unfoldedValuesMax = 5;
 
 /** Inserts a note under the page's title. It has no marks, so every audit takes it for prose. */
@@ -31,7 +31,7 @@ function renderCorrection(
 ): string {
   const format = new Intl.DateTimeFormat(language, { dateStyle: "long", timeZone: "UTC" });
   const lines = quotations.map(renderQuotation);
-  const folded = lines.splice(unfoldedValuesMax);
+  const folded = lines.length > unfoldedValuesMax ? lines.splice(unfoldedValuesMax - 1) : [];
   const more = escapeHtml(interpolate(messages.more, { count: folded.length }));
   if (folded.length > 0)
     lines.push(`<details><summary>${more}</summary>${folded.join("")}</details>`);
