@@ -186,7 +186,7 @@ test.for([
 });
 
 test.for([
-  ["{,}", /not valid JSON/],
+  ["[1,\n]", /json:\d+:\d+: /],
   ["{\n<<<<<<< HEAD\n", /json:2: the file has a merge conflict/],
   ['{"schema": "receipts.corrections/1", "corrections": [{}]}', /json: \/corrections\/0\/date: /],
 ] as const)("the corrections %j are refused", ([content, message]) => {
