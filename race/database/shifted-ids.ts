@@ -37,6 +37,15 @@ export async function shiftSequences(
   });
 }
 
+/** Lists the sequences that can be shifted now. `setval` would wait for an open transaction that has altered one. */
+export async function listUnlockedSequences(observer: ObserverClient): Promise<readonly number[]> {
+  const { rows } = await observer.query<{ oid: number }>(`
+    select oid from pg_class where relkind = 'S' and relpersistence <> 't' and oid not in (
+      select relation from pg_locks
+      where locktype = 'relation' and mode not in ('AccessShareLock', 'RowExclusiveLock')) order by 1`);
+  return rows.map(({ oid }) => oid);
+}
+
 /** Returns the sequence that gave a number after its shift, if any. */
 export function findSequence(
   sequences: readonly ShiftedSequence[],

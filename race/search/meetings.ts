@@ -44,7 +44,8 @@ function listPairs({ steps }: StepGraph, schema: RaceSchema): readonly Meeting["
     return steps
       .filter(({ step }) => step !== first && waiters.includes(getCall(step)))
       .map(({ step: second }) => [first, second] as const)
-      .filter((pair) => pair.every((step) => mayLockSeveralRows(step, schema)))
+      .filter((pair) => pair.some((step) => mayLockSeveralRows(step, schema)))
+      .filter((pair) => pair.every((step) => mayLockSeveralRows(step, schema) || checksKeys(step)))
       .filter(() => !mayNoticeGate(first, schema));
   });
 }
@@ -70,6 +71,11 @@ function mayLockSeveralRows(step: ExecutedStep, { code, relations }: RaceSchema)
     listCalledNames(statement.text).some((name) => code.ownFunctions.get(name)) ||
     (dependsOnAll ? code.queriesOnWrite.size > 0 : intersects(writes, code.queriesOnWrite))
   );
+}
+
+/** Returns whether a statement checks foreign keys, for which it locks other rows even if it writes only one. */
+function checksKeys({ observation }: ExecutedStep): boolean {
+  return (observation?.accessSets[0]?.keyShareLocks.size ?? 0) > 0;
 }
 
 /** Returns whether a statement, or code that it reaches, may do something other than wait for a locked row. */
