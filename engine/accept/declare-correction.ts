@@ -27,7 +27,7 @@ import {
 } from "./published-results.ts";
 
 /** A correction that may be declared once its runs are accepted. `olds` are their published versions. */
-export type CorrectionRequest = {
+type CorrectionRequest = {
   readonly reason: string;
   readonly olds: readonly Run[];
   readonly published: PublishedResults;

@@ -7,7 +7,7 @@ import { decodeResultText, decodeTerminalText, isStreamName } from "../results/r
 import { listJsonLeaves } from "./json-leaves.ts";
 
 /** A version of an output. Of a notebook, only the `shownCells` are compared. */
-export type OutputVersion = {
+type OutputVersion = {
   readonly text: string;
   readonly shownCells?: ReadonlySet<number> | undefined;
 };
