@@ -11,10 +11,10 @@ const currentBalancesQuery = `
  * Sums the postings up to a cutoff. A reversal has the date of the journal that it reverses, so a corrected mistake
  * also disappears from past balances.
  */
-const pastBalancesQuery = `
+const buildPastBalancesQuery = (fence: string) => `
   select j.group_id, p.member_id, p.currency, sum(p.amount_minor) as amount
-  from postings as p
-  join journals as j using (journal_id)
+  from journals as j
+  cross join lateral (select * from postings where journal_id = j.journal_id ${fence}) as p
   where ($1::text is null or j.event_date <= $1::text collate "C")
     and ($2::timestamptz is null or j.recorded_at <= $2::timestamptz)
   group by j.group_id, p.member_id, p.currency`;
@@ -36,7 +36,10 @@ export async function readBalances(
   { asOf, recordedUntil }: BalanceCutoff = { asOf: null, recordedUntil: null },
   groupId?: string,
 ): Promise<Balances> {
-  const source = asOf === null && recordedUntil === null ? currentBalancesQuery : pastBalancesQuery;
+  // For one group, OFFSET makes the planner look up each row, instead of scanning those of other groups.
+  const fence = groupId === undefined ? "" : "offset 0";
+  const isCurrent = asOf === null && recordedUntil === null;
+  const source = isCurrent ? currentBalancesQuery : buildPastBalancesQuery(fence);
   // Two statements, because a prepared plan for both cases could not use the indexes on the group.
   const filter = groupId === undefined ? "$3::uuid is null" : "b.group_id = $3::uuid";
   const rows = await database.transaction("snapshot", (session) =>
