@@ -67,6 +67,10 @@ test("no request grows with other groups, and only those of a whole history grow
   const inLargeLedger = await countRowsRead(client, allRequests);
   await grow(0, 450);
   const inLargeGroup = await countRowsRead(client, boundedRequests);
+  // An application that never calls `deliver` has no checkpoint, so `leave` checks each of the group's events.
+  await client.query("delete from relay_checkpoints");
+  const { leave } = await countRowsRead(client, boundedRequests);
+  expect.soft(leave).toBeLessThan(3 * 500);
   expectNoGrowth(inSmallLedger, inLargeLedger);
   expectNoGrowth(inLargeLedger, inLargeGroup);
   // The planner rightly scans the tables of the small ledger, which could hide a scan of the large one's 2,000 groups.
