@@ -3,7 +3,7 @@ import { languages } from "@receipts/formats/site/languages.ts";
 import { decodeRace } from "@receipts/formats/solver/race.ts";
 import { getOutgoingSteps, type ResolvedStep } from "@receipts/formats/solver/race-graph.ts";
 import type pg from "pg";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { connect } from "../../race/database/session.ts";
 import { type RaceServer, startServer } from "../../race/database/start-server.ts";
 import { inRoot } from "../../scripts/common/paths.ts";
@@ -33,11 +33,11 @@ test.for(languages)(
     const article = read(`content/posts/${language}/why-the-watermark.mdx`);
     const [, sql = ""] = /```sql\n(.*?)```/s.exec(article) ?? [];
     await owner.query("create table events (seq bigint generated always as identity)");
+    onTestFinished(async () => void (await owner.query("drop table events")));
     const statements = sql.replace("…", "seq").replaceAll(/\$last_\w+/g, "'0'");
     const [column = "", query = ""] = statements.split(";");
     await owner.query(`${column}; insert into events default values`);
     expect((await owner.query(query)).rows).toEqual([{ seq: "1" }]);
-    await owner.query("drop table events");
   },
 );
 

@@ -109,7 +109,9 @@ test("the second outbox puzzle is replayed by position with the same turns, and 
   for (const key of ["ArrowRight", "ArrowRight"])
     await player.locator("input[type=radio]:checked").press(key);
   await expect.poll(() => readCounts(player)).toEqual([98]);
-  expect(await readSteps(player)).toEqual(failedSteps);
+  expect(await readSteps(player)).toEqual(
+    failedSteps.with(-1, "Relay: delivers 50, 40, gets ID\u00a03"),
+  );
   expect(await player.locator(".outbox-place").allTextContents()).toEqual([
     ...["position 2", "seq 1"],
     ...["position 2", "seq 2"],
