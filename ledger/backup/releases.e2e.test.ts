@@ -152,8 +152,11 @@ test.each(storedLedgers)(
     const directory = mkdtempSync(join(scratch, "ledger-"));
     let moveCount = 0;
     const original = await openLedger(loadFixture(file, directory), fixtures);
-    const expected = await readContent(original);
-    expect(expected.rows["postings"]?.length).toBeGreaterThan(0);
+    const stored = await readContent(original);
+    // The events from before migration 0018 get 0 in both of its columns.
+    const outbox = stored.rows["outbox"]?.map((row) => row.replace(/\)$/, ",0,0)"));
+    const expected = { ...stored, rows: { ...stored.rows, outbox } };
+    expect(stored.rows["postings"]?.length).toBeGreaterThan(0);
     const move = async (source: OpenLedger, to: "local" | "server") => {
       moveCount += 1;
       const backup = join(directory, `${moveCount}.backup`);
