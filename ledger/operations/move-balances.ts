@@ -17,10 +17,7 @@ export function listBalances(table: BalanceTable): readonly MemberBalance[] {
   return [...table].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, balance]) => balance);
 }
 
-/**
- * Adds the lines of one event to the balances, unless one of them would overflow. Of several overflows, it returns the
- * one that the SQL function `append_journal` would raise, which updates the existing balances first.
- */
+/** Adds the lines of one event to the balances. If some would overflow, it changes none, and returns the first. */
 export function moveBalances(
   table: BalanceTable,
   lines: readonly JournalLine[],
@@ -31,10 +28,7 @@ export function moveBalances(
     const before = (moved.get(key) ?? table.get(key))?.minor ?? 0n;
     moved.set(key, { member, currency, minor: before + amount });
   }
-  const overflows = listBalances(moved).filter(
-    ({ minor }) => minor > MINOR_MAX || minor < -MINOR_MAX,
-  );
-  const first = overflows.find((balance) => table.has(getKey(balance))) ?? overflows[0];
+  const first = listBalances(moved).find(({ minor }) => minor > MINOR_MAX || minor < -MINOR_MAX);
   if (first !== undefined)
     return {
       code: "overflow",
