@@ -1,5 +1,5 @@
 import type { Anomaly, Diagnosis } from "../../result/diagnosis/types.ts";
-import { hasPause, rowOrderFix } from "../../result/text/diagnosis-text.ts";
+import { hasPause, rowOrderFixes } from "../../result/text/diagnosis-text.ts";
 
 const advisoryLockAdvice =
   "Run each call in a transaction that starts by taking the same lock, such as pg_advisory_xact_lock(key).";
@@ -36,7 +36,9 @@ export function listUnverifiedAdvice(
   hasVerifiedFix: boolean,
 ): readonly string[] {
   const { anomaly } = diagnosis;
-  const specific = hasPause(diagnosis) ? rowOrderFix : anomaly && adviceByAnomaly[anomaly];
+  const specific = hasPause(diagnosis)
+    ? rowOrderFixes.join(" ")
+    : anomaly && adviceByAnomaly[anomaly];
   // A lock inside the transaction comes too late for now().
   const advisesLock = !hasVerifiedFix && anomaly !== "stale now()";
   return [

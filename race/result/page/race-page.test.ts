@@ -28,10 +28,11 @@ test.for([
     expect(headline === "Passed").toBe(isPassingRace(race, isStrict));
     const verdicts = buildRaceReport(race, isStrict).passes.map(({ verdictText }) => verdictText);
     expect(verdicts).not.toEqual([]);
-    for (const verdict of verdicts) expect(page).toContain(`>${verdict}</span></dd>`);
-    // The text leaves out a first pass that holds, if the second fails.
-    for (const verdict of verdicts.slice(name.startsWith("overlap") ? 1 : 0))
+    // Both reports leave out a first pass that holds, if the second fails.
+    for (const verdict of verdicts.slice(name.startsWith("overlap") ? 1 : 0)) {
+      expect(page).toContain(`>${verdict}</span></dd>`);
       expect(renderRaceText(race, 100, isStrict)).toContain(` ${verdict}\n`);
+    }
   },
 );
 
