@@ -23,6 +23,7 @@ const settings = {
 const update = "update bill set version = version + 1";
 const insert = "insert into events select version from bill";
 const claim = "insert into claims values (1)";
+const readId = "select txid_current() > 0";
 const hasEvent = "select count(*) > 0 from events";
 const inOrder = "select array(select version from events order by place, version) = array[1, 2]";
 
@@ -104,7 +105,7 @@ test.for<[string, Outbox]>([
     "has unknown footprints, but reaches no code that reads an ID",
     { place: "nextval('places')", statements: [update, advisoryLock, insert] },
   ],
-  ["ends its wait in a duplicate key", { statements: [claim, insert], rule: hasEvent }],
+  ["ends its wait in a duplicate key", { statements: [readId, claim, insert], rule: hasEvent }],
   [
     "reads an ID in one call, and waits for a row only in the other",
     {
