@@ -155,7 +155,7 @@ function formatUnwatchedLists(run: Run, { graph }: Pipeline): readonly string[] 
 
 function formatUnverified(run: Run): string {
   if (hasFailedLastRerun(run))
-    return `warning: ${run.id} no longer gives its accepted result: its last rerun failed or gave another one. The old result stays published. To publish a new one: npx --no -- receipts accept ${run.id} --record`;
+    return `warning: ${run.id} no longer gives its accepted result: its last rerun failed or gave another one. The old result stays published. To publish a new one, fix the code if it fails, and run: npx --no -- receipts accept ${run.id} --record`;
   const names = run.recorded?.listings?.map(({ directory }) => `${directory}/`).join(", ");
   return `warning: ${run.id} is not known to pass with its present files and tools. A file that was added to ${names} since it was accepted may have outdated its result. To check, preview a new recording: npx --no -- receipts accept ${run.id} --record --preview`;
 }

@@ -43,6 +43,7 @@ test.for([
   ["sh", "echo fine", "cat absent.txt", /a\.mdx:7: .*cell failed:\ncat: absent\.txt/],
   ["sh", "echo fine", "`{sh} seq 2`", /a\.mdx:7: .*more than one line/],
   ["sh", "echo fine", "echo '[[cell 1]]'", /a\.mdx:7: .*out of place/],
+  ["js", "let n = Math.random()", "`{js} n`", /a\.mdx:7: .*the inline value differs:\n +- 0/],
   ["sh", "echo fine", ': >"$(date +%N)"', /a file whose name varies/],
   [
     "sh",

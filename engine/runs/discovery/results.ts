@@ -34,8 +34,7 @@ export function findResultDifferences(
     if (differsOnlyInFileTimes(before, after, latestSeconds)) return [];
     const file = name === "standard output" ? "stdout.txt" : name;
     const cell = locateVaryingCell(run, file, [one.stdout, other.stdout]);
-    const subject = cell ? `${cell}: the cell's output` : name;
-    return [`${subject} differs:`, ...indent(formatDifferingLines(file, before, after, run))];
+    return [`${cell ?? name} differs:`, ...indent(formatDifferingLines(file, before, after, run))];
   });
 }
 
