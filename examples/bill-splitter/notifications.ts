@@ -1,20 +1,20 @@
-import { consume, entries, orThrow } from "evenly";
+import { consume, entries, members, orThrow } from "evenly";
 import type { App, Request } from "./app.ts";
 
-/** Notifies the payers and sharers of each changed expense or payment. Call it from one worker, such as on a timer. */
+/** Notifies a group's members of each change to its entries. Call it from one worker, such as on a timer. */
 export async function notifyOfChanges({ pool, ledger }: App): Promise<void> {
   const consumed = await consume(ledger, { consumer: "notifications" }, async (events) => {
     for (const { id, group, type, payload } of events) {
-      const subject = payload["expense"] ?? payload["settlement"];
+      const subject =
+        payload["expense"] ?? payload["settlement"] ?? payload["writeOff"] ?? payload["exchange"];
       if (typeof subject !== "string") continue;
-      for (const entry of orThrow(await entries(ledger, { group, only: [subject] }))) {
-        const users = [...entry.payers, ...entry.shares].map(({ member }) => member);
-        await pool.query(
-          `insert into app.notifications (user_id, event, type, group_id, entry)
-           select id, $2, $3, $4, $5 from app.users where id = any($1) on conflict do nothing`,
-          [users, id, type, group, entry.id],
-        );
-      }
+      const [entry] = orThrow(await entries(ledger, { group, only: [subject] }));
+      const users = orThrow(await members(ledger, { group })).map(({ member }) => member);
+      await pool.query(
+        `insert into app.notifications (user_id, event, type, group_id, entry)
+         select id, $2, $3, $4, $5 from app.users where id = any($1) on conflict do nothing`,
+        [users, id, type, group, entry?.id],
+      );
     }
   });
   orThrow(consumed);

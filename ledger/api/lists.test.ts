@@ -148,6 +148,18 @@ describe("edit with a form", () => {
     expect(outcome).toBe(expected);
   });
 
+  test("takes integers as strings, and names the library's field if payers are missing", async () => {
+    const { group, read } = await createGroup();
+    orThrow(await add(ledger, { group, ...tea, ...exact }, now()));
+    const changes = {
+      total: { currency: "EUR", minor: "100" },
+      for: [{ name: "Cy", share: "2x" }],
+    };
+    expect(await edit(ledger, { ...(await read(1)).form, ...changes }, now())).toMatchObject({
+      problem: { message: expect.stringContaining("with `paid`") },
+    });
+  });
+
   test("rejects a stale form, a removed entry's form, and a split for a payment", async () => {
     const { group, read } = await createGroup();
     orThrow(await pay(ledger, { group, ...repayment }, now()));

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
-import { add, leave, orThrow } from "evenly";
+import { add, forgive, leave, orThrow } from "evenly";
 import { expect, onTestFinished, test } from "vitest";
 import { closeApp, openApp, withTransaction } from "../../examples/bill-splitter/app.ts";
 import * as expenses from "../../examples/bill-splitter/expenses.ts";
@@ -101,18 +101,24 @@ test("an expense is stored neither without its note, nor by a late branch of a f
   expect(await expenses.readFeed(as(ann), { group })).toEqual([]);
 });
 
-test("each change notifies its users once, under the entry's id, even if events repeat", async () => {
+test("each change notifies the members once, under the entry's id, even if events repeat", async () => {
   const { app, as, ann, bea, group, tea, client } = await startApp();
   const entry = await expenses.addExpense(as(ann), tea);
   for (const number of ["1", "2"]) await expenses.toggleRemoved(as(ann), { group, entry: number });
-  const types = ["expense.created", "expense.deleted", "expense.created"];
+  orThrow(await forgive(app.ledger, { group, creditor: ann, debtor: bea, amount: "1" }, now()));
+  await expenses.saveForm(as(ann), { group, entry: "3", for: ann });
+  const expected = [
+    { type: "expense.amended", group, entry },
+    { type: "write_off.recorded", group },
+    ...["created", "deleted", "created"].map((type) => ({ type: `expense.${type}`, group, entry })),
+  ];
   const deliver = async () => {
     await notifyOfChanges(app);
     return listNotifications(as(bea));
   };
-  await expect.poll(deliver).toEqual(types.map((type) => ({ type, group, entry })));
+  await expect.poll(deliver).toMatchObject(expected);
   await client.query("delete from relay_checkpoints");
-  expect(await deliver()).toHaveLength(types.length);
+  expect(await deliver()).toHaveLength(expected.length);
 });
 
 test("deleting an account leaves its name in no table, and keeps its balance", async () => {
