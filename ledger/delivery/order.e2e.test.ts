@@ -14,6 +14,7 @@ import {
   createLedgerAt,
   now,
   useServerLedgers,
+  waitForBlockedCalls,
 } from "../testing/server-ledgers.testing.ts";
 
 // An event arrives after every event that its writer could see, and none is skipped.
@@ -52,6 +53,23 @@ test.for([
     expect(orThrow(await verify(ledger)).findings).toEqual([]);
   },
 );
+
+test("an event whose statement waits for a lock arrives after those that were committed during the wait", async () => {
+  const { url, ledger, owner } = await setUp("0018");
+  const [holder, waiter] = [await connect(url), await connect(url)];
+  const editBills = (title: string) => `
+    with edited as (update bills set edits = edits + 1 returning 1)
+    insert into outbox (event_id, group_id, event_type, payload)
+    select gen_random_uuid(), gen_random_uuid(), 'bill.edited', '{"title": "${title}"}' from edited limit 1`;
+  await waiter.query("begin; insert into requests values ('waiter')");
+  await holder.query(`begin; ${editBills("first")}`);
+  const waiting = waiter.query(editBills("second"));
+  await waitForBlockedCalls(owner);
+  await holder.query("commit");
+  await waiting;
+  await waiter.query("commit");
+  expect(await consumeWhile(ledger, waiting)).toEqual(["first", "second"]);
+});
 
 test("on schema 0017, the same writers lose no event, but some arrive out of order", async () => {
   const { url, ledger } = await setUp("0017");

@@ -43,8 +43,8 @@ test.for([
   await expect(race).rejects.toThrow("rule failed");
 });
 
-test("the claim ordered holds even if a transaction gets its ID before the lock", async () => {
-  const { runs } = await expectNoRace(withEarlyId(claims.ordered));
+test.for(nightly("ordered"))("the claim %s holds with an early transaction ID", async (name) => {
+  const { runs } = await expectNoRace(withEarlyId(claims[name]));
   expect(runs).toBeGreaterThan(1);
 });
 
