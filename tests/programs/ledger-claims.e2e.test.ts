@@ -59,7 +59,7 @@ test("the default rule accepts calls whose events interleave, although their pos
   const race = { ...claims.once.race, calls: { ann: recordTwo("a"), bea: recordTwo("b") } };
   const { rule: _, ...options } = toRaceOptions({ ...claims.once, race });
   const { notes } = await expectNoRace({ ...options, preemptions: 1 });
-  expect(notes.join()).toContain("outbox.after_xid");
+  expect(notes?.join()).toContain("outbox.after_xid");
 });
 
 test.for(nightly("edited"))("the claim %s, which no build runs, holds", async (name) => {
