@@ -11,7 +11,7 @@ export type Postponement =
   /** Other transactions held the ledger's tables at every attempt. */
   | { readonly code: "busy" };
 
-export type Upgrade = {
+type Upgrade = {
   /** The names of the migrations that were applied. */
   readonly applied: readonly string[];
   readonly postponed?: Postponement;

@@ -65,6 +65,14 @@ function findNodeExecutables(): readonly string[] {
   ];
 }
 
+test("the evenly package has the migration that the changelog runs on a logical replica", () => {
+  const [file = ""] =
+    /node_modules\/evenly\/\S+\.sql/.exec(readFileSync("CHANGELOG.md", "utf8")) ?? [];
+  expect(readFileSync(path.join(directory, file), "utf8")).toBe(
+    readFileSync(path.join("ledger/migrations", path.basename(file)), "utf8"),
+  );
+});
+
 describe.each(programs)("%s, installed from its package into an empty directory", (program) => {
   const packageDirectory = () => path.join(directory, "node_modules", program);
 
