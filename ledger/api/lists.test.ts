@@ -248,8 +248,7 @@ test("each write returns its group's id, and its entries as log has them, also i
   ] as const) {
     const readLog = async () => orThrow(await evenly.log(ledger, { group }))[0]?.entries ?? [];
     const [before, options] = [await readLog(), now()];
-    const write = () =>
-      Reflect.apply(evenly[name], undefined, [ledger, { group, ...fields }, options]);
+    const write = () => Reflect.get(evenly, name as string)(ledger, { group, ...fields }, options);
     const result = orThrow<evenly.WriteResult>(await write());
     expect(result.groupId, name).toBe(group);
     expect(result.entries, name).toEqual((await readLog()).toReversed().slice(before.length));

@@ -8,7 +8,7 @@ import { conjunctions, toPlainText } from "./sheet-names.ts";
 // Reads a cell that lists people with their amounts, such as "Ann: 10.00; Bea: 50.00" or "10 € Ann and 50 € Bea".
 
 /** `member` is undefined for a name that is not a member's. The amount is a number as it was written, without a sign. */
-export type ListedAmount = { readonly member: string | undefined; readonly amount: string };
+type ListedAmount = { readonly member: string | undefined; readonly amount: string };
 
 /** Matches `1,234.50` or `1 234,50` as one number. */
 const numberPattern = String.raw`\d+(?:[.,'’]\d+| \d{3}(?!\d))*`;
@@ -34,8 +34,7 @@ export function createAmountListParser(
   const tokenPattern = new RegExp(`${namePattern}|${numberPattern}|${wordPattern}`, "gu");
   const isAmount = (token: string) => /^\d/.test(token) && !ids.has(token);
   const isFiller = (token: string) =>
-    !ids.has(token) &&
-    (conjunctions.has(token) || getCurrencyCodes(token.toUpperCase()).length > 0);
+    !ids.has(token) && (conjunctions.has(token) || getCurrencyCodes(token).length > 0);
   return (text) => {
     const tokens = (toPlainText(text).match(tokenPattern) ?? []).filter((each) => !isFiller(each));
     const startsWithAmount = isAmount(tokens[0] ?? "");
