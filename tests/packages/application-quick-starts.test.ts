@@ -18,6 +18,12 @@ const readBlocks = (page: string) => parseCodeBlocks(readFileSync(`docs/race/${p
 const inSections = (blocks: readonly CodeBlock[], ...sections: string[]) =>
   blocks.filter(({ section }) => sections.includes(section));
 
+/** Returns the blocks that install the example shop and save its files. */
+const readShop = () =>
+  readBlocks("applications").filter(
+    ({ attributes, text }) => attributes.has("file") || text.includes("npm install"),
+  );
+
 /** Follows the selected blocks of a page, and compares the output that it and its translation show. */
 async function checkPage(
   page: string,
@@ -30,7 +36,6 @@ async function checkPage(
 }
 
 test.for([
-  ["Node", psql],
   ["Django", django],
   ["Rails", rails],
 ] as const)(
@@ -39,6 +44,11 @@ test.for([
     skip(!program.isInstalled(), `${program.name} is not installed`);
     await checkPage("frameworks", (blocks) => inSections(blocks, "Install", section));
   },
+);
+
+test.skipIf(!psql.isInstalled())(
+  "the Node fix of docs/race/frameworks.md makes the race of the example shop pass",
+  () => checkPage("frameworks", (blocks) => [...readShop(), ...inSections(blocks, "Node")]),
 );
 
 test.skipIf(!psql.isInstalled())(
@@ -53,7 +63,8 @@ test.for([
   ],
   ["sql-files", ["Example"]],
   ["results", ["Diagnosis", "Verified fixes", "Apply the fix"]],
-  ["search", ["Bounded checks", "Start times", "Deadlocks inside statements"]],
+  ["search", ["Bounded checks", "Deadlocks inside statements"]],
+  ["verdicts", ["Start times"]],
 ] as const)("docs/race/%s.md shows the actual output of its example", async ([page, sections]) => {
   const install = inSections(readBlocks("quick-start"), "Install");
   const raceFile = readBlocks("sql-files").filter(({ attributes }) => attributes.has("file"));
@@ -65,12 +76,8 @@ test.for(nightly("verdicts", "limitations", "scans"))(
   async (page, { skip }) => {
     skip(!psql.isInstalled(), "psql is not installed");
     const raceFile = readBlocks("sql-files").filter(({ attributes }) => attributes.has("file"));
-    // The blocks that install the shop and save its files.
-    const shop = readBlocks("applications").filter(
-      ({ attributes, text }) => attributes.has("file") || text.includes("npm install"),
-    );
     // The output of an interrupted scan depends on the moment of the signal.
     const isFollowed = ({ section }: CodeBlock) => section !== "Interrupted scans";
-    await checkPage(page, (blocks) => [...shop, ...raceFile, ...blocks.filter(isFollowed)]);
+    await checkPage(page, (blocks) => [...readShop(), ...raceFile, ...blocks.filter(isFollowed)]);
   },
 );
