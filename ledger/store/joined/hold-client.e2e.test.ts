@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { setImmediate } from "node:timers/promises";
 import pg from "pg";
 import { describe, expect, test } from "vitest";
-import { add, balances, type Client, join, orThrow } from "../../index.ts";
+import { add, balances, type Client, edit, join, orThrow } from "../../index.ts";
 import { connect, now, tea, useServerLedgers } from "../../testing/server-ledgers.testing.ts";
 import { holdDuringTasks } from "./hold-client.ts";
 
@@ -186,7 +186,10 @@ describe("a client that cannot be held", () => {
     const { client } = await setUp();
     await client.query("begin");
     const joined = await join({ query: ({ text, values }) => client.query(text, values) });
-    await expect(add(joined, tea, now())).rejects.toThrow(/pg client itself.*`types`/);
-    expect((await client.query("table expenses")).rowCount).toBe(0);
+    // `add` reads no int8, so it needs none of the parsers.
+    expect(orThrow(await add(joined, tea, now())).entries).toMatchObject([{ number: 1 }]);
+    const edited = edit(joined, { group: "Flat", entry: "1", title: "Jam" }, now());
+    await expect(edited).rejects.toThrow(/pg client itself.*`types`/);
+    expect((await client.query("table expense_versions")).rowCount).toBe(1);
   });
 });
