@@ -10,7 +10,9 @@ test("a terminal gets the server's major version once, above the report that a p
   const showing = createCounterFile(statements).replace("(n int)", "(n int, major int)");
   const piped = await runCommand(showing, { suggest: true });
   const [, version] = /counter: n 1, major (\d+)/.exec(piped.out) ?? [];
-  expect((await runCommand(showing, { suggest: true }, true)).out).toBe(`PostgreSQL ${version}\n${piped.out}`);
+  expect((await runCommand(showing, { suggest: true }, true)).out).toBe(
+    `PostgreSQL ${version}\n${piped.out}`,
+  );
 });
 
 test("a terminal gets the version before an error in the setup", async () => {
