@@ -275,9 +275,9 @@ describe("correcting entries", () => {
       { group, title: "Tea", amount: "9 EUR", paid: "Asha=4,Mia", for: "Asha=9" },
       nextWriteOptions(),
     );
-    expect(await tryEdit("Tea", { amount: "10" })).toMatch(/has several payers.*--paid/);
+    expect(await tryEdit("Tea", { amount: "10" })).toMatch(/has several payers.*`paid`/);
     expect(await tryEdit("Tea", { amount: "10", paid: "Mia" })).toMatch(
-      /was split by exact amounts.*--for/,
+      /was split by exact amounts.*`for`/,
     );
     await add(
       ledger,
