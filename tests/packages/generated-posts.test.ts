@@ -97,7 +97,8 @@ test.for(["fetched/index.html", "posts/fetched/index.html", "fetched.txt"])(
 test("a run counts as shown only if its output became a page", () => {
   for (const name of ["sum/index.html", "posts/sum/index.html", "posts/more/index.html"])
     expect(read(`dist/${name}`)).toContain("The sum is 5.");
-  expect(log).toContain("No page shows the runs draft, hidden, but");
+  const unshown = /No page shows the runs (.*?), but/.exec(log)?.[1]?.split(", ");
+  expect(unshown?.sort()).toEqual(["draft", "hidden"]);
 });
 
 test("the deploy of a changed result fails before it writes a site", async () => {
