@@ -27,7 +27,7 @@ const sharedCases: readonly SearchCase[] = [
 const englishCases: readonly SearchCase[] = [
   ...sharedCases,
   ["getting started", "docs/#getting-started"],
-  ["deadlock", "blog/races/", "docs/race/results/", "docs/race/verdicts/"],
+  ["deadlock", "docs/race/search/#deadlocks-inside-statements"],
   ["double-entry", ledgerPost],
   ["settle-up", "docs/evenly/#settle-up"],
   ["install", "docs/install/"],
@@ -51,7 +51,7 @@ const japaneseCases: readonly SearchCase[] = [
   ...sharedCases,
   ["はじめに", "docs/#はじめに"],
   ["インストール", "docs/install/"],
-  ["デッドロック", "blog/races/", "docs/race/results/", "docs/race/verdicts/"],
+  ["デッドロック", "docs/race/search/", "docs/race/limitations/"],
   ["デプロイ", "docs/deploying/"],
   ["競合状態", "docs/race/", "blog/races/"],
   ["ウォーターマークより下", watermarkPost],
@@ -122,8 +122,10 @@ describe.each([
 test("search omits transcripts, and ranks changelog entries below every manual and article", () => {
   const sections: SearchSection[] = JSON.parse(readSiteFile("en/search.json").toString());
   expect(sections.filter(({ text }) => text.includes("How to get evenly"))).toEqual([]);
-  const pages = createSearch(sections)("upgrade").sections.map(({ address }) => address);
-  const rest = pages.slice(pages.findIndex((address) => /^docs\/changelog\/.*#/.test(address)));
+  const pages = createSearch(sections)("separator").sections.map(({ address }) => address);
+  const first = pages.findIndex((address) => /^docs\/changelog\/.*#/.test(address));
+  expect(first).toBeGreaterThan(0);
+  const rest = pages.slice(first);
   expect(rest.filter((address) => !/^(docs\/changelog|runs|sources)\//.test(address))).toEqual([]);
 });
 
