@@ -6,7 +6,7 @@ const valueSchema = z.strictObject({
   output: z.string(),
   /** The JSON pointer of a value. A line has none. */
   pointer: z.string().optional(),
-  /** Tells the value from others with the same text. A page does not quote it once its surroundings have changed. */
+  /** Distinguishes the value from others with the same text. A page does not quote it once its surroundings have changed. */
   context: z.string(),
   before: z.string(),
   after: z.string(),
