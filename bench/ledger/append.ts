@@ -59,6 +59,8 @@ async function measureAdd(
   };
   // A first expense creates the group's balance rows, because pgledger's accounts also exist beforehand.
   for (const group of groups) await addExpense(group);
+  // If only a few hundred transfers are analyzed, PostgreSQL keeps a plan that scans them all in each call of pgledger.
+  for (let count = 0; count < groupCount; count += 1) await transfer();
   await measureRate(transfer, 8);
   await pool.query("analyze");
   const figures: Record<string, readonly Sample[]> = {};
