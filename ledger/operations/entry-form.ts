@@ -17,6 +17,15 @@ export function toEntryForm(event: PostingEvent, number: number): EntryForm {
   return { ...common, title, total, paidBy, split };
 }
 
+/**
+ * Returns whether the input of `edit` has a form's values. If not, these keys are unknown options, because callers may
+ * spread a row of their own that has them. Any total in minor units counts, so that an invalid one is rejected.
+ */
+export function hasFormValues(input: unknown): boolean {
+  const { total, paidBy, split }: Record<string, unknown> = Object(input);
+  return "minor" in Object(total) || parseFormPayers(paidBy).ok || parseFormSplit(split).ok;
+}
+
 /** An entry's own `total` is accepted too, although it also has a `text`. */
 export const parseFormTotal = createParser(
   "total",

@@ -18,3 +18,49 @@ test("a program of release 0.13.0 that joins a client and a wrapper, and closes 
   const { status, stderr } = runNode(["join.mjs", server.url], directory);
   expect(status, stderr).toBe(0);
 });
+
+/** Runs a program beside the installed package. Its ledger has an expense of 30 EUR, which Ann shares with Bea. */
+function runProgram(body: string) {
+  const program = `
+    import { add, addPeople, balances, edit, join, migrate, open, orThrow } from "evenly";
+    const server = process.argv[1], group = "Flat " + crypto.randomUUID();
+    const now = () => ({ at: new Date().toISOString(), seed: crypto.randomUUID() });
+    orThrow(await migrate({ server }));
+    const ledger = orThrow(await open({ server }));
+    orThrow(await addPeople(ledger, { group, members: ["Ann", "Bea"] }, now()));
+    orThrow(await add(ledger, { group, title: "Tea", amount: "30 EUR", paid: "Ann" }, now()));
+    ${body}
+    console.log(orThrow(await balances(ledger, { group })).find(({ name }) => name === "Ann").text);
+    await ledger.close();`;
+  const project = path.resolve(installed.directoryOf("evenly"), "../..");
+  return runNode(["--input-type=module", "-e", program, server.url], project);
+}
+
+test.for([
+  { total: "50.00", paidBy: "user-7", split: "equal" },
+  { total: { cents: 5000 }, paidBy: [{ id: 7 }], split: { mode: "even" } },
+  { total: null, split: true },
+  { paid_by: 7, splits: [], totals: {} },
+])("edit ignores the keys of an application's row %j with a warning", (row) => {
+  const { stdout, stderr } = runProgram(
+    `orThrow(await edit(ledger, { ...${JSON.stringify(row)}, group, entry: "1", title: "Coffee" }, now()));`,
+  );
+  expect(stdout, stderr).toBe("15.00 EUR\n");
+  for (const key of Object.keys(row)) expect(stderr).toContain(`"${key}"`);
+});
+
+test.for([{ signal: "SIGTERM" }, { signal: null }, { signals: ["SIGTERM"] }])(
+  "join ignores the setting %j with a warning",
+  (settings) => {
+    const { status, stderr } = runProgram(
+      `const { default: pg } = await import(${JSON.stringify(import.meta.resolve("pg"))});
+      const client = new pg.Client(server);
+      await client.connect();
+      await client.query("begin");
+      orThrow(await balances(await join(client, ${JSON.stringify(settings)}), { group }));
+      await client.end();`,
+    );
+    expect(status, stderr).toBe(0);
+    expect(stderr).toContain(`"${Object.keys(settings)}"`);
+  },
+);
