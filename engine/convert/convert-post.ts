@@ -5,6 +5,7 @@ import type { Context, FormulaChecker } from "./mdx/context.ts";
 import { readFrontMatter, writeFrontMatter } from "./mdx/front-matter.ts";
 import { writeMdx } from "./mdx/write-mdx.ts";
 import { createNotes, type Note } from "./notes.ts";
+import { eraseUnshownCells } from "./pandoc/erase-cells.ts";
 import { listNodes, parseMarked, type SourceNode } from "./pandoc/parse-marked.ts";
 import { scanPost } from "./pandoc/scan.ts";
 import { buildVisibleTree } from "./pandoc/visible-tree.ts";
@@ -41,8 +42,9 @@ export function convertPost(request: ConversionRequest): Conversion {
 function runSteps({ file, content, id, project, checkFormula }: ConversionRequest): Conversion {
   const notes = createNotes();
   const source = parseSource(file, content, notes);
-  const { marks, metadata } = scanPost(source, notes);
-  const frontMatter = readFrontMatter(source, metadata, notes);
+  const scan = scanPost(source, notes);
+  const { marks, header } = eraseUnshownCells(source, scan.marks, notes);
+  const frontMatter = readFrontMatter({ ...source, header }, scan.metadata, notes);
   const layers = [
     ...project.layers,
     ...withMetadataFiles(frontMatter.fields, project.postDirectory),

@@ -115,3 +115,41 @@ test("YAML front matter wins over a header, whose field is listed", () => {
   expect(front).toContain("title: Snow");
   expect(report).toEqual(["cell 1:1: the field title, which is set twice"]);
 });
+
+test.each([
+  [["::: {.content-hidden}\n#hide", "SECRET", ":::"]],
+  [["<!--\n# hide", "SECRET", "-->"]],
+  [["# Notes {.hidden}\n#hide", "SECRET"]],
+  [["::: {.content-hidden}", "# SECRET\n> SECRET\n- toc: true", ":::"]],
+  [["<!--", "# SECRET\n- toc: true", "-->"]],
+  [["# Rain\n- toc: true\n<!--\n- author: SECRET\n-->"]],
+  [["# Rain\n- toc: true\n\n<!--", "SECRET", "-->"]],
+  [["# SECRET {.hidden}\n- toc: true", "SECRET"]],
+])("the markup in the cells %j hides its text, despite the flag or header", (cells) => {
+  const { front, body } = convertCells(
+    ...[...cells, "# End\n\nText"].map((text) => ["markdown", text] as const),
+  );
+  expect(front).not.toContain("SECRET");
+  expect(body).toBe("# End\n\nText");
+});
+
+test.each(["---\n# hide\ndraft: true\n---", "# Rain\n- toc: true\n\n---\ndraft: true\n---"])(
+  "the YAML in the cell %j keeps the post a draft",
+  (text) => {
+    expect(convertCells(["markdown", text]).front).toContain("draft: true");
+  },
+);
+
+test("a section about settings stays prose after YAML front matter", () => {
+  const text = "# Settings\n\nI use these:\n\n- toc: true";
+  expect(convertCells(["raw", "---\ntitle: Snow\n---"], ["markdown", text]).body).toBe(text);
+});
+
+test("a setting in a code block does not make its cell a header", () => {
+  const text = "# Settings\n\n```\n- toc: true\n```";
+  expect(convertCells(["markdown", text]).body).toBe(text);
+});
+
+test("a title leaves out the closing signs of its heading", () => {
+  expect(convertCells(["markdown", "# Rain in C# #"]).front).toContain("title: Rain in C#\n");
+});

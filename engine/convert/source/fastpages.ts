@@ -15,8 +15,8 @@ export type Header = {
 /** `#hide`, `# hide_input` or `#hide-output`, alone on any line. */
 const flagLine = /^[^\S\n]*#[^\S\n]*(hide(?:[_-](?:input|output))?)[^\S\n]*$/gm;
 
-/** `# Counting rain` */
-const titleLine = /^# +(\S.*)/;
+/** `# Counting rain` or `# Counting rain #` */
+const titleLine = /^# +(\S.*?)(?: #+)?$/;
 /** `> Twelve wet days` */
 const summaryLine = /^> *(.*)/;
 /** `- toc: true` */
@@ -49,7 +49,9 @@ export function parseHeader(source: string, start: number, isFirst: boolean): He
   const unshown = lines.filter(({ text }) => !settingLine.test(text));
   // Markup such as {.hidden} or <!-- can hide the cells that follow.
   const isPlain = (quotation ? unshown : lines).length === 0 && !/[<{]/.test(source);
-  if (!(isFirst && isPlain) && !lines.some(({ text }) => ownSetting.test(text))) return undefined;
+  // A setting in a code block is an example.
+  const first = lines.find(({ text }) => ownSetting.test(text) || /^(?:```|~~~)/.test(text));
+  if (!(isFirst && isPlain) && !ownSetting.test(first?.text ?? "")) return undefined;
   const fields = [
     { place: heading, key: "title", value: unquote(title) },
     ...(quotation ? [{ place: quotation, key: "subtitle", value: unquote(summary ?? "") }] : []),

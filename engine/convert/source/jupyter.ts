@@ -44,16 +44,26 @@ export function joinJupyterCells(file: string, notebook: JupyterNotebook, notes:
   ]).map((name) => name.toLowerCase().replace(/^python\d$/, "python"));
   const starts: number[] = [];
   const cells: SourceCell[] = [];
-  const firstText = notebook.cells.find((cell) => cell.cell_type !== "code" && !findHiding(cell));
+  const unshownCells: Range[] = [];
+  const firstText = notebook.cells.find(
+    (cell) => cell.cell_type !== "code" && !findHidingTag(cell) && !hasHideLine(cell),
+  );
+  // After Quarto's front matter, a heading starts a section.
+  const mayHaveHeader = !/^\s*---+[ \t]*\n\s*[\w-]+:/.test(firstText?.source ?? "");
   let header: Header | undefined;
   let text = "";
   const readText = (cell: JupyterCell, start: number): string => {
-    if (header === undefined && cell.cell_type === "markdown" && !findHiding(cell)) {
+    const prose = getProse(cell, { start, end: start }, notes);
+    if (prose === "") return prose;
+    const range = { start, end: start + prose.length };
+    if (hasHideLine(cell)) {
+      notes.addDropped({ start, end: start }, "the whole cell, which has the line #hide");
+      unshownCells.push(range);
+    } else if (mayHaveHeader && header === undefined && cell.cell_type === "markdown") {
       header = parseHeader(cell.source, start, cell === firstText);
-      // Spaces keep the places of the header's lines.
-      if (header) return cell.source.replaceAll(/[^\n]/g, " ");
+      if (header) unshownCells.push(range);
     }
-    return getProse(cell, { start, end: start }, notes);
+    return prose;
   };
   for (const cell of notebook.cells) {
     const { cell_type: type, source: code } = cell;
@@ -71,7 +81,7 @@ export function joinJupyterCells(file: string, notebook: JupyterNotebook, notes:
   if (notebook.cells.some(({ outputs }) => outputs.length > 0))
     notes.addDropped(wholePost, "the stored outputs of all cells");
   const locate = createLocator(file, text, starts);
-  return { file, text, isJupyter: true, cells, header: header?.fields ?? [], locate };
+  return { file, text, isJupyter: true, cells, header: header?.fields ?? [], unshownCells, locate };
 }
 
 /** Returns the metadata of a code cell, with its fastpages flags among the tags. */
@@ -79,21 +89,26 @@ function getOptions({ source, metadata }: JupyterCell): Fields {
   return { ...metadata, tags: [...listTexts(metadata["tags"]), ...listHideFlags(source, true)] };
 }
 
-/** Returns why a text cell is hidden, if it is. */
-function findHiding({ source, metadata }: JupyterCell): string | undefined {
-  const tag = listTexts(metadata["tags"]).find((each) =>
+function findHidingTag({ metadata }: JupyterCell): string | undefined {
+  return listTexts(metadata["tags"]).find((each) =>
     /^(?:remove|hide)(?:[-_](?:cell|input))?$/.test(each),
   );
-  if (tag) return `is tagged ${tag}`;
-  return listHideFlags(source, false).length > 0 ? "has the line #hide" : undefined;
+}
+
+function hasHideLine(cell: JupyterCell): boolean {
+  return !isRawYaml(cell) && listHideFlags(cell.source, false).length > 0;
+}
+
+function isRawYaml({ cell_type: type, source }: JupyterCell): boolean {
+  return type === "raw" && /^\s*---/.test(source);
 }
 
 /** Returns the Markdown of a text cell. Quarto's front matter and `:::` lines can be in raw cells. */
 function getProse(cell: JupyterCell, place: Range, notes: Notes): string {
   const { cell_type: type, source } = cell;
-  if (type === "raw" && /^\s*---/.test(source)) return source.trimStart();
-  const hiding = findHiding(cell);
-  if (hiding) notes.addDropped(place, `the whole cell, which ${hiding}`);
+  if (isRawYaml(cell)) return source.trimStart();
+  const tag = findHidingTag(cell);
+  if (tag) notes.addDropped(place, `the whole cell, which is tagged ${tag}`);
   else if (type === "raw" && !/^\s*(?::::|<!--|-->|$)/.test(source))
     notes.addTask(place, "this raw cell is dropped. Rewrite it in MDX");
   else return closeFence(source);

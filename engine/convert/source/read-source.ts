@@ -41,6 +41,7 @@ export function parseSource(file: string, content: string, notes: Notes): Source
     isJupyter: false,
     cells: [],
     header: [],
+    unshownCells: [],
     locate: ({ start, end }) => `${file}:${formatSpan(findLine(start), findLine(end - 1))}`,
   };
 }

@@ -8,8 +8,10 @@ export type Source = {
   readonly isJupyter: boolean;
   /** The parts of the text that are the code cells of a Jupyter notebook. */
   readonly cells: readonly SourceCell[];
-  /** The fields of a fastpages header, whose cell is blank in the text. */
+  /** The fields of a fastpages header. */
   readonly header: readonly PlacedField[];
+  /** The text cells that fastpages does not show: the header, and those with the line `#hide`. */
+  readonly unshownCells: readonly Range[];
   /** Returns the file's name with the lines or cells of a range. */
   readonly locate: (range: Range) => string;
 };
