@@ -121,3 +121,11 @@ test("a correction that cannot be declared is refused before anything is accepte
   expect(await receipts("accept rides --correction Why", 2)).toContain(`${file} is an output`);
   expect(read("accepted/rides/stdout.txt")).toBe("565\n");
 });
+
+test("an author's own JSON file in the place of the corrections stops nothing, and is never replaced", async () => {
+  await openPublished();
+  write(file, '["a typo"]');
+  await accept("655", "--withhold rides.txt");
+  expect(await accept("655", "--correction Why", 2)).toContain("Move it elsewhere");
+  expect(read(file)).toBe('["a typo"]');
+});

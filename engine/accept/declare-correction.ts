@@ -7,6 +7,7 @@ import { differsOnlyInNumbers } from "../corrections/changed-values.ts";
 import {
   correctionsName,
   getCorrectionsPath,
+  hasForeignFile,
   isCorrectionsPathTaken,
   readCorrections,
   writeCorrections,
@@ -59,6 +60,7 @@ export function prepareCorrection(
       throw refuse(
         `git ignores ${file}, so a deploy would lack it. Add the line !${correctionsName} to .gitignore.`,
       );
+    if (hasForeignFile(id, root)) throw refuse(`${file} has other data. Move it elsewhere.`);
     readCorrections(id, runs, root);
     return old;
   });
