@@ -18,14 +18,25 @@ type TableLock = { readonly tables: string; readonly mode: string };
 const WAIT = "400ms";
 
 /**
- * Takes all locks of a migration, or throws `lock_not_available`. It never waits for one table while it blocks the
- * writers of another, so it cannot be part of a deadlock, in which the server might abort a writer.
+ * Takes all locks of a migration, or throws `lock_not_available` or `insufficient_privilege`. It never waits for one
+ * table while it blocks the writers of another, so it cannot be part of a deadlock, in which the server might abort a
+ * writer.
  */
 export async function lockForMigration(session: Session, name: string): Promise<void> {
   const [first, ...others] = LOCKS[name.slice(0, 4)] ?? [];
   if (first === undefined) return;
   const allTables = [first, ...others].map(({ tables }) => tables).join(", ");
   await session.script(`
+    -- A role can have the privilege to lock a table that it may not alter, and would then block writers in vain.
+    do $$
+    begin
+      if exists (
+        select from pg_class where oid = any ('{${allTables}}'::regclass[]) and not pg_has_role(relowner, 'usage')
+      ) then
+        raise insufficient_privilege using message = 'this role does not own its tables';
+      end if;
+    end
+    $$;
     -- This lock blocks no writer. Autovacuum gives way only to a transaction that has waited for deadlock_timeout.
     set local lock_timeout = '3s';
     lock table ${allTables} in share update exclusive mode;

@@ -6,8 +6,11 @@ import { getSqlState, SQL_STATE } from "./sql-state.ts";
 
 /** The reason why a ledger that works without its newest migrations did not get them. */
 export type Postponement =
-  /** The role may not migrate, or the server is read-only. */
-  | { readonly code: "denied"; readonly serverMessage: string }
+  /**
+   * The server refused the migration. `obstacle` is a timeout or a name conflict. Without it, the role may not migrate,
+   * or the server is read-only.
+   */
+  | { readonly code: "denied"; readonly serverMessage: string; readonly obstacle?: Error }
   /** Other transactions held the ledger's tables at every attempt. */
   | { readonly code: "busy" };
 
@@ -38,18 +41,30 @@ export async function upgradeLedger(
     if (outcome.code === "denied" || attempt >= attempts) {
       // This throws again if the ledger cannot work without a migration.
       const required = await migrate(database, migrations, OLDEST_WRITABLE_MIGRATION);
-      return required.ok ? success({ applied: required.value, postponed: outcome }) : required;
+      if (!required.ok) return required;
+      const applied = required.value;
+      // A new ledger gets every migration, so nothing remains.
+      const isComplete = applied.length === migrations.length;
+      return success(isComplete ? { applied } : { applied, postponed: outcome });
     }
     onRetry?.();
     await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
   }
 }
 
+/** Returns whether a migration failed because another object has the name of one that it creates. */
+export function isNameConflict(error: unknown): boolean {
+  const state = getSqlState(error);
+  return state === SQL_STATE.duplicateRelation || state === SQL_STATE.duplicateFunction;
+}
+
 /** Rethrows an error that is no reason to postpone. */
 function toPostponement(error: unknown): Postponement {
   const state = getSqlState(error);
   if (state === SQL_STATE.lockNotAvailable) return { code: "busy" };
-  const isDenied = state === SQL_STATE.notPermitted || state === SQL_STATE.readOnly;
-  if (!isDenied || !(error instanceof Error)) throw error;
+  if (!(error instanceof Error)) throw error;
+  if (state === SQL_STATE.canceled || isNameConflict(error))
+    return { code: "denied", serverMessage: error.message, obstacle: error };
+  if (state !== SQL_STATE.notPermitted && state !== SQL_STATE.readOnly) throw error;
   return { code: "denied", serverMessage: error.message };
 }
