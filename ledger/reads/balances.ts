@@ -1,6 +1,7 @@
 import type { Balances } from "@receipts/formats/ledger/balances.ts";
 import type { Database } from "../store/database.ts";
 import { getBigInt, getText, getTextOrNull } from "../store/row.ts";
+import { preferIndexes } from "./lookup-plans.ts";
 
 const currentBalancesQuery = `
   select group_id, member_id, currency, amount_minor::numeric as amount
@@ -42,9 +43,11 @@ export async function readBalances(
   const source = isCurrent ? currentBalancesQuery : buildPastBalancesQuery(fence);
   // Two statements, because a prepared plan for both cases could not use the indexes on the group.
   const filter = groupId === undefined ? "$3::uuid is null" : "b.group_id = $3::uuid";
-  const rows = await database.transaction("snapshot", (session) =>
-    session.query(
-      `
+  const [, rows] = await database.transaction("snapshot", (session) =>
+    Promise.all([
+      !isCurrent && groupId !== undefined && preferIndexes(session),
+      session.query(
+        `
       select
         b.group_id::text as "group", g.name as group_name, b.member_id::text as member,
         m.name as member_name, b.currency, b.amount
@@ -53,8 +56,9 @@ export async function readBalances(
       left join members as m using (group_id, member_id)
       where ${filter}
       order by b.group_id, b.currency collate "C", b.member_id`,
-      [asOf, recordedUntil, groupId ?? null],
-    ),
+        [asOf, recordedUntil, groupId ?? null],
+      ),
+    ]),
   );
   const groups = Map.groupBy(rows, (row) => getText(row, "group"));
   return {
