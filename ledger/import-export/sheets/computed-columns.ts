@@ -68,7 +68,7 @@ function isRunningTotal(cells: readonly CheckedCell[]): boolean {
 }
 
 /** Returns the cell's value under each decimal mark, scaled to `billDigits` decimals. A dash or an empty cell is 0. */
-function parseCell(text: string): readonly bigint[] {
+export function parseCell(text: string): readonly bigint[] {
   const { number } = splitAmountCell(text);
   if (/^[\s\p{Pd}]*$/u.test(number)) return [0n];
   return ([".", ","] as const).flatMap((decimalMark) => {

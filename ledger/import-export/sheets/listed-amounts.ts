@@ -1,8 +1,9 @@
 import { getCurrencyCodes } from "../../money/symbols.ts";
 import type { Bill } from "../bill.ts";
+import { billDigits } from "../bills.ts";
 import { absAmount } from "../entry-content.ts";
 import type { Person } from "../matching/match-people.ts";
-import { showsAmount } from "./computed-columns.ts";
+import { parseCell, showsAmount } from "./computed-columns.ts";
 import { conjunctions, toPlainText } from "./sheet-names.ts";
 
 // Reads a cell that lists people with their amounts, such as "Ann: 10.00; Bea: 50.00" or "10 € Ann and 50 € Bea".
@@ -47,6 +48,15 @@ export function createAmountListParser(
       .filter((token) => !isAmount(token))
       .map((name, index) => ({ member: ids.get(name), amount: amounts[index] ?? "" }));
   };
+}
+
+/**
+ * Returns whether a list can describe a bill's shares. A single number must be a part of the total, or 100 for a
+ * percentage, unlike the card in "Ann 4821" or the date in "Bea 03.05.2026".
+ */
+export function canBeShares(list: readonly ListedAmount[], { total }: Bill): boolean {
+  const fits = (value: bigint) => value <= absAmount(total) || value === 100n * 10n ** billDigits;
+  return list.length > 1 || list.some(({ amount }) => parseCell(amount).some(fits));
 }
 
 /** Returns whether a list gives all sharers of a bill the same number, or their equal shares, with or without the payer's. */

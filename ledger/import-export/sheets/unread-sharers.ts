@@ -4,7 +4,7 @@ import type { UnreadSharers } from "../import-problem.ts";
 import type { Person } from "../matching/match-people.ts";
 import type { UnknownColumn } from "../parsed-export.ts";
 import { isComputedColumn } from "./computed-columns.ts";
-import { agreesWithEqualSplit, createAmountListParser } from "./listed-amounts.ts";
+import { agreesWithEqualSplit, canBeShares, createAmountListParser } from "./listed-amounts.ts";
 import type { SheetColumn } from "./sheet-columns.ts";
 import {
   containsName,
@@ -91,7 +91,9 @@ function findAmountLists({ unknownColumns, bills }: SheetColumns, people: readon
     const unequal = bills.find((bill) => {
       const list = lists.get(bill.row) ?? [];
       if (bill.isPayment || list.every(({ member }) => member === undefined)) return false;
-      return (!isRare || list.length > 1) && !agreesWithEqualSplit(list, bill);
+      return (
+        (isRare ? list.length > 1 : canBeShares(list, bill)) && !agreesWithEqualSplit(list, bill)
+      );
     });
     const example = unequal && cells.get(unequal.row);
     if (example === undefined) return [];
