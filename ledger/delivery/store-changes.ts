@@ -30,13 +30,19 @@ export async function storeChanges(
     values.push(...parameters);
     return shifted;
   };
-  // These inserts run in no defined order. Foreign keys are checked after all of them, and one insert has all outbox
-  // rows, which are therefore numbered in the order of the list.
-  const inserts = buildInserts(rows).map(({ table, ...insert }) => {
-    const ending = table === "outbox" ? "on conflict (event_id) do nothing returning event_id" : "";
+  // One insert has all outbox rows, which are therefore numbered in the order of the list.
+  const statements = [
+    ...buildInserts(rows),
+    { table: "deliveries", ...buildAcknowledgement(acknowledged) },
+  ];
+  const inserts = statements.map(({ table, ...insert }) => {
+    const ending =
+      table === "outbox" ? "on conflict (event_id) do nothing returning event_id" : "returning 1";
     return `new_${table} as (${include(insert)} ${ending})`;
   });
-  inserts.push(`new_deliveries as (${include(buildAcknowledgement(acknowledged))})`);
+  // An insert runs when its result is first read. The counts come first, so that an application's trigger on the
+  // journals finds the event's other rows.
+  const counts = statements.map(({ table }) => `(select count(*) from new_${table})`);
   const offered = rows.filter(({ table }) => table === "outbox").map(({ event }) => event);
   const stored =
     offered.length === 0 ? "null" : "(select string_agg(event_id::text, ' ') from new_outbox)";
@@ -45,7 +51,8 @@ export async function storeChanges(
   const row = getOnlyRow(
     await session.query(
       `with ${inserts.join(",\n")}
-       select coalesce(${stored}, '') as stored, ${hasUsedKey} as has_used_key`,
+       select ${counts.join(" + ")} as inserted,
+         coalesce(${stored}, '') as stored, ${hasUsedKey} as has_used_key`,
       values,
     ),
   );
