@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { loadCorrections } from "receipts/corrections/history.ts";
@@ -8,6 +8,12 @@ import { builtInMessages } from "receipts/presentation/language/messages.ts";
 import type { Settings } from "./settings.ts";
 
 type SiteSettings = Pick<Settings, "root" | "path" | "languages" | "messagesByLanguage">;
+
+/** A site that only uses the components may have no manifest, or another tool's file of that name. */
+export function hasManifest(root: string): boolean {
+  const file = path.join(root, "deploy-manifest.json");
+  return existsSync(file) && readFileSync(file).includes('"receipts.manifest');
+}
 
 /** Adds a note to each built page that shows a corrected result. Throws if a file of corrections is damaged. */
 export function addCorrectionNotes(
