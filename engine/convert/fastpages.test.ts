@@ -153,3 +153,25 @@ test("a setting in a code block does not make its cell a header", () => {
 test("a title leaves out the closing signs of its heading", () => {
   expect(convertCells(["markdown", "# Rain in C# #"]).front).toContain("title: Rain in C#\n");
 });
+
+test.each([
+  "> Wet [SECRET]{.hidden}",
+  "> Wet <span hidden>SECRET</span>",
+  "- categories: [Wet] <!-- SECRET -->",
+])("the header's line %j loses its hidden text", (line) => {
+  const { front } = convertCells(["markdown", `# Rain\n${line}\n- toc: true`]);
+  expect(front).toMatch(/ Wet$/m);
+  expect(front).not.toContain("SECRET");
+});
+
+test("YAML in a hidden cell keeps its settings, but shows no text", () => {
+  const { front } = convertCells(title, [
+    "markdown",
+    "#hide\n\n---\ntitle: SECRET\ndraft: true\n---",
+  ]);
+  expect(front).toMatch(/^title: Rain\n.*draft: true/s);
+});
+
+test("a comment in YAML does not hide its fields", () => {
+  expect(convertCells(["markdown", "---\n# hide\ntitle: Snow\n---"]).front).toContain("Snow");
+});

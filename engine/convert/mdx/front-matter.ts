@@ -2,6 +2,7 @@ import { stringify as formatYaml } from "yaml";
 import type { Range } from "../../markdown/markdown-layout.ts";
 import { UnusableFileError } from "../../unusable-file.ts";
 import { formatExcerpt, type Notes, wholePost } from "../notes.ts";
+import { listHideFlags } from "../source/fastpages.ts";
 import { type Fields, getFields, isOff, listTexts, parseFields } from "../source/fields.ts";
 import { mergeLayers } from "../source/quarto-project.ts";
 import type { Source } from "../source/source.ts";
@@ -38,12 +39,15 @@ export function readFrontMatter(
       throw new UnusableFileError(
         `${source.locate(block)}: the front matter is invalid (${formatExcerpt(parsed.error)}). Correct it. If it is prose, add a blank line after the first dashes.`,
       );
-    Object.assign(fields, parsed.value);
-    for (const key of Object.keys(parsed.value)) places.set(key, block);
+    const hiddenKeys = listHiddenKeys(block, source);
+    const entries = Object.entries(parsed.value).filter(([key]) => !hiddenKeys.includes(key));
+    Object.assign(fields, Object.fromEntries(entries));
+    for (const [key] of entries) places.set(key, block);
     for (const { 0: field, 1: key = "", index } of text.matchAll(
       /^([\w-]+):.*(?:\n+(?: |- ).*)*/gm,
     ))
-      places.set(key, { start: block.start + index, end: block.start + index + field.length });
+      if (!hiddenKeys.includes(key))
+        places.set(key, { start: block.start + index, end: block.start + index + field.length });
   }
   // YAML wins over a fastpages header, and a later line of the header over an earlier one.
   for (const { key, value, place } of source.header.toReversed())
@@ -53,6 +57,18 @@ export function readFrontMatter(
       places.set(key, place);
     }
   return { fields, places };
+}
+
+/**
+ * The line `#hide` hides the text fields of its cell, unless it is a comment inside their YAML block. Other settings
+ * stay, because they can hide code or the whole post.
+ */
+function listHiddenKeys(block: Range, { text, unshownCells }: Source): readonly string[] {
+  const isHidden = unshownCells
+    .filter(({ start, end }) => start <= block.start && block.start < end)
+    .flatMap(({ start, end }) => [text.slice(start, block.start), text.slice(block.end, end)])
+    .some((part) => listHideFlags(part, false).length > 0);
+  return isHidden ? textFields : [];
 }
 
 /** Returns the front matter of the new post, with only the fields of the starter blog. `layers` includes the post's own. */

@@ -1,5 +1,6 @@
 import type { Range } from "../../markdown/markdown-layout.ts";
 import { createNotes, type Notes } from "../notes.ts";
+import { parseVisibleField } from "../source/fastpages.ts";
 import type { PlacedField, Source } from "../source/source.ts";
 import type { Mark } from "./marks.ts";
 import { parseMarked } from "./parse-marked.ts";
@@ -29,8 +30,6 @@ export function eraseUnshownCells(
         ({ start, end }): Mark => ({ kind: "erased", start, end, isBlock: true }),
       ),
     ],
-    header: header.filter(
-      ({ place }) => !hidden.some(({ start, end }) => start <= place.start && place.start < end),
-    ),
+    header: header.flatMap(({ place }) => parseVisibleField(text, place, hidden)),
   };
 }

@@ -42,10 +42,8 @@ export function findLeadingFlag(line: string): string | undefined {
  */
 export function parseHeader(source: string, start: number, isFirst: boolean): Header | undefined {
   const [heading, ...lines] = listLines(source, start);
-  const [, title] = titleLine.exec(heading?.text ?? "") ?? [];
-  if (heading === undefined || title === undefined) return undefined;
-  const [, summary] = summaryLine.exec(lines[0]?.text ?? "") ?? [];
-  const quotation = summary === undefined ? undefined : lines.shift();
+  if (heading === undefined || !titleLine.test(heading.text)) return undefined;
+  const quotation = summaryLine.test(lines[0]?.text ?? "") ? lines.shift() : undefined;
   const unshown = lines.filter(({ text }) => !settingLine.test(text));
   // Markup such as {.hidden} or <!-- can hide the cells that follow.
   const isPlain = (quotation ? unshown : lines).length === 0 && !/[<{]/.test(source);
@@ -53,11 +51,33 @@ export function parseHeader(source: string, start: number, isFirst: boolean): He
   const first = lines.find(({ text }) => ownSetting.test(text) || /^(?:```|~~~)/.test(text));
   if (!(isFirst && isPlain) && !ownSetting.test(first?.text ?? "")) return undefined;
   const fields = [
-    { place: heading, key: "title", value: unquote(title) },
-    ...(quotation ? [{ place: quotation, key: "subtitle", value: unquote(summary ?? "") }] : []),
+    ...parseField(heading),
+    ...(quotation ? parseField(quotation) : []),
     ...lines.flatMap(parseSetting),
   ];
   return { fields, unshown };
+}
+
+/** Reads a field of a header again, without the `hidden` parts of the post's text. */
+export function parseVisibleField(
+  text: string,
+  place: Range,
+  hidden: readonly Range[],
+): readonly PlacedField[] {
+  const isHidden = (at: number) => hidden.some(({ start, end }) => start <= at && at < end);
+  if (isHidden(place.start)) return [];
+  const visible = text
+    .slice(place.start, place.end)
+    .replaceAll(/./g, (character, at: number) => (isHidden(place.start + at) ? "" : character));
+  return listLines(visible, place.start).flatMap(parseField);
+}
+
+function parseField(place: Line): readonly PlacedField[] {
+  const [, title] = titleLine.exec(place.text) ?? [];
+  if (title !== undefined) return [{ place, key: "title", value: unquote(title) }];
+  const [, summary] = summaryLine.exec(place.text) ?? [];
+  if (summary !== undefined) return [{ place, key: "subtitle", value: unquote(summary) }];
+  return parseSetting(place);
 }
 
 function listLines(source: string, start: number): Line[] {
