@@ -28,3 +28,15 @@ test.for([
     expect(read("accepted/a/stdout.txt")).toBe("d.txt\n");
   },
 );
+
+test("a run that gets the glob ** does not see the withheld output of a newer run", async () => {
+  newRepository({ "w.sh": "echo secret > d.txt", "a.sh": "echo 0", "p.txt": "public\n" });
+  await receipts("add g/a -- sh a.sh");
+  await receipts("add g/writer -- sh w.sh");
+  await receipts("accept --withhold d.txt");
+  commit();
+  write("a.sh", "cat *.txt");
+  await receipts("add g/a --reads ** -- sh a.sh");
+  await receipts("accept");
+  expect(read("accepted/g/a/stdout.txt")).toBe("public\n");
+});
