@@ -51,12 +51,13 @@ export function createAmountListParser(
 }
 
 /**
- * Returns whether a list can describe a bill's shares. A single number must be a part of the total, or 100 for a
+ * Returns whether the list in `cell` can describe a bill's shares. A single number must be a part of the total or a
  * percentage, unlike the card in "Ann 4821" or the date in "Bea 03.05.2026".
  */
-export function canBeShares(list: readonly ListedAmount[], { total }: Bill): boolean {
+export function canBeShares(list: readonly ListedAmount[], { total }: Bill, cell: string): boolean {
+  if (list.length > 1 || toPlainText(cell).includes("%")) return true;
   const fits = (value: bigint) => value <= absAmount(total) || value === 100n * 10n ** billDigits;
-  return list.length > 1 || list.some(({ amount }) => parseCell(amount).some(fits));
+  return list.some(({ amount }) => parseCell(amount).some(fits));
 }
 
 /** Returns whether a list gives all sharers of a bill the same number, or their equal shares, with or without the payer's. */

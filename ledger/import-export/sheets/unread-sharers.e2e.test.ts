@@ -102,6 +102,7 @@ describe("a sheet with a column that has no role", () => {
     ["Shop", ["Aldi", "Aldi", "Bea & Sons", "Aldi"], 0, 'warning: the column "Shop" lists'],
     ["Teile", ["", "Ann 5; Bea 15", "Bea 40", "cash"], 2, "lists members with amounts"],
     ["Teile", ["Bea 100%", "", "", ""], 2, "lists members with amounts"],
+    ["Teile", ["Bea 70%", "", "", ""], 2, "lists members with amounts"],
     ["Teile", ["card", "Ann 5; Bea 15", "Bea 40", "cash"], 0, 'warning: the column "Teile" lists'],
     ["Teile", ["Ann 2; Cy 8", "Bea 5; Cy 15", "", ""], 0, 'warning: the column "Teile" lists'],
     ["Avec", ["", "", "Bea & Sons", "Aldi"], 2, 'the column "Avec" lists'],

@@ -92,7 +92,8 @@ function findAmountLists({ unknownColumns, bills }: SheetColumns, people: readon
       const list = lists.get(bill.row) ?? [];
       if (bill.isPayment || list.every(({ member }) => member === undefined)) return false;
       return (
-        (isRare ? list.length > 1 : canBeShares(list, bill)) && !agreesWithEqualSplit(list, bill)
+        (isRare ? list.length > 1 : canBeShares(list, bill, cells.get(bill.row) ?? "")) &&
+        !agreesWithEqualSplit(list, bill)
       );
     });
     const example = unequal && cells.get(unequal.row);
