@@ -64,12 +64,14 @@ export function canBeShares(list: readonly ListedAmount[], { total }: Bill, cell
 export function agreesWithEqualSplit(
   list: readonly ListedAmount[],
   { total, currency, payers, sharers }: Bill,
+  cell: string,
 ): boolean {
   const charged = list.filter(({ amount }) => /[1-9]/.test(amount));
   const unlisted = sharers.filter(({ name }) => charged.every(({ member }) => member !== name));
   if (charged.length + unlisted.length !== sharers.length) return false;
   if (unlisted.length === 0 && new Set(charged.map(({ amount }) => amount)).size === 1) return true;
-  const share = absAmount(total) / BigInt(sharers.length);
+  const whole = toPlainText(cell).includes("%") ? 100n * 10n ** billDigits : absAmount(total);
+  const share = whole / BigInt(sharers.length);
   return (
     unlisted.every(({ name }) => name === payers[0]?.name) &&
     charged.every(({ amount }) => showsAmount({ text: amount, amount: share, currency }))

@@ -69,6 +69,7 @@ describe("a sheet with a column that has no role", () => {
     ["Teile", "Ann: 60.00; Bea: 60.01; Zoë: 59.99; 葵: 60; 花子: 60"],
     ["Teile", "Ann 20%; Bea 20%; Zoë 20%; 葵 20%; 花子 20%"],
     ["Teile", "Bea 60; Zoë 60; 葵 60; 花子 60"],
+    ["Teile", "Bea 20%; Zoë 20%; 葵 20%; 花子 20%"],
     ["For,Teile", ",Ann: 10.00; Bea: 290.00"],
     ["Ann share,Bea share", ","],
     ["Ann share,Bea share", '€60.00,"60,00 EUR"'],

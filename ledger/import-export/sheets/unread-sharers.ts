@@ -91,9 +91,10 @@ function findAmountLists({ unknownColumns, bills }: SheetColumns, people: readon
     const unequal = bills.find((bill) => {
       const list = lists.get(bill.row) ?? [];
       if (bill.isPayment || list.every(({ member }) => member === undefined)) return false;
+      const cell = cells.get(bill.row) ?? "";
       return (
-        (isRare ? list.length > 1 : canBeShares(list, bill, cells.get(bill.row) ?? "")) &&
-        !agreesWithEqualSplit(list, bill)
+        (isRare ? list.length > 1 : canBeShares(list, bill, cell)) &&
+        !agreesWithEqualSplit(list, bill, cell)
       );
     });
     const example = unequal && cells.get(unequal.row);
