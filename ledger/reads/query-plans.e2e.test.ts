@@ -36,7 +36,7 @@ test("joined calls on a large group stay below the cost at which PostgreSQL comp
   });
   orThrow(await evenly.add(joined, tea, now()));
   orThrow(await evenly.log(joined, { group: "Flat" }));
-}, 120_000);
+});
 
 test("plans that were cached for a small ledger do not scan a table for each entry of a larger one", async () => {
   const { url, ledger, client } = await setUp();
