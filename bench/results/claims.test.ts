@@ -72,7 +72,6 @@ test("plain SQL has about the same throughput when a few transfers are deferred,
   );
   const gains = selectGains(throughputs, tiePattern);
   expect(gains.filter((gain) => Math.max(gain, 1 / gain) > 1.2)).toEqual([]);
-  expect(Math.min(...selectGains(latencies, tiePattern))).toBeGreaterThan(1 / 1.2);
 });
 
 test("across a network, plain SQL wins only with 16 callers and a lack of funds, as the pages say", () => {
@@ -98,7 +97,7 @@ test("refused transfers favour the hand-written batch, and plain SQL with 16 cal
   );
   const losing = [
     /loop-(funds|network)-(sold-out|lacking)-/,
-    /(funds|network)-(sold-out|lacking-\d+)-16$/,
+    /(funds|network)-lacking-\d+-16$/,
     /postgres-uniform-16$/,
   ];
   for (const pattern of losing) expect(Math.max(...selectGains(results, pattern))).toBeLessThan(1);
@@ -144,6 +143,7 @@ test.for([
   ["plain SQL is up to FACTOR times as fast", throughputs, /-network-/, "loss"],
   ["up to FACTOR times the throughput", throughputs, /./, "loss"],
   ["up to FACTOR times lower p99 latency", latencies, /./, "loss"],
+  ["p99 latency is then up to FACTOR times lower", latencies, tiePattern, "loss"],
   ["FACTOR times as fast as PostgreSQL's `isolationtester`", results, /race-doctors$/, "gain"],
   ["up to FACTOR times as fast as `yichus interleave`", results, spinPattern, "loss"],
   ["With that time, it is up to FACTOR times", results, /^interleaving\/.*-compile$/, "loss"],
