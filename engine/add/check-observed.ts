@@ -10,6 +10,7 @@ import {
   type Observation,
 } from "../runs/discovery/observe.ts";
 import { describeInactiveVirtualenvs } from "../runs/programs/virtualenvs.ts";
+import { formatHomeHint } from "./home-files.ts";
 import { findFilesOutsideProject } from "./likely-cause.ts";
 import { variablesNote } from "./recording-notes.ts";
 
@@ -21,8 +22,10 @@ export function checkObserved(requested: Run, observation: Observation): void {
       `the command looks for ${above.join(", ")} outside the project. Move it into the project, or run \`receipts init\` in a directory that contains both.`,
     );
   }
-  if (observation.exitCode !== requested.exitCode)
-    throw new CannotRecordError(describeFailure(requested, observation));
+  if (observation.exitCode !== requested.exitCode) {
+    const hint = formatHomeHint(requested, observation) ?? [];
+    throw new CannotRecordError([describeFailure(requested, observation), hint].flat().join("\n"));
+  }
   const { copy, written, stdout } = observation;
   // Its only result would be discarded.
   if (copy.writable.length > 0 && written.size + stdout.length === 0)
