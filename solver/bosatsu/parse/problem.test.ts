@@ -64,6 +64,45 @@ describe("after a syntax error, parsing resumes at the next statement", () => {
   }
 });
 
+describe("an unmatched closing bracket", () => {
+  // Each `•` is a place for the bracket.
+  const pieces = `package A
+def f(a)•:•
+  # 1) a comment
+  b• <- a.read(")")•.bind()•
+  •
+  if b.permits(a)•:
+    (c, _)• = g(b, [a])•
+    _• <- a.write(c) •
+    •def h(d): d•
+    pure(True)•
+  •else:
+    e = match a•:
+      case [_, *r]•: r•
+      case _: []•
+•
+    e•
+`.split("•");
+
+  test.each([")", "]", "}"])("%s is reported at its place, wherever it is", (bracket) => {
+    expect(listSyntaxErrors(pieces.join(""))).toEqual([]);
+    for (let count = 1; count < pieces.length; count += 1) {
+      const before = pieces.slice(0, count).join("") + bracket;
+      const lines = before.split("\n");
+      expect
+        .soft(listSyntaxErrors(before + pieces.slice(count).join("")))
+        .toEqual([`${lines.length}:${lines.at(-1)?.length} \`${bracket}\``]);
+    }
+  });
+
+  test.each([
+    ["is found inside a bracket of another kind", "x = (\n  a = 1]\n  a\n)", "3:8 `]`"],
+    ["does not hide an error on an earlier line", "def f(a)\n  a)", "2:9 the end of the line"],
+  ])("%s", (_, text, expected) => {
+    expect(listSyntaxErrors(`package A\n${text}\n`)).toEqual([expected]);
+  });
+});
+
 describe("large inputs", () => {
   const count = 10_000;
   const joinItems = (separator: string, item: (index: number) => string): string =>
