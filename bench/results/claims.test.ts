@@ -6,6 +6,7 @@ import {
   formatMeasurement,
 } from "@receipts/formats/site/benchmark-format.ts";
 import { expect, test } from "vitest";
+import { addCurvePoints } from "../../site/data/benchmark-curve-points.ts";
 import { readConnections } from "../../site/i18n/benchmark-titles.ts";
 
 // Compares what the pages say about speed with the published results. If new results fail a test, rewrite the sentence.
@@ -13,7 +14,7 @@ import { readConnections } from "../../site/i18n/benchmark-titles.ts";
 const readReport = (name: string) =>
   decodeBenchmark(readFileSync(`bench/results/${name}.json`, "utf8"));
 const results = ["published", "admission"]
-  .flatMap((name) => readReport(name).figures)
+  .flatMap((name) => addCurvePoints(readReport(name)).figures)
   .flatMap(({ id, unit, better, reference, outcome }) => {
     if (outcome.status !== "measured") return [];
     const { factor, verdict } = compareWithBaseline(outcome, better);

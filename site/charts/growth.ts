@@ -117,7 +117,7 @@ function createLogScale(
 
 /**
  * Returns the powers of ten between `low` and `high`. If there are fewer than three, also returns their multiples by
- * two and by five.
+ * two and by five, or by every digit if those are still too few.
  */
 export function chooseTickValues(low: number, high: number): readonly number[] {
   const first = Math.floor(Math.log10(low));
@@ -128,9 +128,10 @@ export function chooseTickValues(low: number, high: number): readonly number[] {
   // Divide for negative powers: multiplying by 0.1 adds rounding errors.
   const scaleByPower = (power: number, digit: number) =>
     power < 0 ? digit / 10 ** -power : digit * 10 ** power;
-  const powersOfTen = filterInRange(powers.map((power) => scaleByPower(power, 1)));
-  if (powersOfTen.length > 2) return powersOfTen;
-  return filterInRange(
-    powers.flatMap((power) => [1, 2, 5].map((digit) => scaleByPower(power, digit))),
+  const listMultiples = (digits: readonly number[]) =>
+    filterInRange(powers.flatMap((power) => digits.map((digit) => scaleByPower(power, digit))));
+  return (
+    [[1], [1, 2, 5]].map(listMultiples).find(({ length }) => length > 2) ??
+    listMultiples([1, 2, 3, 4, 5, 6, 7, 8, 9])
   );
 }

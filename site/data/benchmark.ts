@@ -67,7 +67,7 @@ export function groupBySubject({ figures, curves }: BenchmarkReport) {
 export function loadSpinModels() {
   const models = [
     { name: "outbox.pml", figures: ["interleaving/outbox-5", "interleaving/outbox-6"] },
-    { name: "counter.pml", figures: ["interleaving/counter-7"] },
+    { name: "counter.pml", figures: [4, 5, 6, 7].map((size) => `interleaving/counter-${size}`) },
     { name: "withdrawals.pml", figures: ["interleaving/withdrawals"] },
   ];
   return models.flatMap((model) => {
