@@ -16,6 +16,7 @@ import type { VerifyStep } from "./audit/verify.ts";
 import { verifyLedger } from "./audit/verify.ts";
 import { applyEventsFile, declareGroups } from "./delivery/apply.ts";
 import { decodeEvents } from "./delivery/decode-events.ts";
+import type { RecordProblem } from "./delivery/problem.ts";
 import type { RecordStatus } from "./delivery/record.ts";
 import { recordEvent } from "./delivery/record.ts";
 import type { RelayRoundCounts } from "./delivery/relay.ts";
@@ -70,6 +71,8 @@ export type EventRecordOutcome = {
   readonly event: string;
   readonly outcome: RecordStatus | "refused";
   readonly message: string | null;
+  /** The reason for a rejection as data, which a page can translate. */
+  readonly problem: RecordProblem | null;
 };
 
 /** A request for one relay round. It supplies the time and the id seed, so that the round is reproducible. */
@@ -200,6 +203,7 @@ async function recordText(
       event: event.id,
       outcome: recorded.ok ? recorded.value : "refused",
       message: recorded.ok ? null : formatLedgerProblem(recorded.error),
+      problem: recorded.ok ? null : recorded.error,
     });
   }
   return success(outcomes);

@@ -1,6 +1,6 @@
 import type { Feed } from "@receipts/formats/ledger/feed.ts";
 import type { ChainHead } from "@receipts/formats/ledger/heads.ts";
-import type { ConsoleResponse, LedgerView, OpenLedger } from "evenly/worker.ts";
+import type { ConsoleResponse, EventRecordOutcome, LedgerView, OpenLedger } from "evenly/worker.ts";
 import type { DatabaseProtocol } from "../islands/database/messages.ts";
 
 /** The requests that a page sends to the ledger's worker once the database is open. */
@@ -33,5 +33,8 @@ export type LedgerResponses = {
   readonly statements: ConsoleResponse;
   readonly query: ConsoleResponse;
 };
+
+/** The reason why the ledger rejected an event. */
+export type RecordProblem = NonNullable<EventRecordOutcome["problem"]>;
 
 export type LedgerProtocol = DatabaseProtocol<LedgerCall, LedgerResponses>;

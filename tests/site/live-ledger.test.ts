@@ -69,13 +69,16 @@ describe("the live ledger", () => {
   /** Returns every table except the transaction ids, which rejected operations also consume. */
   const readTables = () =>
     page.locator(".ledger-now :is(.balances, .journals, .feed)").allTextContents();
-  /** Presses a button, and returns the status message of its section. */
+  /** Presses a button, and returns the status message that follows it. */
   async function pressAndReadStatus(
     container: ReturnType<typeof section>,
     name: string,
   ): Promise<string> {
-    await container.getByRole("button", { name, exact: true }).press("Enter");
-    const result = container.locator("> [role=status]").first();
+    const button = container.getByRole("button", { name, exact: true });
+    // The action may change the button's label.
+    const result = await button.locator("xpath=following::*[@role='status'][1]").elementHandle();
+    if (result === null) throw new Error(`no status area follows "${name}"`);
+    await button.press("Enter");
     await expect.poll(async () => `${await result.textContent()}`).not.toMatch(/^(Working…)?$/);
     return (await result.textContent()) ?? "";
   }
@@ -133,7 +136,21 @@ describe("the live ledger", () => {
     expect(await page.locator(":target a").textContent()).toBe("reversed by journal 14");
   });
 
-  test("can be reset to its initial state", async () => {
+  test("clears every earlier result, the anchor and a started amendment when it starts over", async () => {
+    const titles = [
+      "Record your own events",
+      "Corrupt it as the owner",
+      "Forge the whole hash chain",
+      "SQL console",
+    ];
+    const toggleSections = async () => {
+      for (const title of titles) await section(title).locator("> summary").press("Enter");
+    };
+    const press = (name: string) => pressAndReadStatus(page.locator("ledger-live"), name);
+    await toggleSections();
+    for (const name of ["Add the member", "Verify the ledger", "Save the head as an anchor", "Run"])
+      await press(name);
+    await page.getByRole("button", { name: "Edit in the form" }).press("Enter");
     const resetSection = section("Undo and reset");
     await resetSection.locator("summary").press("Enter");
     expect(await pressAndReadStatus(resetSection, "Start over")).toContain(
@@ -141,6 +158,12 @@ describe("the live ledger", () => {
     );
     expect(await resetSection.textContent()).toContain("Saved steps: 0");
     expect(await journals().count()).toBe(10);
+    expect(await page.locator(".doing :is(.result:not(:empty), .rows)").allTextContents()).toEqual([
+      "The ledger was reset to its initial state.",
+    ]);
+    expect(await press("Verify against the anchor")).toContain("There is no anchor");
+    expect(await press("Add the expense")).toBe("rejected Fill in “Description”.");
+    await toggleSections();
   });
 
   test("shows markup in names and titles as text", async () => {
@@ -201,17 +224,33 @@ describe("the live ledger", () => {
     );
   });
 
-  test("shows the program's error message for an invalid expense", async () => {
+  test("names the field or the member when it rejects a form", async () => {
     const expense = form("Expense");
     await expense.getByLabel("Currency").selectOption("JPY");
     await expense.getByLabel("Split").selectOption("exact");
     await expense.getByLabel("Asha: Paid").fill("10.5");
     expect(await pressAndReadStatus(expense, "Add the expense")).toContain(
-      "Asha: “10.5” is not a valid JPY amount. JPY has 0 decimal places.",
+      "Asha: “10.5” is not a valid JPY amount. Enter a whole number, such as 1200.",
     );
     await expense.getByLabel("Asha: Paid").fill("10");
     await expense.getByLabel("Jonas: Paid").fill("");
-    expect(await pressAndReadStatus(expense, "Add the expense")).toContain("evenly:");
+    expect(await pressAndReadStatus(expense, "Add the expense")).toMatch(
+      /owed add up to \d+ JPY\. They must add up to the 10 JPY/,
+    );
+    const transfer = form("Payment or write-off");
+    await transfer.getByLabel("Amount").fill("0");
+    await transfer.getByLabel("Creditor").selectOption({ label: "Asha" });
+    expect(await pressAndReadStatus(transfer, "Record a payment")).toContain(
+      "Asha is both the debtor and the creditor",
+    );
+    await transfer.getByLabel("Creditor").selectOption({ label: "Mika" });
+    expect(await pressAndReadStatus(transfer, "Record a payment")).toContain(
+      "“Amount” must be more than zero",
+    );
+    await form("New member").locator("input").fill("Mika");
+    expect(await pressAndReadStatus(form("New member"), "Add the member")).toContain(
+      "Mika is already a member",
+    );
   });
 
   test("shows an event as pending in the outbox until the relay delivers it", async () => {
@@ -391,7 +430,40 @@ describe("the live ledger", () => {
     }
   });
 
+  test.each([
+    "The application updates an amount",
+    "Save the head as an anchor",
+    "Delete",
+    "Edit a balance",
+    "Verify the ledger",
+  ])(
+    'shows the answer to "%s" directly below the button, even from the lower edge of a phone',
+    async (name) => {
+      await page.setViewportSize({ width: 390, height: 844 });
+      const button = page.getByRole("button", { name, exact: true });
+      await button.evaluate((element) => element.scrollIntoView({ block: "end" }));
+      await pressAndReadStatus(page.locator("ledger-live"), name);
+      const answer = button.locator("xpath=following::*[@role='status'][1]/p[1]");
+      const { top, bottom } = await answer.evaluate((element) =>
+        element.getBoundingClientRect().toJSON(),
+      );
+      expect(top - Number((await button.boundingBox())?.y)).toBeLessThan(150);
+      expect(top).toBeGreaterThan(0);
+      expect(bottom).toBeLessThan(844);
+    },
+  );
+
+  test("has the headings of each table above its rows", async () => {
+    const offsets = await page
+      .locator("ledger-live table")
+      .evaluateAll((tables: HTMLTableElement[]) =>
+        tables.map(({ rows }) => Number(rows[1]?.offsetLeft) - Number(rows[0]?.offsetLeft)),
+      );
+    expect(new Set(offsets)).toEqual(new Set([0]));
+  });
+
   test("has no axe violations in either colour scheme, and fits a phone", async () => {
+    await page.setViewportSize({ width: 1280, height: 900 });
     expect(await listViolationsInBothSchemes(page, { within: ["ledger-live"] })).toEqual([]);
     for (const width of [320, 390]) {
       await page.setViewportSize({ width, height: 800 });

@@ -164,8 +164,41 @@ const messages = {
   deliver: "Deliver pending events",
   deliveredCount: (count: number) =>
     count === 0 ? "No events were pending." : `Events delivered: ${count}.`,
-  invalidAmount: (name: string, text: string, currency: string, exponent: number) =>
-    `${name}: “${text}” is not a valid ${currency} amount. ${currency} has ${exponent} decimal places.`,
+  noExpense: "There is no expense to change. Add one first.",
+  noPayment: "There is no payment to reverse. Record one first.",
+  // The reasons for rejecting a form. `field` is the label of a field or a column.
+  problems: {
+    empty: (field: string) => `Fill in “${field}”.`,
+    emptyColumn: (field: string) => `Fill in “${field}” for at least one member.`,
+    nobodyIncluded: (field: string) => `Select at least one member under “${field}”.`,
+    label: (field: string) =>
+      `“${field}” can have at most 200 characters, and no tabs or other control characters.`,
+    date: (field: string) => `“${field}” needs a day, a month and a four-digit year.`,
+    nameTaken: (name: string) => `${name} is already a member. Choose another name.`,
+    amount: (name: string, text: string, currency: string, exponent: number) =>
+      `${name}: “${text}” is not a valid ${currency} amount. Enter ${exponent === 0 ? "a whole number, such as 1200" : `a number with at most ${exponent} decimal places, such as 12.5`}.`,
+    tooLarge: (name: string) =>
+      `${name}: the amount is too large for the ledger. Enter a smaller one.`,
+    shares: (name: string, text: string) =>
+      `${name}: “${text}” is not a number of shares. Enter a whole number, such as 2.`,
+    percent: (name: string, text: string) =>
+      `${name}: “${text}” is not a valid percentage. Enter a number with at most 6 decimal places, such as 33.3.`,
+    sameMember: (name: string) =>
+      `${name} is both the debtor and the creditor. Choose two different members.`,
+    notPositive: (field: string) => `“${field}” must be more than zero.`,
+    zeroSum: (field: string) => `The numbers under “${field}” add up to zero. Change one of them.`,
+    percentSum: (sum: string) => `The percentages add up to ${sum}. They must add up to 100.`,
+    exactSum: (sum: string, total: string) =>
+      `The amounts owed add up to ${sum}. They must add up to the ${total} that was paid.`,
+    wrongSign: (name: string, part: string, total: string) =>
+      `${name}’s part would be ${part} of ${total}. Each part must have the same sign as the total.`,
+    formerCurrency: (currency: string, month: string) =>
+      `${currency} was withdrawn in ${month}. Choose another currency or an earlier date.`,
+    outdated:
+      "This expense was changed or deleted after you loaded it. Load it again, or start a new expense.",
+  },
+  eventNotApplied:
+    "The event was recorded, but the relay could not append its journal. The outbox shows its state.",
   eventPending:
     "The event is in the outbox. The relay has not delivered it, so there is no journal yet.",
   duplicateEvent: "The ledger already has this idempotency key, so nothing was appended.",
@@ -201,7 +234,24 @@ const messages = {
     guard: "Leave a trigger disabled",
     grant: "Let the application update postings",
   } satisfies Record<CorruptionName, string>,
-  corrupted: "Done. Nothing detects the change until you verify the ledger.",
+  // What each corruption changed.
+  corrupted: {
+    balance: (name: string, before: string, after: string) =>
+      `${name}’s balance went from ${before} to ${after}. No posting changed.`,
+    balances: "Every balance was deleted. No posting changed.",
+    amount: (journal: number) => `The first posting of journal ${journal} was doubled.`,
+    posting: (journal: number) => `The last posting of journal ${journal} was deleted.`,
+    forged: (journal: number) =>
+      `Journal ${journal} was appended: a payment of 5,000 JPY, of which only 500 JPY arrive.`,
+    middle: (journal: number) => `Journal ${journal} and its postings were deleted.`,
+    moved: (journal: number) =>
+      `Money was moved between the shares of journal ${journal}, and the stored balances were adjusted to match.`,
+    chain: "Journal 3 now has a made-up digest in the hash chain.",
+    guard: "The trigger that rejects changes to journals is now disabled.",
+    grant: "The application’s role now has the privileges to update and delete postings.",
+  },
+  nothingToCorrupt:
+    "Nothing changed, because an earlier step removed the rows that this one needs.",
   verify: "Verify the ledger",
   rebuild: "Rebuild the balances",
   clean: "No problems found.",
@@ -216,7 +266,7 @@ const messages = {
       "Press the buttons in order. A forgery with a matching event and a recomputed chain passes verification, unless someone saved the chain’s earlier head outside the database. That copy is called an anchor.",
     saveAnchor: "Save the head as an anchor",
     anchorSaved: (sequence: number) =>
-      `Until you reload, this page keeps the digest of journal ${sequence} outside the database:`,
+      `Until you reload or start over, this page keeps the digest of journal ${sequence} outside the database:`,
     move: "Move money between two shares",
     moved:
       "Two postings and their balances were changed. The event and the digests are still the old ones.",

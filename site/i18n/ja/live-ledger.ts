@@ -153,8 +153,39 @@ export const messages: LiveLedgerMessages = {
   deliver: "アウトボックスを配信する",
   deliveredCount: (count) =>
     count === 0 ? "配信するイベントはありません。" : `イベントを${count}件配信しました。`,
-  invalidAmount: (name, text, currency, exponent) =>
-    `${name}：「${text}」は${currency}の金額として読めません。${currency}の小数は${exponent}桁です。`,
+  noExpense: "変更できる支出がありません。先に支出を追加してください。",
+  noPayment: "取り消せる支払いがありません。先に支払いを記録してください。",
+  problems: {
+    empty: (field) => `「${field}」を入力してください。`,
+    emptyColumn: (field) => `少なくとも1人の「${field}」を入力してください。`,
+    nobodyIncluded: (field) => `「${field}」を1人以上選んでください。`,
+    label: (field) =>
+      `「${field}」は200文字以内で入力してください。タブなどの制御文字は使えません。`,
+    date: (field) => `「${field}」に、4桁の年と月日を入力してください。`,
+    nameTaken: (name) => `${name}はすでにメンバーです。別の名前にしてください。`,
+    amount: (name, text, currency, exponent) =>
+      `${name}：「${text}」は${currency}の金額として読めません。${exponent === 0 ? "1200のような整数" : `12.5のような小数${exponent}桁までの数`}を半角で入力してください。`,
+    tooLarge: (name) => `${name}：金額が台帳の上限を超えています。小さい金額にしてください。`,
+    shares: (name, text) =>
+      `${name}：「${text}」は口数として読めません。2のような0以上の整数を半角で入力してください。`,
+    percent: (name, text) =>
+      `${name}：「${text}」は割合として読めません。33.3のような小数6桁までの数を半角で入力してください。`,
+    sameMember: (name) =>
+      `借りている人と貸している人が、どちらも${name}です。別々のメンバーを選んでください。`,
+    notPositive: (field) => `「${field}」には、0より大きい数を入力してください。`,
+    zeroSum: (field) => `「${field}」の合計が0です。いずれかの値を変更してください。`,
+    percentSum: (sum) => `割合の合計が${sum}%です。100%になるようにしてください。`,
+    exactSum: (sum, total) =>
+      `負担する額の合計が${sum}です。払った額の合計（${total}）に合わせてください。`,
+    wrongSign: (name, part, total) =>
+      `合計${total}のうち、${name}の分が${part}になります。合計と同じ符号になるようにしてください。`,
+    formerCurrency: (currency, month) =>
+      `${currency}は${month}に廃止されました。別の通貨か、それ以前の日付を選んでください。`,
+    outdated:
+      "この支出は、読み込んだ後に変更または削除されました。もう一度読み込むか、新しい支出にしてください。",
+  },
+  eventNotApplied:
+    "イベントを記録しましたが、リレーは仕訳を追記できませんでした。アウトボックスで状態を確認できます。",
   eventPending: "イベントはアウトボックスにあります。まだ配信されていないため、仕訳はありません。",
   duplicateEvent: "すでに台帳にあるため、何も追記しませんでした。",
   show: "表示",
@@ -189,7 +220,22 @@ export const messages: LiveLedgerMessages = {
     guard: "トリガーを無効のままにする",
     grant: "アプリケーションに明細の変更を許可する",
   },
-  corrupted: "実行しました。台帳は自動では検出しません。検証してください。",
+  corrupted: {
+    balance: (name, before, after) =>
+      `${name}の残高を${before}から${after}に変更しました。明細は元のままです。`,
+    balances: "残高をすべて削除しました。明細は元のままです。",
+    amount: (journal) => `仕訳${journal}の最初の明細を、2倍の金額にしました。`,
+    posting: (journal) => `仕訳${journal}の最後の明細を削除しました。`,
+    forged: (journal) =>
+      `5,000円を払って500円しか届かない支払いを、仕訳${journal}として追記しました。`,
+    middle: (journal) => `仕訳${journal}とその明細を削除しました。`,
+    moved: (journal) =>
+      `仕訳${journal}の負担額の間でお金を動かし、保存されている残高も合わせました。`,
+    chain: "ハッシュチェーンにある仕訳3のダイジェストを、でたらめな値にしました。",
+    guard: "仕訳の変更を拒否するトリガーを無効にしました。",
+    grant: "アプリケーションのロールに、明細を更新、削除する権限を与えました。",
+  },
+  nothingToCorrupt: "対象の行が以前の操作でなくなっているため、何も変わりませんでした。",
   verify: "台帳を検証する",
   rebuild: "残高を再構築する",
   clean: "何も見つかりませんでした。",
@@ -204,7 +250,7 @@ export const messages: LiveLedgerMessages = {
       "上から順に押してください。イベントを書き換えてチェーンを計算し直すと、改ざんは検証を通ります。見つけるには、改ざん前のヘッドをデータベースの外に控えておく必要があります。この控えをアンカーと呼びます。",
     saveAnchor: "ヘッドをアンカーとして控える",
     anchorSaved: (sequence) =>
-      `再読み込みするまで、このページが仕訳${sequence}のダイジェストをデータベースの外に保持します。`,
+      `再読み込みするか、はじめからやり直すまで、このページが仕訳${sequence}のダイジェストをデータベースの外に保持します。`,
     move: "2人の負担額を書き換える",
     moved: "明細2行と残高を変更しました。イベントとダイジェストは元のままです。",
     recompute: "イベントとハッシュチェーンを書き換える",

@@ -1,4 +1,5 @@
-import { buttonRow, element, line } from "../widget/elements.ts";
+import { buttonRow, element, line, setContent } from "../widget/elements.ts";
+import { describeCorruption } from "./corruption-result.ts";
 import {
   corruptionNames,
   corruptions,
@@ -7,13 +8,12 @@ import {
 } from "./corruptions.ts";
 import { createCollapsibleSection } from "./layout.ts";
 import { messages } from "./messages.ts";
-import { createActionArea, type LedgerState } from "./state.ts";
+import { createActionArea, createActionItem, type LedgerState } from "./state.ts";
 import { createSqlBox, renderStatementResult } from "./statement-result.ts";
 import { rebuildBalances, verifyLedger } from "./verification.ts";
 
 /** Creates the buttons that run statements which the database rejects. */
 export function createTamperSection(page: LedgerState): HTMLElement {
-  const { result, createActionButton } = createActionArea(page);
   const items = tamperingNames.map((name) => {
     const attempt = async () => {
       const { as, sql } = tamperingStatements[name];
@@ -21,17 +21,12 @@ export function createTamperSection(page: LedgerState): HTMLElement {
       await page.refresh();
       return [renderStatementResult(response), createSqlBox(sql)];
     };
-    return element(
-      "li",
-      "",
-      createActionButton(messages.tamperings[name], attempt, { "data-name": name }),
-    );
+    return createActionItem(page, messages.tamperings[name], attempt, { "data-name": name }).item;
   });
   return createCollapsibleSection(
     messages.tamper,
     line(messages.tamperIntro),
     element("ul", "buttons", items),
-    result,
   );
 }
 
@@ -41,18 +36,20 @@ export function createCorruptionSection(page: LedgerState): HTMLElement {
   const items = corruptionNames.map((name) => {
     const corrupt = async () => {
       const { sql } = corruptions[name];
+      const before = page.group();
       const response = await page.session.perform({ tag: "statements", as: "owner", sql });
       await page.refresh();
+      // The last verification no longer describes the ledger.
+      setContent(result);
+      const change = { snapshot: page.view().snapshot, before, after: page.group() };
       return [
-        response.ok ? line(messages.corrupted) : renderStatementResult(response),
+        response.ok
+          ? line(describeCorruption(name, change, messages))
+          : renderStatementResult(response),
         createSqlBox(sql),
       ];
     };
-    return element(
-      "li",
-      "",
-      createActionButton(messages.corruptions[name], corrupt, { "data-name": name }),
-    );
+    return createActionItem(page, messages.corruptions[name], corrupt, { "data-name": name }).item;
   });
   const checks = buttonRow(
     createActionButton(messages.verify, async () => (await verifyLedger(page)).lines, {

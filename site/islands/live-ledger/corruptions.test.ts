@@ -2,10 +2,13 @@ import { readFileSync } from "node:fs";
 import { openPglite } from "evenly/store/pglite.ts";
 import { createTestLedgers } from "evenly/testing/fresh-ledger.ts";
 import { reuseLedgers } from "evenly/testing/reused-ledgers.testing.ts";
-import { wrapDatabase } from "evenly/worker.ts";
+import { type OpenLedger, wrapDatabase } from "evenly/worker.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { Database } from "../../../ledger/store/database.ts";
+import { liveLedgerMessages } from "../../i18n/en/live-ledger.ts";
+import { describeCorruption } from "./corruption-result.ts";
 import {
+  type CorruptionName,
   concealForgerySql,
   corruptionNames,
   corruptions,
@@ -28,12 +31,34 @@ async function createTripLedger() {
   return ledger;
 }
 
+/** Runs a corruption, and returns what the page says about it. */
+async function corrupt(ledger: OpenLedger, name: CorruptionName): Promise<string> {
+  const [before = expect.unreachable()] = (await ledger.view("en")).snapshot.groups;
+  expect(await ledger.tamper(corruptions[name].sql)).toEqual({ ok: true, rows: [] });
+  const { snapshot } = await ledger.view("en");
+  const [after = expect.unreachable()] = snapshot.groups;
+  return describeCorruption(name, { snapshot, before, after }, liveLedgerMessages.en);
+}
+
+const descriptions: Readonly<Record<CorruptionName, RegExp>> = {
+  balance: /^Asha’s balance went from \S+ (\w{3}) to \S+ \1\./,
+  balances: /^Every balance/,
+  amount: /of journal \d+ was doubled/,
+  posting: /of journal \d+ was deleted/,
+  forged: /^Journal 11 was appended/,
+  middle: /^Journal 2 and its postings/,
+  moved: /shares of journal \d+/,
+  chain: /^Journal 3 .* digest/,
+  guard: /trigger .* disabled/,
+  grant: /update and delete postings/,
+};
+
 test.each(corruptionNames)(
-  'the corruption "%s" of the ledger fails exactly the expected verification checks',
+  'the corruption "%s" says what it changed, and fails exactly the expected verification checks',
   async (name) => {
-    const { sql, failingChecks, isFixedByRebuild } = corruptions[name];
+    const { failingChecks, isFixedByRebuild } = corruptions[name];
     const ledger = await createTripLedger();
-    expect(await ledger.tamper(sql)).toEqual({ ok: true, rows: [] });
+    expect(await corrupt(ledger, name)).toMatch(descriptions[name]);
     const { schema, scanned, deep, ...basicChecks } = (await ledger.verify()).verification;
     const failedChecks = Object.entries({ ...basicChecks, ...deep }).filter(
       ([, findings]) => Array.isArray(findings) && findings.length > 0,
@@ -43,6 +68,14 @@ test.each(corruptionNames)(
     expect((await ledger.verify()).status === 0).toBe(isFixedByRebuild);
   },
 );
+
+test("a corruption whose rows are already gone says that nothing changed", async () => {
+  const ledger = await createTripLedger();
+  await corrupt(ledger, "balances");
+  await corrupt(ledger, "middle");
+  for (const name of ["balance", "balances", "middle"] as const)
+    expect(await corrupt(ledger, name)).toMatch(/^Nothing changed/);
+});
 
 test("moved shares pass verification once the event and the hash chain are rewritten", async () => {
   const ledger = await createTripLedger();

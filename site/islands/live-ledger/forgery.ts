@@ -1,18 +1,20 @@
 import type { ChainHead } from "@receipts/formats/ledger/heads.ts";
-import { element, line, verdictLine } from "../widget/elements.ts";
+import { type Content, element, line, setContent, verdictLine } from "../widget/elements.ts";
 import { concealForgerySql, corruptions } from "./corruptions.ts";
 import { createCollapsibleSection, createQuotedMessage } from "./layout.ts";
 import { messages } from "./messages.ts";
-import { createActionArea, type LedgerState } from "./state.ts";
+import { createActionItem, type LedgerState } from "./state.ts";
 import { createSqlBox, renderStatementResult } from "./statement-result.ts";
 import { verifyLedger } from "./verification.ts";
 
 /** Creates the buttons that forge a journal, its event and the hash chain, and expose the forgery with an anchor. */
 export function createForgerySection(page: LedgerState): HTMLElement {
-  const { result, createActionButton } = createActionArea(page);
   const { forgery } = messages;
   // The page keeps the anchor, so no SQL statement can change it.
   let anchor: readonly ChainHead[] | undefined;
+  page.onReset(() => {
+    anchor = undefined;
+  });
   const saveAnchor = async () => {
     anchor = await page.session.send({ tag: "heads" });
     return anchor.map(({ sequence, digest }) => [
@@ -29,17 +31,23 @@ export function createForgerySection(page: LedgerState): HTMLElement {
     anchor === undefined
       ? verdictLine("unknown", forgery.notChecked, forgery.noAnchor)
       : (await verifyLedger(page, anchor)).lines;
-  const buttons = [
-    createActionButton(forgery.saveAnchor, saveAnchor),
-    createActionButton(forgery.move, runAsOwner(corruptions.moved.sql, forgery.moved)),
-    createActionButton(forgery.recompute, runAsOwner(concealForgerySql, forgery.recomputed)),
-    createActionButton(forgery.verify, async () => (await verifyLedger(page)).lines),
-    createActionButton(forgery.verifyWithAnchor, verifyWithAnchor),
+  const steps: readonly (readonly [label: string, work: () => Promise<Content>])[] = [
+    [forgery.saveAnchor, saveAnchor],
+    [forgery.move, runAsOwner(corruptions.moved.sql, forgery.moved)],
+    [forgery.recompute, runAsOwner(concealForgerySql, forgery.recomputed)],
+    [forgery.verify, async () => (await verifyLedger(page)).lines],
+    [forgery.verifyWithAnchor, verifyWithAnchor],
   ];
+  const items = steps.map(([label, work], index) =>
+    createActionItem(page, label, (): Promise<Content> => {
+      // A step outdates the outcomes of those after it.
+      for (const { result } of items.slice(index + 1)) setContent(result);
+      return work();
+    }),
+  );
   return createCollapsibleSection(
     forgery.title,
     line(forgery.intro),
-    element("ol", "forgery", ...buttons.map((button) => element("li", "", button))),
-    result,
+    element("ol", "forgery", ...items.map(({ item }) => item)),
   );
 }

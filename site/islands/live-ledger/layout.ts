@@ -1,5 +1,6 @@
 import { scrollAttributes } from "../../views/table.ts";
-import { type Content, element } from "../widget/elements.ts";
+import { type Content, element, verdictLine } from "../widget/elements.ts";
+import { messages } from "./messages.ts";
 
 /** Creates a collapsible section. */
 export function createCollapsibleSection(
@@ -29,4 +30,9 @@ export function createScrollBox(label: string, className: string, content?: Cont
 /** Creates a block that quotes a message from the program or the database, untranslated. */
 export function createQuotedMessage(text: string): HTMLElement {
   return element("pre", { class: "quoted", lang: "en" }, text);
+}
+
+/** Creates the line that says why a form's input was rejected. */
+export function createRejectionLine(reason: string): HTMLElement {
+  return verdictLine("bad", messages.refused, reason);
 }

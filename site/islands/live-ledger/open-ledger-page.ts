@@ -18,6 +18,7 @@ export async function openLedgerPage(session: LedgerSession, host: HTMLElement):
   const page = await createLedgerState(session, host);
   const openedNotice = element("p", { tabindex: -1 }, messages.opened);
   const replayFailedNotice = session.hasDroppedActions ? line(messages.replayFailed) : undefined;
+  page.onReset(() => replayFailedNotice?.remove());
   const forgerySection = createForgerySection(page);
   const actions = element(
     "div",

@@ -39,6 +39,7 @@ export function createConsoleSection(page: LedgerState): HTMLElement {
   });
   const result = createStatusArea();
   const rows = element("div", "");
+  page.onReset(() => setContent(rows));
   const query = async () => {
     const call = { tag: "query", sql: sql.value } as const;
     const response = await session.send<"query">(call, { limitMilliseconds: QUERY_TIMEOUT_MS });

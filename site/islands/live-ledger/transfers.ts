@@ -1,8 +1,9 @@
-import { buttonRow, element, line, verdictLine } from "../widget/elements.ts";
+import { buttonRow, element, line } from "../widget/elements.ts";
 import { checkbox, dateInput, field, select, setOptions, textInput } from "../widget/fields.ts";
-import { createUuid, formatEventsFile, parseMinorUnits } from "./events.ts";
-import { createAmountErrorLine, createCurrencySelect, getExponent } from "./expense-form.ts";
-import { createFieldRow, createFormSection } from "./layout.ts";
+import { createUuid, formatEventsFile, toMinorText } from "./events.ts";
+import { createCurrencySelect, getExponent } from "./expense-form.ts";
+import { findMemberProblem, findTransferProblem } from "./form-problems.ts";
+import { createFieldRow, createFormSection, createRejectionLine } from "./layout.ts";
 import { messages } from "./messages.ts";
 import { createActionArea, type LedgerState } from "./state.ts";
 
@@ -19,11 +20,11 @@ export function createTransferForm(page: LedgerState): HTMLElement {
   });
   to.selectedIndex = to.length - 1;
   const createSubmitHandler = (createEvent: () => object) => async () => {
-    const input = { name: messages.amount, text: amount.value, currency: currency.value };
-    const exponent = Number(getExponent(page, input.currency));
-    const minor = parseMinorUnits(input.text, exponent);
-    if (minor === undefined) return createAmountErrorLine({ ...input, exponent });
-    const money = { currency: input.currency, minor: minor.toString() };
+    const exponent = Number(getExponent(page, currency.value));
+    const draft = { amount: amount.value, date: date.value, currency: currency.value, exponent };
+    const problem = findTransferProblem(draft, messages);
+    if (problem !== undefined) return createRejectionLine(problem);
+    const money = { currency: draft.currency, minor: toMinorText(draft.amount, exponent) };
     return (await page.record({ ...createEvent(), date: date.value, amount: money })).lines;
   };
   const pay = createSubmitHandler(() => ({
@@ -61,11 +62,14 @@ export function createMemberForm(page: LedgerState): HTMLElement {
   const name = textInput();
   const { result, createActionButton } = createActionArea(page);
   const join = async () => {
-    const { group, name: groupName } = page.group();
+    const { group, name: groupName, members } = page.group();
+    const names = members.map((other) => other.name);
+    const problem = findMemberProblem(name.value, names, messages);
+    if (problem !== undefined) return createRejectionLine(problem);
     const member = { id: createUuid(), name: name.value.trim() };
     const events = formatEventsFile({ id: group, name: groupName, members: [member] }, []);
     const response = await session.perform({ tag: "record", events });
-    if (!response.ok) return [verdictLine("bad", messages.refused, response.error)];
+    if (!response.ok) throw new Error(response.error);
     name.value = "";
     await page.refresh();
     return [line(messages.joined(member.name))];
@@ -89,6 +93,10 @@ export function createRelayForm(page: LedgerState): HTMLElement {
   const label = element("label", "check", box, " ", messages.autoRelay);
   box.addEventListener("change", () => {
     autoRelay.value = box.checked;
+  });
+  page.onReset(() => {
+    box.checked = true;
+    autoRelay.value = true;
   });
   const deliver = async () => {
     const { undelivered } = page.view().status;

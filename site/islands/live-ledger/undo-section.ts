@@ -20,8 +20,7 @@ export function createUndoSection(page: LedgerState): HTMLElement {
     return [line(messages.undone)];
   };
   const reset = async () => {
-    await session.restart([]);
-    await page.refresh();
+    await page.reset();
     return [line(messages.resetDone)];
   };
   return createCollapsibleSection(
