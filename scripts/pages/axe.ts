@@ -21,8 +21,8 @@ const source = readFileSync(new URL(import.meta.resolve("axe-core/axe.min.js")),
 const colourRules = ["color-contrast", "link-in-text-block"];
 
 /**
- * Runs axe on a page in its current state, with every `<details>` element open. The report lists only the elements
- * that violate a rule, because copying all the others out of the browser takes longer than checking them.
+ * Runs axe on a page in its current state, with every `<details>` element open. The report omits the elements
+ * that pass a rule, because copying them out of the browser takes longer than checking them.
  */
 export async function runAxe(page: Page, options: AxeOptions = {}): Promise<axe.AxeResults> {
   if (await page.evaluate(() => window.axe === undefined)) await injectAxe(page);
@@ -35,12 +35,23 @@ export async function runAxe(page: Page, options: AxeOptions = {}): Promise<axe.
     // axe would then split a label and its accessible name into different words, so load the dictionary first.
     Array.from(new Intl.Segmenter("ja", { granularity: "word" }).segment("日本語"));
     const results = await window.axe?.run(within === undefined ? document : [...within], {
-      resultTypes: ["violations"],
+      resultTypes: ["violations", "incomplete"],
       ...(rules === undefined ? {} : { runOnly: { type: "rule", values: [...rules] } }),
     });
     return JSON.stringify(results);
   }, options);
-  return JSON.parse(report);
+  return rejectInvisibleText(JSON.parse(report));
+}
+
+/** Makes a violation of text in the colour of its background. axe leaves it undecided, as if it were hidden on purpose. */
+function rejectInvisibleText(results: axe.AxeResults): axe.AxeResults {
+  const invisible = results.incomplete.flatMap((rule) => {
+    const nodes = rule.nodes.filter(({ any }) =>
+      any.some(({ data }) => data?.messageKey === "equalRatio"),
+    );
+    return nodes.length === 0 ? [] : { ...rule, nodes };
+  });
+  return { ...results, violations: [...results.violations, ...invisible] };
 }
 
 /** Injects axe into a page as a script, which the browser compiles once for all pages of a tab. */

@@ -10,13 +10,13 @@ import { isFormerDownload } from "@receipts/formats/site/former-downloads.ts";
 import type { Locator, Page } from "playwright-core";
 import { addressPlace, audit } from "receipts/audit/standalone/index.ts";
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { listViolations, runAxe } from "../../scripts/pages/axe.ts";
 import { base, readSiteFile } from "../support/built-site.ts";
 import { includesNightly, nightly } from "../support/nightly.ts";
 import { createReducedSite, type ReducedSite } from "./support/reduced-site.ts";
 import { createSharedTab, openIsolatedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 import { type SiteServer, serveSite } from "./support/static-server.ts";
+import { expectLegibleInUse } from "./support/widget-in-use.ts";
 
 const manifest = decodeManifest(readSiteFile("deploy-manifest.json").toString());
 /** Sample runs of every kind. The nightly run also audits the whole site, with all of its runs. */
@@ -178,7 +178,7 @@ test("an audit that is started by keyboard passes, and its report can be copied 
   await expect
     .poll(() => page.evaluate(() => navigator.clipboard.readText()))
     .toContain("Not checked:");
-  expect(listViolations(await runAxe(page))).toEqual([]);
+  await expectLegibleInUse(fullSite, ["html"]);
   expect(consoleErrors).toEqual([]);
 });
 

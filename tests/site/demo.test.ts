@@ -1,6 +1,5 @@
 import type { Locator, Page } from "playwright-core";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { encodeFragment } from "../../site/islands/workbench/fragment.ts";
 import { presetNames } from "../../site/islands/workbench/presets.ts";
 import { readSiteFile } from "../support/built-site.ts";
@@ -9,6 +8,7 @@ import { tabThroughElement } from "./support/keyboard-walk.ts";
 import { recordRequests } from "./support/requests.ts";
 import { createSharedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
+import { expectLegibleInUse } from "./support/widget-in-use.ts";
 
 const site = setUpSite();
 const openFreshTab = createSharedTab(site);
@@ -221,6 +221,7 @@ describe("the admission workbench", () => {
       "Download",
     ];
     for (const name of names) expect(stops.join("\n")).toContain(name);
+    await expectLegibleInUse(site, ["admission-workbench"]);
   });
 
   test.for([
@@ -466,7 +467,7 @@ describe("the admission demo's editor", () => {
       .toContain("from Bosatsu/Json import render_Json");
   });
 
-  // `interleavings.test.ts` runs axe on an open editor, and `pages.test.ts` on this page.
+  // A further state and language of the open editor.
   if (includesNightly) {
     test("has no axe violations in either colour scheme", async () => {
       await openDemo("", "ja");
@@ -475,9 +476,7 @@ describe("the admission demo's editor", () => {
       await openFolds();
       await button("show-line").press("Enter");
       await workbench().locator(".marked-line").waitFor();
-      expect(await listViolationsInBothSchemes(page, { within: ["admission-workbench"] })).toEqual(
-        [],
-      );
+      await expectLegibleInUse(site, ["admission-workbench"]);
     });
   }
 });

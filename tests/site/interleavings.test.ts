@@ -1,12 +1,12 @@
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { includesNightly, nightly } from "../support/nightly.ts";
 import { tabThroughElement } from "./support/keyboard-walk.ts";
 import { recordRequests } from "./support/requests.ts";
 import { createSharedTab, openIsolatedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
+import { expectLegibleInUse } from "./support/widget-in-use.ts";
 
 const site = setUpSite();
 /** For the tests that do not open the editor. */
@@ -308,7 +308,7 @@ test.each([
   },
 );
 
-test("the keyboard reaches every control of the interleavings demo in document order, and its widgets pass axe", async () => {
+test("the keyboard reaches every control of the interleavings demo in document order, and its widgets pass axe and fit a phone", async () => {
   const page = await open("en");
   const { workbench, openEditor, run } = getLab(page);
   await openEditor();
@@ -343,7 +343,7 @@ test("the keyboard reaches every control of the interleavings demo in document o
   const { currentRow } = getStepControls(page.locator(schedule));
   await expect.poll(() => currentRow.getAttribute("data-step")).toBe("2");
   const within = [schedule, "interleave-here", "schedule-in-tab"];
-  expect(await listViolationsInBothSchemes(page, { within })).toEqual([]);
+  await expectLegibleInUse(site, within);
 });
 
 test("a schedule with overlapping transactions says why it cannot run in the browser", async () => {

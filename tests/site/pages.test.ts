@@ -72,6 +72,20 @@ describe("axe", () => {
       expect.stringMatching(/^dark: color-contrast: <h1/),
     ]);
   });
+
+  test("reports invisible text, also after an element whose contrast it cannot decide", async () => {
+    await page.goto(unrenderedSite.url("en/nowhere/"));
+    await page.locator("h1").evaluate((title) => {
+      title.style.backgroundImage = "linear-gradient(red, blue)";
+      const button = Object.assign(document.createElement("button"), { textContent: "Start" });
+      button.style.color = "var(--paper)";
+      title.after(button);
+    });
+    expect(await listViolationsInBothSchemes(page, { within: ["main"] })).toEqual([
+      expect.stringMatching(/^color-contrast: <button/),
+      expect.stringMatching(/^dark: color-contrast: <button/),
+    ]);
+  });
 });
 
 /** Returns by how many pixels a page is wider than a window of this width. */

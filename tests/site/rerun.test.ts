@@ -7,6 +7,7 @@ import { readSiteFile } from "../support/built-site.ts";
 import { includesNightly, nightly } from "../support/nightly.ts";
 import { createSharedTab, openIsolatedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
+import { expectLegibleInUse } from "./support/widget-in-use.ts";
 
 const manifest = decodeManifest(readFileSync("deploy-manifest.json", "utf8"));
 /**
@@ -76,6 +77,7 @@ describe("a rerun in the browser", () => {
       expect(statusText).toContain(digest?.sha256);
     }
     expect(await page.locator("rerun-here .mark.bad").count()).toBe(0);
+    await expectLegibleInUse(site, ["rerun-here"]);
   });
 
   test("reports a match in Japanese on the Japanese demo page, keeps the focus on its button, and can be started again", async () => {
