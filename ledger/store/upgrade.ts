@@ -6,13 +6,16 @@ import { getSqlState, SQL_STATE } from "./sql-state.ts";
 
 /** The reason why a ledger that works without its newest migrations did not get them. */
 export type Postponement =
-  /**
-   * The server refused the migration. `obstacle` is a timeout or a name conflict. Without it, the role may not migrate,
-   * or the server is read-only.
-   */
-  | { readonly code: "denied"; readonly serverMessage: string; readonly obstacle?: Error }
-  /** Other transactions held the ledger's tables at every attempt. */
-  | { readonly code: "busy" };
+  /** Other transactions held the ledger's tables until the time was up. */
+  | { readonly code: "busy" }
+  /** The role may not migrate. */
+  | { readonly code: "not_permitted"; readonly error: Error }
+  /** The server accepts no writes, such as a standby. */
+  | { readonly code: "read_only"; readonly error: Error }
+  /** A statement timeout or an administrator ended a statement. */
+  | { readonly code: "canceled"; readonly error: Error }
+  /** Another object has the name of one that a migration creates. */
+  | { readonly code: "name_conflict"; readonly error: Error };
 
 type Upgrade = {
   /** The names of the migrations that were applied. */
@@ -20,8 +23,14 @@ type Upgrade = {
   readonly postponed?: Postponement;
 };
 
-/** The number of attempts to lock a ledger's tables, which take about a minute. Then the upgrade is postponed. */
-const lockAttemptsMax = 40;
+type UpgradeOptions = {
+  readonly onRetry?: () => void;
+  /** Once it is aborted, no further attempt to lock the tables starts. */
+  readonly deadline?: AbortSignal;
+};
+
+/** How long to try to lock a ledger's tables. Then the upgrade is postponed. */
+const lockSecondsMax = 60;
 
 /** The time between two attempts, in which the writers catch up. */
 const PAUSE_MS = 1000;
@@ -30,41 +39,52 @@ const PAUSE_MS = 1000;
 export async function upgradeLedger(
   database: Database,
   migrations: readonly Migration[],
-  {
-    onRetry,
-    attempts = lockAttemptsMax,
-  }: { readonly onRetry?: () => void; readonly attempts?: number } = {},
+  { onRetry, deadline = AbortSignal.timeout(lockSecondsMax * 1000) }: UpgradeOptions = {},
 ): Promise<Result<Upgrade, MigrationProblem>> {
-  for (let attempt = 1; ; attempt += 1) {
-    const outcome = await migrate(database, migrations).catch(toPostponement);
-    if ("ok" in outcome) return outcome.ok ? success({ applied: outcome.value }) : outcome;
-    if (outcome.code === "denied" || attempt >= attempts) {
-      // This throws again if the ledger cannot work without a migration.
-      const required = await migrate(database, migrations, OLDEST_WRITABLE_MIGRATION);
-      if (!required.ok) return required;
-      const applied = required.value;
-      // A new ledger gets every migration, so nothing remains.
-      const isComplete = applied.length === migrations.length;
-      return success(isComplete ? { applied } : { applied, postponed: outcome });
+  for (;;) {
+    try {
+      const migrated = await migrate(database, migrations, { deadline });
+      return migrated.ok ? success({ applied: migrated.value }) : migrated;
+    } catch (error) {
+      const reason = toPostponement(error, deadline);
+      if (reason === undefined) throw error;
+      if (reason.code !== "busy" || deadline.aborted) return postpone(database, migrations, reason);
     }
     onRetry?.();
     await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
   }
 }
 
-/** Returns whether a migration failed because another object has the name of one that it creates. */
-export function isNameConflict(error: unknown): boolean {
-  const state = getSqlState(error);
-  return state === SQL_STATE.duplicateRelation || state === SQL_STATE.duplicateFunction;
+/** Returns undefined for an error that is no reason to postpone. */
+function toPostponement(error: unknown, deadline: AbortSignal): Postponement | undefined {
+  if (deadline.aborted && error === deadline.reason) return { code: "busy" };
+  if (!(error instanceof Error)) return undefined;
+  switch (getSqlState(error)) {
+    case SQL_STATE.lockNotAvailable:
+      return { code: "busy" };
+    case SQL_STATE.notPermitted:
+      return { code: "not_permitted", error };
+    case SQL_STATE.readOnly:
+      return { code: "read_only", error };
+    case SQL_STATE.canceled:
+      return { code: "canceled", error };
+    case SQL_STATE.duplicateRelation:
+    case SQL_STATE.duplicateFunction:
+      return { code: "name_conflict", error };
+    default:
+      return undefined;
+  }
 }
 
-/** Rethrows an error that is no reason to postpone. */
-function toPostponement(error: unknown): Postponement {
-  const state = getSqlState(error);
-  if (state === SQL_STATE.lockNotAvailable) return { code: "busy" };
-  if (!(error instanceof Error)) throw error;
-  if (state === SQL_STATE.canceled || isNameConflict(error))
-    return { code: "denied", serverMessage: error.message, obstacle: error };
-  if (state !== SQL_STATE.notPermitted && state !== SQL_STATE.readOnly) throw error;
-  return { code: "denied", serverMessage: error.message };
+/** Applies only the migrations without which the ledger cannot work. Throws if the server refuses these too. */
+async function postpone(
+  database: Database,
+  migrations: readonly Migration[],
+  postponed: Postponement,
+): Promise<Result<Upgrade, MigrationProblem>> {
+  const required = await migrate(database, migrations, { upTo: OLDEST_WRITABLE_MIGRATION });
+  if (!required.ok) return required;
+  const applied = required.value;
+  // A new ledger gets every migration, so nothing remains.
+  return success(applied.length === migrations.length ? { applied } : { applied, postponed });
 }
