@@ -28,6 +28,8 @@ const boundedRequests: Requests = {
   undoPayment: (on) => evenly.undo(on, { group, entry: "6" }, now()),
   restore: (on) => evenly.remove(on, { group, entry: "8" }, now()),
   add: (on) => evenly.add(on, tea, now()),
+  addByName: (on) => evenly.add(on, { ...tea, group: "Trip" }, now()),
+  balancesByName: (on) => evenly.balances(on, { group: "Trip" }),
   edit: (on) => evenly.edit(on, { group, entry: "3", amount: "5 EUR" }, now()),
   settle: (on) => evenly.settle(on, { group }, now()),
   addPeople: (on) => evenly.addPeople(on, { group, members: ["Di"] }, now()),
@@ -46,8 +48,6 @@ const wholeGroupRequests: Requests = {
 
 test("no request grows with other groups, and only those of a whole history grow with their own", async () => {
   const { ledger, client } = await setUp();
-  await client.query("alter system set autovacuum = off");
-  await client.query("select pg_reload_conf()");
   orThrow(await evenly.record(ledger, { groups: [{ id: group, name: "Trip", members: people }] }));
   orThrow(await evenly.add(ledger, tea, now()));
   orThrow(await evenly.edit(ledger, { group, entry: "1", amount: "12 EUR" }, now()));

@@ -15,7 +15,8 @@ export const getCode = (result: Result<unknown>) => (result.ok ? "ok" : result.p
 export async function useServerLedgers() {
   const [installation] = await listInstallations();
   if (installation === undefined) throw new Error("These tests need PostgreSQL.");
-  const server = await startServer(installation);
+  // An automatic ANALYZE takes a transaction id, and would hold back the watermark at random times.
+  const server = await startServer(installation, { settings: { autovacuum: "off" } });
   afterAll(server.stop);
   const setUp = async () => {
     const name = randomUUID();

@@ -6,6 +6,8 @@ import { closeApp, openApp, withTransaction } from "../../examples/bill-splitter
 import * as expenses from "../../examples/bill-splitter/expenses.ts";
 import * as groups from "../../examples/bill-splitter/groups.ts";
 import { listNotifications, notifyOfChanges } from "../../examples/bill-splitter/notifications.ts";
+import { encodePayload } from "../../ledger/delivery/event.ts";
+import { expense } from "../../ledger/testing/event-fixtures.ts";
 import { getCode, now, useServerLedgers } from "../../ledger/testing/server-ledgers.testing.ts";
 import { parseCodeBlocks } from "../packages/code-blocks.ts";
 
@@ -119,6 +121,31 @@ test("each change notifies the members once, under the entry's id, even if event
   await expect.poll(deliver).toMatchObject(expected);
   await client.query("delete from relay_checkpoints");
   expect(await deliver()).toHaveLength(expected.length);
+});
+
+test("the notifier skips events that have no entry, but not one that is only undelivered", async () => {
+  const { app, as, ann, bea, group, client } = await startApp();
+  const bill = (version: number) => ({
+    ...expense({
+      event: randomUUID(),
+      expense: randomUUID(),
+      minor: 200n,
+      payer: ann,
+      among: [bea],
+      version,
+    }),
+    group,
+  });
+  const valid = bill(1);
+  for (const event of [bill(2), { ...bill(2), group: randomUUID() }, valid])
+    await client.query("insert into outbox values ($1, $2, $3, $4)", [
+      event.id,
+      event.group,
+      event.type,
+      encodePayload(event),
+    ]);
+  await notifyOfChanges(app);
+  expect(await listNotifications(as(bea))).toMatchObject([{ entry: valid.expense }]);
 });
 
 test("deleting an account leaves its name in no table, and keeps its balance", async () => {
