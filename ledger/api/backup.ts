@@ -23,7 +23,7 @@ const progress: ValueCheck = (value) =>
 
 /**
  * Writes the whole ledger to a file, from one snapshot. If the result has `findings`, the ledger is damaged, and
- * `restore` will reject the file unless only balances are wrong.
+ * `restore` will reject the file unless it can rebuild the wrong balances or missing events.
  *
  *     const { findings } = orThrow(await backup(ledger, { file: "trip.backup" }));
  */

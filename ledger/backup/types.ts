@@ -18,7 +18,7 @@ export type BackupOptions = RestoreOptions & {
 export type BackupResult = {
   /**
    * The damage in the ledger. Empty for an intact ledger. `restore` repairs the codes `driftedBalances` and
-   * `misstampedBalances`, and rejects the file for any other.
+   * `misstampedBalances`, and `eventlessJournals` if the outbox has an equal event. It rejects the file for any other.
    */
   readonly findings: readonly Problem[];
   readonly warnings: readonly string[];
@@ -32,6 +32,8 @@ export type RestoreResult = {
   readonly parked: readonly Problem[];
   /** The balances that differed from their postings in the backup, and were rebuilt. Absent if there were none. */
   readonly rebuilt?: readonly Problem[];
+  /** The events that the backup lacked, and that were copied from equal recorded ones. Absent if there were none. */
+  readonly rebuiltEvents?: readonly Problem[];
   readonly journals: number;
   readonly postings: number;
 };

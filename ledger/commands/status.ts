@@ -15,7 +15,7 @@ import { emitReport, requireLocation } from "./output.ts";
 
 /**
  * Runs `evenly status`. Returns exit code 1 if the oldest undelivered event is older than `--alert-after`, if an
- * event is parked (it could not be applied and was set aside), or if the relay cannot run after a restore.
+ * event is parked (it could not be applied and was set aside), or if a move has stopped the relay or a consumer.
  */
 export async function statusCommand(
   context: LedgerCommandContext,

@@ -21,8 +21,8 @@ export type ConsumeProblem =
   | AppendProblem
   /** The journal that the event reverses or replaces is not in the ledger. It may still arrive. */
   | { readonly code: "predecessor_missing"; readonly key: string }
-  /** The journal that the event reverses was already reversed by another event. */
-  | { readonly code: "undone_already"; readonly key: string };
+  /** The journal that the event reverses was already reversed by another event, or will be by `waitingEvent`. */
+  | { readonly code: "undone_already"; readonly key: string; readonly waitingEvent?: string };
 
 /** The effect of an event on the ledger: reverse the journal with a given key, create a journal, or both. */
 type JournalPlan = {

@@ -40,8 +40,8 @@ export async function storeChanges(
       table === "outbox" ? "on conflict (event_id) do nothing returning event_id" : "returning 1";
     return `new_${table} as (${include(insert)} ${ending})`;
   });
-  // An insert runs when its result is first read. The counts come first, so that an application's trigger on the
-  // journals finds the event's other rows.
+  // An insert runs when its result is first read. CASE reads the counts before the append, so that an application's
+  // trigger on the journals finds the event's other rows.
   const counts = statements.map(({ table }) => `(select count(*) from new_${table})`);
   const offered = rows.filter(({ table }) => table === "outbox").map(({ event }) => event);
   const stored =
@@ -51,8 +51,8 @@ export async function storeChanges(
   const row = getOnlyRow(
     await session.query(
       `with ${inserts.join(",\n")}
-       select ${counts.join(" + ")} as inserted,
-         coalesce(${stored}, '') as stored, ${hasUsedKey} as has_used_key`,
+       select case when ${counts.join(" + ")} >= 0 then ${hasUsedKey} end as has_used_key,
+         coalesce(${stored}, '') as stored`,
       values,
     ),
   );

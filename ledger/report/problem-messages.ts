@@ -31,7 +31,9 @@ export function formatLedgerProblem(problem: RecordProblem | ParkReason): string
     case "predecessor_missing":
       return `the journal ${problem.key} that this event reverses is not in the ledger`;
     case "undone_already":
-      return `the journal ${problem.key} was already reversed by another event`;
+      return problem.waitingEvent === undefined
+        ? `the journal ${problem.key} was already reversed by another event`
+        : `the same change is waiting for delivery as event ${problem.waitingEvent}: run \`evenly relay\`, or call \`deliver\``;
     case "waits_behind":
       return `event ${problem.event} for the same entry ${problem.parked ? "is parked" : "is waiting"}`;
     default:

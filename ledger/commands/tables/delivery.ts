@@ -10,7 +10,7 @@ const eventOperand = { description: "the event id" } as const satisfies Operand;
 
 const rebase = command({
   name: "rebase",
-  description: "resume delivery after restoring the database from a dump",
+  description: "resume delivery after a move with a dump or a logical replica",
   examples: ["--database postgres:///ledger"],
   flags: locationFlags,
   run: async (args, context: LedgerCommandContext) =>
@@ -46,7 +46,7 @@ export const relay = command({
 
 export const status = command({
   name: "status",
-  description: "show the relay's lag and the transactions that block it",
+  description: "show the lag of the relay and consumers, and what blocks them",
   examples: ["--database postgres:///ledger"],
   flags: {
     ...locationFlags,

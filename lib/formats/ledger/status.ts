@@ -4,6 +4,19 @@ import { toCanonicalJson } from "../json/canonical-json.ts";
 const count = z.int().min(0);
 const milliseconds = z.number().min(0).nullable();
 
+const consumerSchema = z.strictObject({
+  /** The name that was passed to `consume`, or `ledger` for the relay. */
+  name: z.string(),
+  /** The number of events that the consumer has yet to receive. With a copied checkpoint, it will receive all again. */
+  lag: count,
+  /** The age of the oldest of these events. */
+  oldestMs: milliseconds,
+  /** Whether the checkpoint was copied from another server, which stops the consumer until `relay rebase`. */
+  isCopied: z.boolean(),
+});
+
+export type ConsumerStatus = z.output<typeof consumerSchema>;
+
 /**
  * A snapshot of how far the relay (which delivers outbox events) is behind, and of the transactions that delay it.
  * Times are measured with the server's clock.
@@ -40,6 +53,8 @@ export const statusSchema = z.strictObject({
       sinceMs: milliseconds,
     }),
   ),
+  /** The consumers that have saved a checkpoint, by name. Absent before 0.15.0. */
+  consumers: z.array(consumerSchema).optional(),
 });
 
 export type RelayStatus = z.output<typeof statusSchema>;
