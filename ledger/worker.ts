@@ -25,6 +25,7 @@ import type { IdsAndClock } from "./journal/ids-and-clock.ts";
 import { createIdsAndClock } from "./journal/ids-and-clock.ts";
 import { randomBits } from "./journal/random-bits.ts";
 import { seededBits } from "./journal/uuidv7.ts";
+import { formatLedgerProblem } from "./messages/problem-messages.ts";
 import { listCurrencies } from "./money/currency.ts";
 import type { CurrentState, OutboxEntry } from "./reads/current-state.ts";
 import { readCurrentState, readOutbox } from "./reads/current-state.ts";
@@ -37,7 +38,6 @@ import {
   formatRebuild,
   toApplicationsDocument,
 } from "./report/command-output.ts";
-import { formatLedgerProblem } from "./report/problem-messages.ts";
 import { formatVerification } from "./report/verification-text.ts";
 import type { Database, Row } from "./store/database.ts";
 import type { EngineFiles } from "./store/pglite.ts";

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import * as evenly from "../index.ts";
-import { registerDatabase } from "../operations/result.ts";
+import { registerDatabase } from "../operations/base/result.ts";
 import { useSharedLedgers } from "../testing/shared-ledgers.testing.ts";
 import type { Ledger, Result } from "../types.ts";
 

@@ -10,7 +10,7 @@ import {
   catchServerErrors,
   toPublicResult,
   withLedgerDatabase,
-} from "../operations/result.ts";
+} from "../operations/base/result.ts";
 import type { Ledger, LedgerLocation, Result } from "../types.ts";
 import { openDatabase } from "./open.ts";
 import { checkArgument, checkLocation, optionalBoolean } from "./options.ts";

@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from "vitest";
 import { add, addPeople, edit, forgive, open, orThrow, pay } from "../index.ts";
-import { parseAmountInput } from "../operations/parse-amount.ts";
+import { parseAmountInput } from "../operations/input/parse-amount.ts";
 
 const at = "2026-10-03T09:00:00.000Z";
 const preview = { at, seed: "preview", preview: true };

@@ -1,4 +1,4 @@
-import { apiFailure, type OperationResult } from "../operations/result.ts";
+import { apiFailure, type OperationResult } from "../operations/base/result.ts";
 
 /** Stops a backup or a restore in the middle of a stream, and rolls back its transaction. */
 export class BackupError extends Error {

@@ -11,8 +11,8 @@ import type {
 import { addExpense, addForgiveness, addPayment } from "../operations/add.ts";
 import { deleteEntry } from "../operations/delete.ts";
 import { editEntry } from "../operations/edit.ts";
-import { joinWithAnd } from "../operations/find-name.ts";
-import { getActiveMembers, readAllGroups } from "../operations/groups.ts";
+import { joinWithAnd } from "../operations/input/find-name.ts";
+import { getActiveMembers, readAllGroups } from "../operations/members/groups.ts";
 import { addPeople, leave, rename } from "../operations/people.ts";
 import { undoCommandOrEntry } from "../operations/undo.ts";
 import type { ConfirmWriteOptions } from "./confirm-write.ts";

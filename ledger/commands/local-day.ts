@@ -1,4 +1,4 @@
-import { parseDateInput } from "../operations/parse-date.ts";
+import { parseDateInput } from "../operations/input/parse-date.ts";
 import type { LedgerCommandContext } from "./context.ts";
 import { unwrapOrThrow } from "./output.ts";
 

@@ -1,7 +1,7 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { describe, expect, test } from "vitest";
 import { verifyLedger } from "../audit/verify.ts";
-import { formatLedgerProblem } from "../report/problem-messages.ts";
+import { formatLedgerProblem } from "../messages/problem-messages.ts";
 import type { Database } from "../store/database.ts";
 import { getBigInt, getInt, getText } from "../store/row.ts";
 import { consumeEvent } from "../testing/consume-event.ts";

@@ -1,7 +1,7 @@
 import type { Balances } from "@receipts/formats/ledger/balances.ts";
-import type { GroupMember } from "../operations/groups.ts";
+import { compareNames } from "../messages/name-order.ts";
+import type { GroupMember } from "../operations/members/groups.ts";
 import { readBalances } from "../reads/balances.ts";
-import { compareNames } from "../report/name-order.ts";
 import type { Session } from "../store/database.ts";
 import { withinTransaction } from "../store/savepoints.ts";
 

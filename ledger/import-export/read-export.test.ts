@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { formatMoney } from "../report/problem-messages.ts";
+import { formatMoney } from "../messages/problem-messages.ts";
 import { appExports } from "../testing/app-exports.ts";
 import { runEvenlyWith } from "../testing/evenly.ts";
 import type { PersonAmount } from "./import-entry.ts";

@@ -1,14 +1,14 @@
 import { success } from "@receipts/formats/result.ts";
 import type { WhyQuery } from "../input-types.ts";
+import { formatMoney } from "../messages/problem-messages.ts";
 import { readLedgerSnapshot } from "../reads/snapshot.ts";
-import { formatMoney } from "../report/problem-messages.ts";
 import type { Database } from "../store/database.ts";
 import type { BalanceExplanation, DetailedEntry, Entry, Log } from "../types.ts";
-import { buildDetailedLog } from "./entry-values.ts";
-import { findName, type NameRule } from "./find-name.ts";
-import { findGroup, identifyGroup } from "./groups.ts";
-import { buildLogs } from "./log-entries.ts";
-import type { OperationResult } from "./result.ts";
+import type { OperationResult } from "./base/result.ts";
+import { findName, type NameRule } from "./input/find-name.ts";
+import { buildDetailedLog } from "./log/entry-values.ts";
+import { buildLogs } from "./log/log-entries.ts";
+import { findGroup, identifyGroup } from "./members/groups.ts";
 
 /** Reads the log of one group or of all groups, newest first. */
 export async function readLog(

@@ -1,9 +1,9 @@
-import { formatMoney } from "../report/problem-messages.ts";
+import { formatMoney } from "../messages/problem-messages.ts";
 import { getRows, selectRows } from "../store/combine-reads.ts";
 import type { Row, Session } from "../store/database.ts";
 import { getText } from "../store/row.ts";
 import type { Member } from "../types.ts";
-import { buildChangesQuery, toMembership } from "./membership.ts";
+import { buildChangesQuery, toMembership } from "./members/membership.ts";
 
 const balancesQuery = `
   select currency, amount_minor::text as minor from balances

@@ -3,9 +3,9 @@ import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { createsPostings, type PostingEvent } from "../journal/build-postings.ts";
 import type { MemberShare } from "../money/apportion.ts";
 import { splitAmount } from "../money/split.ts";
-import type { EntryThread } from "./history.ts";
-import type { WriteContext } from "./record-entry.ts";
-import { deriveRestoredId, offsetId } from "./seeded-ids.ts";
+import { deriveRestoredId, offsetId } from "./base/seeded-ids.ts";
+import type { EntryThread } from "./log/history.ts";
+import type { WriteContext } from "./write/record-entry.ts";
 
 /** One version of an expense. */
 export type ExpenseEvent = ExpenseCreated | ExpenseAmended;

@@ -4,18 +4,21 @@ import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { success } from "@receipts/formats/result.ts";
 import type { SettleInput, WholeName } from "../input-types.ts";
 import { readBalances } from "../reads/balances.ts";
-import { planSettlement, type PlannedPayment as Settlement } from "../reads/settle-up.ts";
-import { formatGreedyPlanWarning } from "../report/settle-text.ts";
+import {
+  formatGreedyPlanWarning,
+  planSettlement,
+  type PlannedPayment as Settlement,
+} from "../reads/settle-up.ts";
 import type { Database } from "../store/database.ts";
 import { withinTransaction } from "../store/savepoints.ts";
 import type { WriteOptions, WriteResult } from "../types.ts";
-import { getPersonName, type PersonList, splitPersonList } from "./name-list.ts";
-import { parseDateInput } from "./parse-date.ts";
-import type { EntryContext, WriteContext } from "./record-entry.ts";
-import { recordEntry } from "./record-entry.ts";
-import type { OperationResult } from "./result.ts";
-import { apiFailure } from "./result.ts";
-import { type ConvertedDebt, convertToSingleCurrency } from "./single-currency.ts";
+import type { OperationResult } from "./base/result.ts";
+import { apiFailure } from "./base/result.ts";
+import { getPersonName, type PersonList, splitPersonList } from "./input/name-list.ts";
+import { parseDateInput } from "./input/parse-date.ts";
+import { type ConvertedDebt, convertToSingleCurrency } from "./input/single-currency.ts";
+import type { EntryContext, WriteContext } from "./write/record-entry.ts";
+import { recordEntry } from "./write/record-entry.ts";
 
 /**
  * Records the payments that settle a group, or only those made by the selected members. With rates, debts in other

@@ -1,11 +1,11 @@
 import { success } from "@receipts/formats/result.ts";
-import type { GroupWithMembers } from "./groups.ts";
-import type { GroupHistory, HistoryStep } from "./history.ts";
-import { type Absence, writeMembership } from "./membership.ts";
-import type { OutboxNote } from "./notes.ts";
-import type { WriteContext } from "./record-entry.ts";
+import type { OperationResult } from "./base/result.ts";
+import type { GroupHistory, HistoryStep } from "./log/history.ts";
+import type { GroupWithMembers } from "./members/groups.ts";
+import { type Absence, writeMembership } from "./members/membership.ts";
+import type { OutboxNote } from "./members/notes.ts";
 import { setGroupName, setMemberName } from "./rename.ts";
-import type { OperationResult } from "./result.ts";
+import type { WriteContext } from "./write/record-entry.ts";
 
 export function isRename(step: HistoryStep): boolean {
   return step.kind === "note" && step.note.type.endsWith(".renamed");

@@ -1,5 +1,5 @@
 import type { Feed } from "@receipts/formats/ledger/feed.ts";
-import { formatMoney } from "../report/problem-messages.ts";
+import { formatMoney } from "../messages/problem-messages.ts";
 
 /** The values from a journal that a feed sentence uses. */
 export type FeedValues = {

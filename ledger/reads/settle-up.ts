@@ -17,7 +17,7 @@ export type SettlementPlan = {
 };
 
 /** Up to this many members, all subsets are tried (2^16 of them). The problem is NP-hard in the number of members. */
-export const MAX_EXACT_MEMBERS = 16;
+const MAX_EXACT_MEMBERS = 16;
 
 /**
  * Plans payments that clear all balances, which must sum to 0. A subset of n members that sums to zero needs n − 1
@@ -43,6 +43,11 @@ export function planSettlement(balances: readonly MemberBalance[]): SettlementPl
       payments: payments.toSorted((a, b) => compare(b.minor, a.minor)),
     })),
   };
+}
+
+/** Warns that a greedy plan is not stable. */
+export function formatGreedyPlanWarning(group: string, currency: string): string {
+  return `${group} has more than ${MAX_EXACT_MEMBERS} open balances in ${currency}, so the plan may change after each payment: keep a copy of it, and record each payment with \`pay\``;
 }
 
 /** Finds the best partition into zero-sum subsets by dynamic programming. A set of members is a bit mask. */

@@ -10,9 +10,9 @@ import {
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import type { ApplyResult } from "../delivery/apply.ts";
 import type { BalanceChange } from "../import-export/balance-changes.ts";
+import { compareNames } from "../messages/name-order.ts";
+import { formatLedgerProblem, formatMoney } from "../messages/problem-messages.ts";
 import type { NameLookup } from "../reads/names.ts";
-import { compareNames } from "./name-order.ts";
-import { formatLedgerProblem, formatMoney } from "./problem-messages.ts";
 
 /** Converts the outcomes to an `evenly.application/1` document. */
 export function toApplicationsDocument(applyResults: readonly ApplyResult[]): ApplyReport {

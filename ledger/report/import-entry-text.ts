@@ -1,6 +1,6 @@
 import type { EntryContent } from "../import-export/entry-content.ts";
 import type { StoredEntry } from "../import-export/matching/stored-entries.ts";
-import { formatMoney } from "./problem-messages.ts";
+import { formatMoney } from "../messages/problem-messages.ts";
 
 export function formatStoredEntry({ current }: StoredEntry): string {
   return current === undefined ? "" : formatContent(current);

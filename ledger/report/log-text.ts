@@ -1,5 +1,5 @@
+import { formatMoney } from "../messages/problem-messages.ts";
 import type { BalanceExplanation, Log } from "../types.ts";
-import { formatMoney } from "./problem-messages.ts";
 
 export function formatLog(logs: readonly Log[]): string {
   const lines = logs.flatMap(({ groupName, entries }) => {

@@ -1,7 +1,6 @@
 import type { MemberTransfer, PaidReport, SettleUpReport } from "@receipts/formats/ledger/paid.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
-import { MAX_EXACT_MEMBERS } from "../reads/settle-up.ts";
-import { formatMoney } from "./problem-messages.ts";
+import { formatMoney } from "../messages/problem-messages.ts";
 
 export function formatPaidReport({ asOf, groups }: PaidReport): string {
   const heading = asOf === null ? [] : [`until the end of ${asOf}`];
@@ -19,11 +18,6 @@ export function formatSettleUp({ groups }: SettleUpReport): string {
     ...plans.flatMap(formatPlan),
   ]);
   return [...(lines.length === 0 ? ["nothing to settle"] : lines), ""].join("\n");
-}
-
-/** Warns that a greedy plan is not stable. */
-export function formatGreedyPlanWarning(group: string, currency: string): string {
-  return `${group} has more than ${MAX_EXACT_MEMBERS} open balances in ${currency}, so the plan may change after each payment: keep a copy of it, and record each payment with \`pay\``;
 }
 
 function formatPlan({

@@ -6,7 +6,7 @@ import { DEFAULT_RETRY_MS } from "../delivery/relay.ts";
 import { validateLines } from "../journal/build-postings.ts";
 import { createIdsAndClock } from "../journal/ids-and-clock.ts";
 import { seededBits } from "../journal/uuidv7.ts";
-import { formatLedgerProblem } from "../report/problem-messages.ts";
+import { formatLedgerProblem } from "../messages/problem-messages.ts";
 import type { Database } from "../store/database.ts";
 import { stringifyRow } from "../store/row.ts";
 import { getSqlState } from "../store/sql-state.ts";

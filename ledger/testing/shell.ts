@@ -1,6 +1,6 @@
 import type { Balances } from "@receipts/formats/ledger/balances.ts";
+import { formatMoney } from "../messages/problem-messages.ts";
 import { readBalances } from "../reads/balances.ts";
-import { formatMoney } from "../report/problem-messages.ts";
 import type { Database } from "../store/database.ts";
 import { type CommandResult, runEvenlyWith } from "./evenly.ts";
 import { testIdsAndClock } from "./event-fixtures.ts";

@@ -98,6 +98,12 @@ const violations = [
   ["engine/runs/index.ts", "../watch/watch-files.ts", "only in the order"],
   ["engine/audit/a.ts", "../entry-points/runs.ts", "only in the order"],
   ["engine/runs/cache/a.ts", "../pipeline.ts", "only in the order"],
+  ["ledger/reads/a.ts", "../report/log-text.ts", "order of ledgerOrder"],
+  ["ledger/operations/a.ts", "../import-export/csv.ts", "order of ledgerOrder"],
+  ["ledger/operations/input/a.ts", "../write/run-write.ts", "order of ledgerOrder"],
+  ["ledger/operations/write/a.ts", "../add.ts", "order of ledgerOrder"],
+  ["ledger/store/local/a.ts", "../../journal/keys.ts", "order of ledgerOrder"],
+  ["ledger/backup/a.ts", "../commands/output.ts", "order of ledgerOrder"],
   ["ledger/commands/a.ts", "yichus", "does not import the solver"],
   ["solver/bosatsu/evaluate/hosts/a.ts", "../../parse/parse.ts", "A host function"],
   ["bench/ledger/a.ts", "../../ledger/journal/append.ts", "A benchmark times"],
@@ -111,6 +117,8 @@ const violations = [
 
 const allowedImports = [
   ["engine/a.test.ts", "yichus"],
+  ["ledger/operations/b.ts", "./write/run-write.ts"],
+  ["ledger/backup/b.ts", "node:fs"],
   ["bench/ledger/c.ts", "evenly"],
   ["bench/admission/b.ts", "yichus/postgres"],
   ["bench/ledger/prepare.ts", "../../ledger/journal/append.ts"],
@@ -182,6 +190,16 @@ test("every directory with sources of the race checker has a place in the order"
   const ordered = importRules.flatMap(({ files }) => files);
   expect(sources).not.toEqual([]);
   expect(sources.filter((file) => !ordered.includes(`${path.dirname(file)}/*.ts`))).toEqual([]);
+});
+
+test("every directory of the ledger and of its operations has a place in the order", () => {
+  const sources = globSync(["ledger/*/*.ts", "ledger/operations/*/*.ts"], { cwd: inRoot(".") });
+  const ordered = importRules.flatMap(({ files }) => files);
+  const directories = [...new Set(sources.map((file) => path.dirname(file)))].sort();
+  expect(directories.filter((directory) => !ordered.includes(`${directory}/**`))).toEqual([
+    "ledger/migrations",
+    "ledger/testing",
+  ]);
 });
 
 test("the generated linter configuration matches the table of import rules", () => {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { entries, type Ledger, orThrow } from "../../index.ts";
-import { registerDatabase } from "../../operations/result.ts";
+import { registerDatabase } from "../../operations/base/result.ts";
 import { useSharedLedgers } from "../../testing/shared-ledgers.testing.ts";
 import { createTestShell } from "../../testing/shell.ts";
 

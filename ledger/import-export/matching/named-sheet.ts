@@ -1,5 +1,5 @@
 import { type Result, success } from "@receipts/formats/result.ts";
-import type { FileListing } from "../../operations/notes.ts";
+import type { FileListing } from "../../operations/members/notes.ts";
 import {
   getFileEntries,
   hasListing,

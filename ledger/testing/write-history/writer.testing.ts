@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import * as evenly from "../../index.ts";
-import { registerDatabase } from "../../operations/result.ts";
+import { registerDatabase } from "../../operations/base/result.ts";
 import type { Database, SqlParameter } from "../../store/database.ts";
 import { createTestShell } from "../shell.ts";
 

@@ -1,4 +1,4 @@
-import type { FileListing } from "../../../operations/notes.ts";
+import type { FileListing } from "../../../operations/members/notes.ts";
 import { hasListing, type ImportedFile, needsRow, toNumberRanges } from "../imported-files.ts";
 import { getEntries, type Matching, type ResolvedRows } from "../row-resolution.ts";
 import type { RelatedFile } from "./related-files.ts";

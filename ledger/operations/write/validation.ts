@@ -1,12 +1,12 @@
 import type { Event, WriteOffRecorded } from "@receipts/formats/ledger/events.ts";
 import { success } from "@receipts/formats/result.ts";
-import { getEventMembers } from "../delivery/event.ts";
-import { formatMoney } from "../report/problem-messages.ts";
-import type { GroupMember, GroupWithMembers } from "./groups.ts";
-import type { MembershipGap } from "./membership.ts";
+import { getEventMembers } from "../../delivery/event.ts";
+import { formatMoney } from "../../messages/problem-messages.ts";
+import type { OperationResult } from "../base/result.ts";
+import { apiFailure } from "../base/result.ts";
+import type { GroupMember, GroupWithMembers } from "../members/groups.ts";
+import type { MembershipGap } from "../members/membership.ts";
 import type { PlannedEntries } from "./plan-entries.ts";
-import type { OperationResult } from "./result.ts";
-import { apiFailure } from "./result.ts";
 
 /** The journals of one write, with the group's balances after it. */
 type WriteSnapshot = Pick<PlannedEntries, "journals" | "balances">;

@@ -1,7 +1,7 @@
 import { MINOR_MAX } from "@receipts/formats/ledger/minor.ts";
-import type { AppendProblem } from "../journal/append.ts";
-import type { JournalLine } from "../journal/draft.ts";
-import type { MemberAmount, Money } from "../types.ts";
+import type { AppendProblem } from "../../journal/append.ts";
+import type { JournalLine } from "../../journal/draft.ts";
+import type { MemberAmount, Money } from "../../types.ts";
 
 export type MemberBalance = Money & MemberAmount;
 

@@ -1,14 +1,14 @@
 import type { Balances } from "@receipts/formats/ledger/balances.ts";
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { success } from "@receipts/formats/result.ts";
-import type { Rates } from "../input-types.ts";
-import { convertAmount } from "../money/convert.ts";
-import { getCurrencyExponent } from "../money/currency.ts";
-import { planSettlement } from "../reads/settle-up.ts";
-import { formatMoneyProblem } from "../report/problem-messages.ts";
+import type { Rates } from "../../input-types.ts";
+import { formatMoneyProblem } from "../../messages/problem-messages.ts";
+import { convertAmount } from "../../money/convert.ts";
+import { getCurrencyExponent } from "../../money/currency.ts";
+import { planSettlement } from "../../reads/settle-up.ts";
+import type { OperationResult } from "../base/result.ts";
+import { apiFailure } from "../base/result.ts";
 import type { ParsedAmount } from "./parse-amount.ts";
-import type { OperationResult } from "./result.ts";
-import { apiFailure } from "./result.ts";
 
 /**
  * A debt converted to another currency. `convertedMinor` is its value in minor units of that currency, and is 0 if the

@@ -1,8 +1,8 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
-import type { ParkReason } from "../delivery/park-reason.ts";
-import type { RecordProblem } from "../delivery/problem.ts";
-import { formatLedgerProblem, formatMoney } from "../report/problem-messages.ts";
-import type { GroupWithMembers } from "./groups.ts";
+import type { ParkReason } from "../../delivery/park-reason.ts";
+import type { RecordProblem } from "../../delivery/problem.ts";
+import { formatLedgerProblem, formatMoney } from "../../messages/problem-messages.ts";
+import type { GroupWithMembers } from "../members/groups.ts";
 
 /** Explains why an event was rejected, with member names instead of ids and formatted amounts instead of minor units. */
 export function formatRejection(

@@ -1,7 +1,7 @@
 import { idSchema } from "@receipts/formats/ledger/ledger-values.ts";
-import type { Row, Session } from "../store/database.ts";
-import { getBigInt, getBigIntOrNull, getBoolean, getOnlyRow, getText } from "../store/row.ts";
-import { deriveRestoredId, getIdPrefix } from "./seeded-ids.ts";
+import type { Row, Session } from "../../store/database.ts";
+import { getBigInt, getBigIntOrNull, getBoolean, getOnlyRow, getText } from "../../store/row.ts";
+import { deriveRestoredId, getIdPrefix } from "../base/seeded-ids.ts";
 
 // Finds the journals of single entries without reading their group's history. A journal's subject is the start of its
 // key, such as `expense:<id>`. A restored entry or an edited payment continues under a new subject, whose id is derived

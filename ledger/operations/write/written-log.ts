@@ -1,6 +1,6 @@
-import type { EventJournal } from "../delivery/consume.ts";
-import type { JournalLabel, LabeledJournal } from "../journal/stored-journal.ts";
-import type { LoggedJournal } from "../reads/snapshot.ts";
+import type { EventJournal } from "../../delivery/consume.ts";
+import type { JournalLabel, LabeledJournal } from "../../journal/stored-journal.ts";
+import type { LoggedJournal } from "../../reads/snapshot.ts";
 
 /** The journals of one write, as the log will show them. It is built in memory, so that nothing is read back. */
 export type WrittenLog = {

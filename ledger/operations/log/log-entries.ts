@@ -1,9 +1,9 @@
 import type { LedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
-import { buildFeedEntries } from "../reads/feed.ts";
-import type { LoggedGroup } from "../reads/snapshot.ts";
-import { compareNames } from "../report/name-order.ts";
-import { formatMoney } from "../report/problem-messages.ts";
-import type { Entry, Log, MemberAmount, Money } from "../types.ts";
+import { compareNames } from "../../messages/name-order.ts";
+import { formatMoney } from "../../messages/problem-messages.ts";
+import { buildFeedEntries } from "../../reads/feed.ts";
+import type { LoggedGroup } from "../../reads/snapshot.ts";
+import type { Entry, Log, MemberAmount, Money } from "../../types.ts";
 
 /** Returns each group's log in recording order. An entry's number is the sequence number of its last journal. */
 export function buildLogs(snapshot: LedgerSnapshot): readonly Log[] {

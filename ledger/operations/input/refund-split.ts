@@ -1,12 +1,12 @@
 import type { Split } from "@receipts/formats/ledger/events.ts";
 import { formatDecimal } from "@receipts/formats/ledger/minor.ts";
 import { success } from "@receipts/formats/result.ts";
-import { getCurrencyExponent } from "../money/currency.ts";
-import { splitAmount } from "../money/split.ts";
-import type { Money } from "../types.ts";
+import { getCurrencyExponent } from "../../money/currency.ts";
+import { splitAmount } from "../../money/split.ts";
+import type { Money } from "../../types.ts";
+import type { OperationResult } from "../base/result.ts";
+import { apiFailure } from "../base/result.ts";
 import type { NamedEntity } from "./find-name.ts";
-import type { OperationResult } from "./result.ts";
-import { apiFailure } from "./result.ts";
 
 /** Any id will do, because it only decides who gets the leftover minor units of a suggestion. */
 const sampleExpense = "00000000-0000-0000-0000-000000000000";

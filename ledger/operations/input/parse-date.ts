@@ -2,8 +2,8 @@ import { isCalendarDate } from "@receipts/formats/ledger/ledger-values.ts";
 import { success } from "@receipts/formats/result.ts";
 import { normalizeDate } from "@receipts/formats/tables/normalize-date.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import type { OperationResult } from "./result.ts";
-import { apiFailure } from "./result.ts";
+import type { OperationResult } from "../base/result.ts";
+import { apiFailure } from "../base/result.ts";
 
 /**
  * Parses a date as people type it: `2026-12-24`, `2026/12/24`, `24.12.2026`, `24 Dec` or `yesterday`. The default

@@ -1,5 +1,5 @@
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
-import type { WholeName } from "../input-types.ts";
+import type { WholeName } from "../../input-types.ts";
 import type { NameMatching } from "./find-name.ts";
 
 /** The commas of Latin, Japanese and Chinese text, in their full-width and half-width forms. */

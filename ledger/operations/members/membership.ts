@@ -1,8 +1,8 @@
-import type { Row, Session } from "../store/database.ts";
-import { getText } from "../store/row.ts";
+import type { Row, Session } from "../../store/database.ts";
+import { getText } from "../../store/row.ts";
+import { createSeededIdSource } from "../base/seeded-ids.ts";
+import { getLocalDay } from "../input/parse-date.ts";
 import { parseNote, writeNote } from "./notes.ts";
-import { getLocalDay } from "./parse-date.ts";
-import { createSeededIdSource } from "./seeded-ids.ts";
 
 /**
  * The date on which a member left. `removed` is set if they did not leave by choice, but `undo` reversed their

@@ -1,8 +1,8 @@
 import type { JournalKind } from "@receipts/formats/ledger/ledger-values.ts";
-import { getJournalSides } from "../reads/journal-sides.ts";
-import type { LoggedGroup, LoggedJournal } from "../reads/snapshot.ts";
-import { formatMoney } from "../report/problem-messages.ts";
-import type { DetailedEntry, EntryValues, Log } from "../types.ts";
+import { formatMoney } from "../../messages/problem-messages.ts";
+import { getJournalSides } from "../../reads/journal-sides.ts";
+import type { LoggedGroup, LoggedJournal } from "../../reads/snapshot.ts";
+import type { DetailedEntry, EntryValues, Log } from "../../types.ts";
 import { buildGroupLog, toEntryParts } from "./log-entries.ts";
 
 const entryKinds: Readonly<Record<JournalKind, EntryValues["kind"]>> = {
