@@ -28,7 +28,7 @@ export type ProjectCopy = WorkspaceLayout & {
  */
 export function planProjectCopy(
   run: Run,
-  { view, readOutput, unsaved }: Pick<Executor, "view" | "readOutput" | "unsaved">,
+  { view, readOutput, readStoredOutput, hasFailed, unsaved }: Executor,
   omitted: readonly string[],
 ): ProjectCopy {
   const files = new Map<string, Buffer | { file: string; length: number }>();
@@ -40,12 +40,15 @@ export function planProjectCopy(
   const canMount = hasBubblewrap() && (!watchesReads || findWorkingTracer() !== undefined);
   const unnamed: string[] = [];
   const links = [...(run.links ?? [])];
+  // A wildcard must not skip the output of a failed run unnoticed. Its reader fails once that is an input.
+  const readLatest = (id: string, name: string) =>
+    (hasFailed(id) ? readStoredOutput : readOutput)(id, name);
   const addFile = (name: string) => {
     const producer = run.materials.find((input) => input.name === name)?.from;
     const from = producer ?? view.getProducers(name)[0];
     const file = inRoot(name);
     try {
-      const content = from === undefined ? unsaved.get(name) : readOutput(from, name);
+      const content = from === undefined ? unsaved.get(name) : readLatest(from, name);
       if (content === undefined) accessSync(file, constants.R_OK);
       files.set(name, content ?? { file, length: statSync(file).size });
     } catch {

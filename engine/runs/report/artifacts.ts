@@ -31,10 +31,15 @@ export type RecordContext = {
 export function recordResult(entry: Run, result: RunResult, context: RecordContext): void {
   const { comparison, execution, accepted } = result;
   const [outputs, hasFailed] = [execution ?? accepted, comparison.verdict === "fail"];
-  context.graph.setOutputs(entry, hasFailed ? undefined : outputs?.products);
+  context.graph.setOutputs(comparison.run, getPassedOutputs(result));
   if (comparison.isReused || outputs === undefined) return;
   if (execution !== undefined) context.cache.set(comparison.run, execution, hasFailed);
   if (!(hasFailed && context.keepsLastGood)) writeArtifacts(entry, outputs);
+}
+
+/** Returns the files that a run passes on to its readers, by name, or undefined if it has failed. */
+export function getPassedOutputs({ comparison, execution, accepted }: RunResult) {
+  return comparison.verdict === "fail" ? undefined : (execution ?? accepted)?.products;
 }
 
 export function writeArtifacts(run: Run, outputs: RunOutputs): void {

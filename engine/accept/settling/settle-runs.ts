@@ -1,0 +1,116 @@
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { checkArtifacts, clearArtifacts } from "../../ownership/run-files.ts";
+import type { RunResult } from "../../runs/comparison/compare-run.ts";
+import { type RunGraph, runInDependencyOrder, withProducers } from "../../runs/inputs/run-graph.ts";
+import { type ManifestFile, readManifest } from "../../runs/manifest/manifest-file.ts";
+import { withExecutionLock } from "../../runs/manifest/manifest-lock.ts";
+import { sortLongestFirst } from "../../runs/manifest/selection.ts";
+import { openPipeline, type Pipeline, processRun } from "../../runs/pipeline.ts";
+import { writeReports } from "../../runs/report/artifacts.ts";
+import { createRerunResult } from "../../runs/report/rerun-result.ts";
+import { type RerunOptions, withExtraRuns } from "../../runs/rerun-all.ts";
+import { isEdited } from "./edited-runs.ts";
+import type { FormerOutput } from "./former-outputs.ts";
+import { createSettlement, type Settlement } from "./settlement.ts";
+
+type SettleOptions = Pick<
+  RerunOptions,
+  "provider" | "extraRuns" | "unsaved" | "revise" | "named" | "onCompared"
+> & {
+  readonly only: (id: string) => boolean;
+  /** Called before a run is executed again, with the files that have changed since its last execution. */
+  readonly onOutdated: (id: string, names: readonly string[]) => void;
+};
+
+export type SettledRuns = {
+  readonly file: ManifestFile;
+  /** Those of the selected runs and of all that they read from, in the manifest's order. */
+  readonly results: readonly RunResult[];
+  readonly graph: RunGraph;
+  /** The outputs that are no longer written, and whose copies the runs did not see. */
+  readonly obsolete: readonly FormerOutput[];
+};
+
+/** Each other run can outdate a result once or twice. A run that needs this many executions more fails. */
+const extraAttemptsMax = 4;
+
+const unsettledReason =
+  "never settles, because it and other runs keep changing each other's files. Give their outputs separate directories";
+
+/**
+ * Executes the selected runs until each result is the one that the commands give in dependency order. The manifest has
+ * only the dependencies from before an edit, so a run is repeated if it may have seen an old output or missed a new one.
+ */
+export function settleRuns(options: SettleOptions): Promise<SettledRuns> {
+  return withExecutionLock(async () => {
+    const file = withExtraRuns(await readManifest(), options.extraRuns ?? []);
+    const settlement = createSettlement(file.manifest.runs, options);
+    await executeUntilSettled(settlement, file, options);
+    const results = settlement.listResults();
+    writeReports(createRerunResult(results, file));
+    return { file, results, graph: settlement.getGraph(), obsolete: settlement.listObsolete() };
+  });
+}
+
+async function executeUntilSettled(
+  settlement: Settlement,
+  { manifest: { runs }, text: manifestText }: ManifestFile,
+  options: SettleOptions,
+): Promise<void> {
+  const { provider, only, onCompared, onOutdated } = options;
+  const selected = runs.filter(({ id }) => only(id));
+  const open = async () => {
+    const opened = await openPipeline(
+      settlement.getGraph(),
+      provider,
+      selected.map(({ id }) => id),
+    );
+    checkArtifacts(opened.runs, runs);
+    return opened;
+  };
+  let pipeline: Pipeline = await open();
+  if (pipeline.runs.length === runs.length) {
+    for (const run of runs) settlement.keepStoredOutputs(run);
+    clearArtifacts(runs);
+  }
+  const requirements = provider.requirements();
+  const context = { ...options, requirements, manifestText, isAccepting: true, repeat: true };
+  const attempts = new Map<string, number>();
+  const attemptsMax = 2 * runs.length + extraAttemptsMax;
+  const isPending = (run: Run) =>
+    (attempts.get(run.id) ?? 0) <= attemptsMax && !settlement.isSettled(run);
+  const work = async (run: Run) => {
+    // The remaining runs wait for the new order.
+    if (settlement.hasNewLinks() || !isPending(run)) return;
+    const count = attempts.get(run.id) ?? 0;
+    attempts.set(run.id, count + 1);
+    if (count > 0 && only(run.id)) onOutdated(run.id, settlement.listChangedFiles(run));
+    const finish = settlement.start(run);
+    const refused = new Map(count < attemptsMax ? [] : [[run.id, unsettledReason]]);
+    const result = await processRun(run, { ...context, ...pipeline, refused });
+    if (finish(result) && only(run.id)) onCompared?.(result.comparison);
+  };
+  // Without a trace, a run is repeated if an output appears after its start, so the runs that may add one go first.
+  const unstored = selected.filter(
+    (run) => run.observed && settlement.keepStoredOutputs(run).size < run.products.length,
+  );
+  const edited = selected.filter((run) => isEdited(run, pipeline.graph));
+  try {
+    for (const group of [unstored, edited, selected]) {
+      const listRuns = () =>
+        withProducers(
+          group.map(({ id }) => id),
+          pipeline.graph,
+        );
+      while (listRuns().some(isPending)) {
+        await runInDependencyOrder(sortLongestFirst(listRuns()), pipeline.graph, work);
+        pipeline.cache.save();
+        if (!settlement.hasNewLinks()) continue;
+        settlement.relink();
+        pipeline = await open();
+      }
+    }
+  } finally {
+    requirements.close();
+  }
+}
