@@ -51,7 +51,7 @@ function usesWorkDirectory(): boolean {
   return /^\/?\.receipts\/?\s*$/m.test(readFileSync(inRoot(".gitignore"), "utf8"));
 }
 
-function findProjectRoot(start: string): string {
+export function findProjectRoot(start: string): string {
   for (let directory = start; ; directory = path.dirname(directory)) {
     if (existsSync(path.join(directory, manifestPath))) return directory;
     if (path.dirname(directory) === directory) return start;
