@@ -234,8 +234,9 @@ describe("the live ledger", () => {
     );
     await expense.getByLabel("Asha: Paid").fill("10");
     await expense.getByLabel("Jonas: Paid").fill("");
+    await expense.getByLabel("Mika: Amount owed").fill("7");
     expect(await pressAndReadStatus(expense, "Add the expense")).toMatch(
-      /owed add up to \d+ JPY\. They must add up to the 10 JPY/,
+      /owed add up to 7 JPY\. They must add up to the 10 JPY/,
     );
     const transfer = form("Payment or write-off");
     await transfer.getByLabel("Amount").fill("0");
