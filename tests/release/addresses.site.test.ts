@@ -20,6 +20,7 @@ test.each([
   "0.11.0",
   "0.12.0",
   "0.13.0",
+  "0.14.0",
 ])("every page and file of release %s keeps its URL", (release) => {
   const listed = fixtureLines(`${release}/routes.txt`).flatMap((name) => [
     name,

@@ -8,7 +8,7 @@ import { listManualAnchors } from "./support.ts";
 /** Each page is rendered once for all releases. */
 const anchorsByFile = new Map<string, readonly string[]>();
 
-describe.each(["0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0", "0.12.0", "0.13.0"])(
+describe.each(["0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0", "0.12.0", "0.13.0", "0.14.0"])(
   "the manual of release %s",
   (release) => {
     const pages = fixtureLines(`${release}/anchors.txt`).map((line) => {

@@ -146,6 +146,8 @@ const receiptsLines = [
   "pull-request --twice",
   // Since 0.13.0.
   "convert tea.qmd --id tea",
+  // Since 0.14.0.
+  "accept honey --correction Miscounted",
 ];
 
 const commandLines = [
@@ -177,6 +179,7 @@ const programCommands = [
   "0.10.0",
   "0.11.0",
   "0.13.0",
+  "0.14.0",
 ]
   .flatMap(readFlags)
   .filter(({ command }) => !command.startsWith("npm "));

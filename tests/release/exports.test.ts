@@ -22,6 +22,7 @@ test.each([
   "0.10.0",
   "0.11.0",
   "0.12.0",
+  "0.14.0",
 ])(
   "the packed packages keep every command, entry point, value and type of release %s",
   (release) => {

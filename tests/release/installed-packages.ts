@@ -88,14 +88,16 @@ export function checkTypes(installed: Installed, name: PackageName, program: str
 export function compileAndRun(installed: Installed, directory: string, name: string): Ended {
   const modules = path.dirname(installed.directoryOf("receipts"));
   symlinkSync(modules, path.join(directory, "node_modules"));
+  const compiled = compile(directory, name);
+  return compiled.status === 0 ? runNode([`${name}.mjs`], directory) : compiled;
+}
+
+/** Compiles `NAME.mts` against the packages in the directory's `node_modules`. */
+export function compile(directory: string, name: string): Ended {
   const compiler = path.resolve("node_modules/typescript-native/bin/tsc");
   const options = "--strict --skipLibCheck --target es2022 --module nodenext --types node";
   const typeRoots = ["--typeRoots", path.resolve("node_modules/@types")];
-  const compiled = runNode(
-    [compiler, ...options.split(" "), ...typeRoots, `${name}.mts`],
-    directory,
-  );
-  return compiled.status === 0 ? runNode([`${name}.mjs`], directory) : compiled;
+  return runNode([compiler, ...options.split(" "), ...typeRoots, `${name}.mts`], directory);
 }
 
 async function createProject(names: readonly PackageName[]): Promise<string> {

@@ -1,0 +1,62 @@
+import { readdirSync, symlinkSync } from "node:fs";
+import path from "node:path";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { copyOfFixture, fixtureDump } from "./fixture-files.ts";
+import { compile, type Ended, installedPackages, runNode } from "./installed-packages.ts";
+import { linkEvenly } from "./ledger-commands.ts";
+import { startPostgres } from "./support.ts";
+
+const installed = installedPackages("evenly");
+const dump = `create role ledger_app;\n${fixtureDump("0.14.0/evenly/ledger.sql")}`;
+
+const expectSuccess = ({ status, stdout, stderr }: Ended) =>
+  expect(status, stdout + stderr).toBe(0);
+
+async function openFixture() {
+  const { url, psql, stop } = await startPostgres();
+  onTestFinished(stop);
+  const directory = copyOfFixture("0.14.0/evenly");
+  linkEvenly(installed, directory);
+  const evenly = (line: string) =>
+    expectSuccess(installed.run("evenly", [...line.split(" "), "--database", url], directory));
+  const check = (program: string, ...args: string[]) => {
+    expectSuccess(runNode([program, url, ...args], directory));
+    evenly("verify-ledger");
+  };
+  return { directory, psql, evenly, check };
+}
+
+describe("a ledger of release 0.14.0 keeps its events, entries, retries and forms", () => {
+  test("after a restore of its backup, also for a program with the released types", async () => {
+    const { directory, evenly, check } = await openFixture();
+    evenly("restore ledger.backup");
+    check("check.mjs");
+    symlinkSync(path.resolve("node_modules/pg"), path.join(directory, "node_modules/pg"));
+    expectSuccess(compile(directory, "api"));
+    check("api.mjs");
+  });
+
+  test("after a dump and a rebase, where every consumer starts over", async () => {
+    const { psql, evenly, check } = await openFixture();
+    psql(dump);
+    evenly("migrate");
+    evenly("relay rebase");
+    check("check.mjs", "rebased");
+  });
+
+  test("on the server that wrote it, where every consumer continues", async () => {
+    const { psql, evenly, check } = await openFixture();
+    psql(
+      "do $$ begin for i in 1..1000 loop perform pg_current_xact_id(); commit; end loop; end $$",
+    );
+    psql(dump.replace(/(?<='the ledger was made', )\d+/, "public.current_cluster()"));
+    evenly("migrate");
+    check("check.mjs");
+  });
+});
+
+test("the package has the migration that the changelog of 0.14.0 names for replicas", () => {
+  expect(readdirSync(path.join(installed.directoryOf("evenly"), "migrations"))).toContain(
+    "0018_2027-01-02_delivery_order.sql",
+  );
+});
