@@ -5,3 +5,6 @@ import { runtimeProvider } from "./scripts/programs/provider.ts";
  * deploy-manifest.json can use them.
  */
 export const provided = runtimeProvider;
+
+/** The directories whose pages may have code blocks and cells that are runs. */
+export const codeBlocks = ["content/notes"];

@@ -6,6 +6,7 @@ import { createCertificateCheck } from "./audit/certificates.ts";
 import { rebuildSite } from "./audit/rebuild.ts";
 import { runAsScript } from "./common/run-command.ts";
 import { runtimeProvider } from "./programs/provider.ts";
+import { addPsqlToPath } from "./servers/psql-path.ts";
 
 // The `npm run audit` script. It runs `receipts audit`, and also verifies the certificates inside this site's results
 // and the signatures of its deploy workflow, and can rebuild the site to compare it.
@@ -13,6 +14,7 @@ import { runtimeProvider } from "./programs/provider.ts";
 /** The workflow that deploys and signs the site. Signature verification matches this path, so do not rename the file. */
 const deployWorkflow = { workflow: ".github/workflows/deploy.yml", ref: "refs/heads/main" };
 
+addPsqlToPath();
 await runAsScript(
   command({
     ...auditEntry,

@@ -15,7 +15,9 @@ import { runAsScript } from "./common/run-command.ts";
 import { createLivePages } from "./dev-server/live-pages.ts";
 import { openRunQueue } from "./dev-server/run-queue.ts";
 import { runtimeProvider } from "./programs/provider.ts";
+import { addPsqlToPath } from "./servers/psql-path.ts";
 
+addPsqlToPath();
 await runAsScript(
   command({
     name: "dev",

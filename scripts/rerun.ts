@@ -2,11 +2,13 @@ import { command } from "@receipts/command-line/command-table.ts";
 import { rerunEntry } from "receipts/command-line.ts";
 import { rerunProject } from "receipts/commands/rerun.ts";
 import { runAsScript } from "./common/run-command.ts";
+import { addPsqlToPath } from "./servers/psql-path.ts";
 
 // `receipts rerun --all`, with the flags that this site's workflows use to shard runs across machines.
 
 const { name, about: description, selection, exitCodes, flags } = rerunEntry;
 
+addPsqlToPath();
 await runAsScript(
   command({
     name,

@@ -46,6 +46,8 @@ const notes = defineCollection({
     description: z.string(),
     standfirst: z.string(),
     figures,
+    /** The ID of the run that executes the note's cells. */
+    receipt: z.string().optional(),
     /** The section of the site that the note belongs to. */
     kind: z.enum(["demo", "design"]),
     /** The note's position among the notes of the same kind. */

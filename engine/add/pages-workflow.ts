@@ -5,6 +5,9 @@ import { root } from "../project.ts";
 const pagesWorkflow = ".github/workflows/receipts-pages.yml";
 const checkWorkflow = ".github/workflows/receipts-check.yml";
 
+export const regenerationAdvice =
+  "Delete receipts-pages.yml and receipts-check.yml in .github/workflows/, and run `receipts init --site` again.";
+
 /** Reads the Pages workflow that `init --site` wrote, if the repository has it. */
 export function readPagesWorkflow(): string | undefined {
   return readWorkflow(pagesWorkflow);

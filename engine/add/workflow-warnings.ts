@@ -1,11 +1,14 @@
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { formatRecordingStep } from "../paths/block-scripts.ts";
+import { formatRecordingStep, isPsqlNotebook } from "../paths/block-scripts.ts";
 import type { Execution } from "../runs/execution/execution.ts";
 import { isVirtualenv } from "../runs/inputs/dependencies.ts";
 import { hasWord, listInvokedTools } from "./invoked-tools.ts";
-import { readGeneratedWorkflows, readPagesWorkflow } from "./pages-workflow.ts";
+import { readGeneratedWorkflows, readPagesWorkflow, regenerationAdvice } from "./pages-workflow.ts";
+import { withoutPostgresStep } from "./postgres-workflow.ts";
 import { isStandardTool } from "./standard-tools.ts";
+
+const postgresProgram = /^(?:psql|postgres|initdb|pgbench|pg_(?:dump|isready|restore))$/;
 
 /** Warns about what a run needs, and the workflows of `init --site` do not provide. */
 export function formatWorkflowWarnings(run: Run, execution: Execution): readonly string[] {
@@ -25,15 +28,17 @@ function formatVirtualenvs({ dependencies = [] }: Run, workflow: string): readon
     .filter((name) => isVirtualenv(name) && !isNamed(name))
     .map(
       (name) =>
-        `warning: the workflows do not create ${name}, so a deploy may lack its libraries. Delete receipts-pages.yml and receipts-check.yml in .github/workflows/, and run \`receipts init --site\` again.`,
+        `warning: the workflows do not create ${name}, so a deploy may lack its libraries. ${regenerationAdvice}`,
     );
 }
 
 /** A workflow is taken to install each tool that it names outside its comments. */
 function formatTools(run: Run, tools: readonly string[]): readonly string[] {
-  const special = tools.filter((name) => !isStandardTool(name));
+  // `formatPostgresWarnings` covers the installation that has these programs.
+  const comesWithServer = (name: string) => isPsqlNotebook(run) && postgresProgram.test(name);
+  const special = tools.filter((name) => !isStandardTool(name) && !comesWithServer(name));
   const lacking = readGeneratedWorkflows().flatMap(({ file, text }) => {
-    const code = text.replaceAll(/(?<!\S)#.*/g, "");
+    const code = withoutPostgresStep(text).replaceAll(/(?<!\S)#.*/g, "");
     const names = special.filter((name) => !hasWord(code, name));
     const line = text.split("\n").findIndex((it) => it.includes("# Install any other tools")) + 1;
     return names.length === 0 ? [] : [{ names, place: line === 0 ? file : `${file}:${line}` }];

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { splitCellOutputs } from "../results/cell-outputs.ts";
-import { readDriver } from "./python-driver.ts";
+import { readDriver } from "./drivers.ts";
 
 // Executes the driver as a reader would, with Debian's pandas and matplotlib.
 
@@ -17,7 +17,7 @@ function runCells(cells: readonly string[]) {
   const toCell = (code: string, at: number) =>
     `# %% cell ${at + 1}${code.startsWith(" may fail") ? "" : "\n"}${code}\n\n`;
   fs.writeFileSync(path.join(cwd, "post.cells.py"), cells.map(toCell).join(""));
-  fs.writeFileSync(path.join(cwd, "run_cells.py"), readDriver());
+  fs.writeFileSync(path.join(cwd, "run_cells.py"), readDriver("run_cells.py"));
   const args = ["run_cells.py", "post.cells.py"];
   const { status, stdout, stderr } = spawnSync("/usr/bin/python3", args, { cwd, encoding: "utf8" });
   const names = fs.readdirSync(cwd).filter((name) => name.startsWith("cell-output"));

@@ -8,12 +8,17 @@ import { addOutput, newProject, read, write } from "../runs/discovery/project.te
 const workflows = ["pages", "check"].map((name) => `.github/workflows/receipts-${name}.yml`);
 
 /** Runs the script of a named step, which both workflows must have. */
-function runStep(name: string) {
+function runStep(name: string, variables = {}) {
   const step = new RegExp(`name: ${name}.*\\n(?: +if: .*\\n)? +run: \\|\\n((?: {10}.*\\n)+)`);
   const [pages, check] = workflows.map((file) => step.exec(read(file))?.[1]);
   expect(pages).toBeDefined();
   expect(check).toBe(pages);
-  const env = { ...process.env, GITHUB_PATH: "path.txt", GITHUB_OUTPUT: "output.txt" };
+  const env = {
+    ...process.env,
+    ...variables,
+    GITHUB_PATH: "path.txt",
+    GITHUB_OUTPUT: "output.txt",
+  };
   return spawnSync("bash", ["-ec", pages ?? ""], { env, encoding: "utf8" });
 }
 
@@ -132,3 +137,23 @@ test.for([
     expect(read(".github/workflows/receipts-pages.yml").includes("receipts rerun")).toBe(reruns);
   },
 );
+
+const psqlRun = (version: string) => ({
+  command: ["sh", "run_cells.sh", "post.cells.sql"],
+  tools: [{ name: "psql", version }],
+});
+
+test.for([
+  ["several notebooks", [psqlRun("98"), psqlRun("101"), psqlRun("99")], "101"],
+  ["a newer recorded notebook", [psqlRun("98"), { ...psqlRun("99"), recorded: {} }], "98"],
+  ["only a command that uses psql", [{ ...psqlRun("98"), command: ["psql"] }], undefined],
+] as const)("the workflows choose the PostgreSQL version for %s", async ([, runs, major]) => {
+  newProject({ "a.md": "", "bin/sudo": '#!/bin/sh\necho "$@"\n', "path.txt": "" });
+  fs.chmodSync("bin/sudo", 0o755);
+  await runReceipts(root, ["init", "--site"]);
+  write("deploy-manifest.json", JSON.stringify({ runs }));
+  const step = runStep("Install PostgreSQL", { PATH: `${root}/bin:${process.env["PATH"]}` });
+  expect(step.status, step.stderr).toBe(0);
+  expect(/apt-get install .* postgresql-(\d+)/.exec(step.stdout)?.[1]).toBe(major);
+  expect(read("path.txt")).toBe(major ? `/usr/lib/postgresql/${major}/bin\n` : "");
+});

@@ -4,6 +4,7 @@ import path from "node:path";
 import { removeOnExit } from "@receipts/disk/cleanup-on-exit.ts";
 import {
   getNpmRequirements,
+  needsPostgres,
   parseNpmRequirement,
   postgresPrograms,
   postgresServer,
@@ -32,13 +33,14 @@ export function openRequirements(
     return installation;
   };
   return {
-    async provide({ requires }, work) {
+    async provide(run, work) {
+      const { requires } = run;
       const unsupportedRequirement = requires.find((name) => !isProvided(name));
       if (unsupportedRequirement !== undefined)
         throw new UnavailableError(`nothing here provides ${unsupportedRequirement}`);
-      const programs = requires.includes(postgresPrograms)
-        ? await findPreferredInstallation()
-        : undefined;
+      // A machine with only the client cannot execute psql cells.
+      const installation = needsPostgres(run) && (await findPreferredInstallation());
+      const programs = requires.includes(postgresPrograms) && installation;
       const files = readPackageFiles(getNpmRequirements({ requires }), modules);
       const server = requires.includes(postgresServer)
         ? await startServer(await findPreferredInstallation())

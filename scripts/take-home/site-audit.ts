@@ -9,6 +9,7 @@ import { auditEntry, receipts } from "receipts/command-line.ts";
 import type { RunProvider } from "receipts/runs/programs/index.ts";
 import { createCertificateCheck } from "../audit/certificates.ts";
 import { listInstallations } from "../servers/postgres.ts";
+import { addPsqlToPath } from "../servers/psql-path.ts";
 import { openRequirements } from "../servers/requirements.ts";
 
 // The program in `archives/site-audit.tgz`. It runs `receipts audit` with this site's programs and servers, and needs
@@ -45,6 +46,7 @@ const siteAudit = command({
         `${name} is not installed beside site-audit. Use the whole command on the site's audit page.`,
       );
     }
+    addPsqlToPath();
     return audit(location, { ...options, provider, checks: [createCertificateCheck(provider)] });
   },
 });

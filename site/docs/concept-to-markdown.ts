@@ -9,6 +9,8 @@ export type ConceptResolvers = {
   readonly excerpt: (file: string, from: string, to: string) => string;
   /** Returns the text that a `<Figure>` shows. */
   readonly figure: (run: string, at: string, isCount: boolean) => string;
+  /** The texts of a notebook's inline values, in order. */
+  readonly inlineValues?: readonly string[];
   /** Returns a Markdown link to a run's page. */
   readonly runLink: (run: string) => string;
   /** A Markdown link to the HTML page, which stands for the rendering of an example. */
@@ -16,6 +18,10 @@ export type ConceptResolvers = {
   /** Returns the absolute URL of a link on the page. */
   readonly resolve: (url: string) => string;
 };
+
+/** A cell's fence and options. */
+const cellOpening = /^```\{(\w+)\}\n(?:(?:#|\/\/|--)\|.*\n)*/;
+const inlineValue = /(?<!`` )`\{(?:psql|python|js|ts|sh|bash)\} [^`]+`/g;
 
 /** Turns the MDX body of a concept page into plain Markdown. Throws on a component that it cannot replace. */
 export function conceptToMarkdown(mdx: string, resolvers: ConceptResolvers): string {
@@ -37,10 +43,12 @@ export function conceptToMarkdown(mdx: string, resolvers: ConceptResolvers): str
       `${tag.trim()} has no Markdown form. Add one in site/docs/concept-to-markdown.ts.`,
     );
   };
-  const convertCode = (block: string) =>
-    block.startsWith("```mdx example\n")
-      ? `${block.replace(" example", "")}\n\n${resolvers.renderingLink}`
-      : block;
+  const convertCode = (block: string) => {
+    const plain = block.replace(/^```mdx example\n/, "```mdx\n").replace(cellOpening, "```$1\n");
+    const showsMore = plain !== block && !/\| output: false/.test(block);
+    return showsMore ? `${plain}\n\n${resolvers.renderingLink}` : plain;
+  };
+  const values = [...(resolvers.inlineValues ?? [])];
   // The pieces at odd indices are code blocks.
   const pieces = mdx
     .replace(digestLinePattern, "")
@@ -51,6 +59,7 @@ export function conceptToMarkdown(mdx: string, resolvers: ConceptResolvers): str
         : piece
             .replaceAll(/^<\/?Fold\b.*>$\n*/gm, "")
             .replaceAll(/(?<=\]\()\.{1,2}\/[^)]*/g, resolvers.resolve)
+            .replaceAll(inlineValue, (code) => values.shift() ?? code)
             .replaceAll(/<(Figure) [^>]*\/>/g, replaceComponent)
             .replaceAll(/^<([A-Z]\w*) .*\/>\n*/gm, replaceComponent),
     );

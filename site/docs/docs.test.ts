@@ -236,6 +236,10 @@ test("converting a concept page to Markdown replaces components outside code blo
   expect(conceptToMarkdown(code.replace("mdx", "mdx example"), resolvers)).toBe(
     `${code}\n\nRendered`,
   );
+  const notebook = "It is `{psql} 6 * 7`.\n\n```{psql}\n--| error: true\nselect;\n```";
+  expect(conceptToMarkdown(notebook, { ...resolvers, inlineValues: ["42"] })).toBe(
+    "It is 42.\n\n```psql\nselect;\n```\n\nRendered",
+  );
   expect(() => conceptToMarkdown("<Chart of={1} />", resolvers)).toThrow("has no Markdown form");
 });
 

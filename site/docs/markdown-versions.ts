@@ -40,6 +40,7 @@ function convertConcept(note: Note, language: Language): MarkdownVersion {
   const resolve = (url: string) => new URL(url, new URL(pageLink(language, path), site)).href;
   const body = conceptToMarkdown(note.body ?? "", {
     resolve,
+    inlineValues: listInlineValues(note),
     renderingLink: `[${docsMessages[language].rendering}](${resolve("")})`,
     figure: (run, at, isCount) =>
       loadFigure(run, { at, kind: isCount ? "count" : "number" }, language, note.id).text,
@@ -52,4 +53,10 @@ function convertConcept(note: Note, language: Language): MarkdownVersion {
     },
   });
   return { path, description, text: `# ${title}\n\n${standfirst}\n\n${body}\n` };
+}
+
+function listInlineValues({ data: { receipt } }: Note): readonly string[] {
+  const [id] = receipt?.split(" ") ?? [];
+  const stdout = id && readRepositoryFile(`artifacts/${id}/stdout.txt`);
+  return stdout?.match(/(?<=^\[\[value \d+\]\]\n+).+/gm) ?? [];
 }

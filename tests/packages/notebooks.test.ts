@@ -10,7 +10,7 @@ import { createAstroProject } from "./astro-project.ts";
 import { parseCodeBlocks } from "./code-blocks.ts";
 import { runScript } from "./pages-runner.ts";
 
-// Builds the examples of docs/receipts/notebooks.md with the packed packages, and Debian's pandas and matplotlib.
+// Builds the examples of docs/receipts/notebooks.md and postgresql.md with the packed packages, and Debian's pandas and matplotlib.
 
 const examples = parseCodeBlocks(fs.readFileSync(inRoot("docs/receipts/notebooks.md"), "utf8"));
 const findExample = (text: string) => examples.find((it) => it.text.includes(text))?.text ?? "";
@@ -42,6 +42,7 @@ console.log("Unseen");
 
 ~~~{js}
 //| code-fold: show
+//| fig-alt: A total.
 const total = hiddenRows * 7;
 console.log("<b>Total</b>", total);
 ~~~
@@ -58,6 +59,14 @@ in all.
 
 <Rerun run="sums" edit="post.cells.mjs" />
 `;
+
+const ferryExamples = parseCodeBlocks(
+  fs.readFileSync(inRoot("docs/receipts/postgresql.md"), "utf8"),
+);
+const ferries = [
+  ...ferryExamples.filter(({ language }) => language === "mdx").map(({ text }) => text),
+  'import { Chart } from "@receipts/astro/components";\n',
+].join("\n");
 
 const quartoPost = `Boxes hold {20, 40} bags.^[Of <3 g.] <!-- Unseen -->
 
@@ -76,6 +85,7 @@ const read = (name: string) => fs.readFileSync(path.join(site, name, "index.html
 const run = (script: string) =>
   runScript(project, `exec 2>&1 </dev/null; PATH=$PWD/node_modules/.bin:$PWD/bin:$PATH; ${script}`);
 
+let buildLog = "";
 beforeAll(async () => {
   await createAstroProject(project, {
     "receipts.config.mjs": 'export const codeBlocks = ["src/pages"];',
@@ -83,9 +93,11 @@ beforeAll(async () => {
     "public/404.html": "Not found",
     "src/pages/birds.mdx": birds,
     "src/pages/sums.mdx": sums,
+    "src/pages/ferries.mdx": ferries,
+    "ferries/trips.csv": ferryExamples[0]?.text ?? "",
     "tea.qmd": quartoPost,
   });
-  await run(`mkdir bin; ln -s /usr/bin/python3 bin/; echo bin >>.gitignore
+  buildLog = await run(`mkdir bin; ln -s /usr/bin/python3 bin/; echo bin >>.gitignore
     git init --quiet; receipts init; receipts convert tea.qmd; receipts accept; astro build`);
 });
 afterAll(() => fs.rmSync(project, { recursive: true, force: true }));
@@ -97,6 +109,17 @@ test("the manual's notebook shows its table, plot, value, error and chart in ord
   );
   expect(page.replaceAll("&#39;", "'")).toContain(`>${findExample("ValueError").trim()}</samp>`);
   expect(page).not.toMatch(/scatter|Axes|\[\[(?:cell|value|file|end)|#\|/);
+});
+
+test("the manual's psql cells show their table, value, chart and second client", () => {
+  expect(read("ferries")).toMatch(
+    /North \| +17.*>3<\/a> trips.*South has the most.*DELETE 3\n.* 3\n/s,
+  );
+  expect(read("ferries")).not.toMatch(/CREATE TABLE|--\|/);
+});
+
+test("the build warns about fig-alt only on the cell that shows no picture", () => {
+  expect(buildLog.match(/\w+\.mdx:\d+(?=.*has fig-alt)/g)).toEqual(["sums.mdx:13"]);
 });
 
 test("a converted Quarto post is accepted and built without an edit", () => {

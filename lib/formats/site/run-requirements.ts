@@ -12,7 +12,12 @@ export const postgresPrograms = "postgres-programs";
 export type NpmRequirement = { readonly name: string; readonly version: string };
 
 /** Returns whether a run needs PostgreSQL to be installed. */
-export function needsPostgres({ requires }: Pick<Run, "requires">): boolean {
+export function needsPostgres({
+  requires,
+  command,
+}: Pick<Run, "requires"> & Partial<Pick<Run, "command">>): boolean {
+  // The driver of psql cells starts a server of its own.
+  if (command?.includes("run_cells.sh")) return true;
   return requires.includes(postgresServer) || requires.includes(postgresPrograms);
 }
 

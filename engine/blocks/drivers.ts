@@ -1,23 +1,28 @@
 import { readFileSync } from "node:fs";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { sha256 } from "../bytes.ts";
+import { psqlDriver } from "../paths/block-scripts.ts";
 import { readProjectFile } from "../project.ts";
 
-// The driver is copied once into the directory of a Python notebook. It is then an ordinary input, so an upgrade changes
+// The driver is copied once into the directory of a Python or psql notebook. It is then an ordinary input, so an upgrade changes
 // no accepted run, and pages must keep reading what every released copy prints.
 
-export const driverName = "run_cells.py";
+export const pythonDriver = "run_cells.py";
+
+export const driverNames = [pythonDriver, psqlDriver];
 
 /** Every released driver starts with this line. */
 const firstLine = "# Executes the cells of a Receipts notebook.";
 
-export function readDriver(): Buffer {
+/** Returns the current content for the path of a driver. */
+export function readDriver(file: string): Buffer {
+  if (file.endsWith(psqlDriver)) return readFileSync(new URL("./run_cells.sh", import.meta.url));
   return readFileSync(new URL("./run_cells.py", import.meta.url));
 }
 
 /** Returns the path of the driver, if the command needs one. */
 export function listDrivers(id: string, command: readonly string[]): readonly string[] {
-  return command.includes(driverName) ? [`${id}/${driverName}`] : [];
+  return driverNames.filter((name) => command.includes(name)).map((name) => `${id}/${name}`);
 }
 
 /** Refuses a file in the driver's place, unless it is a driver or the run has accepted it. */

@@ -1,0 +1,90 @@
+import { spawnSync } from "node:child_process";
+import fs from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { readDriver } from "./drivers.ts";
+import { findBlocks } from "./find-blocks.ts";
+
+// Executes the driver as a reader would.
+
+const scratch = fs.mkdtempSync(path.join(tmpdir(), "psql-driver-"));
+afterAll(() => fs.rmSync(scratch, { recursive: true }));
+
+/** A part in backticks is an inline value. Returns the output of each part on one line. */
+function runCells(parts: readonly string[], variables = {}) {
+  const cwd = fs.mkdtempSync(path.join(scratch, "notebook-"));
+  const body = parts.map((code) => (code.startsWith("`") ? code : `~~~{psql}\n${code}\n~~~`));
+  const cells = findBlocks("a.mdx", `---\nreceipt: a\n---\n${body.join("\n\n")}`, [], {
+    isAccepting: true,
+  });
+  fs.writeFileSync(path.join(cwd, "post.cells.sql"), cells.map(({ code }) => code).join(""));
+  fs.writeFileSync(path.join(cwd, "run_cells.sh"), readDriver("run_cells.sh"));
+  fs.writeFileSync(path.join(cwd, ".psqlrc"), "\\timing on\n");
+  const env = { ...process.env, HOME: cwd, ...variables };
+  const ended = spawnSync("sh", ["run_cells.sh", "post.cells.sql"], { cwd, env, encoding: "utf8" });
+  const [, ...outputs] = ended.stdout.split(/^\[\[.*\]\]$/m);
+  return { ...ended, outputs: outputs.map((text) => text.replaceAll(/\s+/g, " ").trim()) };
+}
+
+const notice = "do $$ begin raise notice 'note' using detail = 'more'; end $$;";
+const cases = [
+  ["a statement needs no semicolon", "create table t (a text) -- end", "CREATE TABLE"],
+  ["COPY gets no blank row from the cell's end", "copy t from stdin;\nx\n\n日本", "COPY 3"],
+  ["a transaction can stay open", "begin; delete from t where a = '';", "BEGIN DELETE 1"],
+  ["a value sees that transaction", "`{psql} select count(*) from t;`", "2"],
+  ["another client does not", "\\! psql -Atc 'select count(*) from t'\nrollback", "3 ROLLBACK"],
+  ["a quiet cell hides notices", `--| warning: false\n${notice}`, "DO"],
+  ["notices keep their order", `\\echo a\n${notice}\n\\echo b`, "a NOTICE: note DETAIL: more DO b"],
+  [
+    "an allowed error continues",
+    "--| error: true\nselect 1/0;\n\\echo b",
+    "ERROR: division by zero b",
+  ],
+  ["a cell can set a variable", "\\x on\nselect max(a) from t \\gset", "Expanded display is on."],
+  ["a value ignores the display settings", "`{psql} :'max'`", "日本"],
+  ["a null value is empty, despite a notice", "`{psql} nullif(pg_advisory_unlock(1), false)`", ""],
+  ["the time zone is UTC", "`{psql} to_timestamp(0)`", "1970-01-01 00:00:00+00"],
+] as const;
+
+const varying = `create table levels with (parallel_workers = 2) as select random() from generate_series(1, 60000);
+analyze levels;
+explain select * from levels where random < 0.3;
+set parallel_setup_cost = 0;
+select sum(random) from levels;`;
+
+let session: ReturnType<typeof runCells>;
+beforeAll(() => {
+  const foreign = {
+    PGHOST: scratch,
+    PGSERVICE: "absent",
+    PGDATABASE: "absent",
+    PGTZ: "Asia/Tokyo",
+  };
+  session = runCells([varying, ...cases.map(([, code]) => code)], foreign);
+  expect(session.status, session.stdout + session.stderr).toBe(0);
+});
+
+test.for(cases)("in one session, with the author's own settings around it, %s", (row) => {
+  expect(session.outputs[cases.indexOf(row) + 1]).toBe(row[2]);
+});
+
+test("random rows, their estimate and their parallel sum repeat", () => {
+  expect(session.outputs[0]).toMatch(/rows=1[78]\d{3} /);
+  expect(runCells([varying]).outputs[0]).toBe(session.outputs[0]);
+});
+
+test.for([
+  ["an open quote", "select 'dim;", "unterminated quoted string"],
+  ["a value with two rows", "`{psql} values (1), (null)`", "more than one row"],
+])("%s stops the session in its line, and the server's data is deleted", ([, code = "", error]) => {
+  const first = "--| error: true\n\\echo :HOST";
+  const { status, stderr, outputs } = runCells([first, code, "select 'later'"]);
+  expect(status).toBe(1);
+  expect(stderr).toMatch(/^post\.cells\.sql:[56]: /);
+  expect(outputs).toEqual([
+    expect.stringMatching(/^\/tmp\//),
+    expect.stringContaining(error ?? ""),
+  ]);
+  expect(fs.existsSync(outputs[0] ?? "")).toBe(false);
+});
