@@ -35,9 +35,6 @@ const lossPatterns = {
 
 const tiePattern = /postgres-deferred-/;
 
-/** The times of SPIN's verifier alone, without the figures on compiling and memory. */
-const spinPattern = /^interleaving\/(?!race-|.*-(compile|memory)$)/;
-
 const lossSentences = {
   en: "faster when few transfers arrive at once, when some of them fail with a database error, or while a row stays locked",
   ja: "同時に届く振替が少ない場合、振替の一部がデータベースのエラーで失敗する場合、行がロックされたままの場合は、",
@@ -93,9 +90,6 @@ test("a hand-written batch wins most comparisons, as why.md says", () => {
 });
 
 test("refused transfers favour the hand-written batch, and plain SQL with 16 callers, as the article and why.md say", () => {
-  expect(readProse("docs/why.md")).toContain(
-    "Even 16 at once can be too few, if some lack funds or you use Bosatsu handlers",
-  );
   const losing = [
     /loop-(funds|network)-(sold-out|lacking)-/,
     /(funds|network)-lacking-\d+-16$/,
@@ -121,7 +115,6 @@ test.for([
 });
 
 test("SPIN with its compile time loses on one of four models, as why.md says", () => {
-  expect(readProse("docs/why.md")).toContain("slower on one of our four models");
   const gains = selectGains(results, /^interleaving\/.*-compile$/);
   expect([gains.filter((gain) => gain > 1).length, gains.length]).toEqual([1, 4]);
 });
@@ -134,26 +127,85 @@ test("the recorded run gains with many callers, most on the hot account, and had
   expect(readReport("admission").machine.processors).toBe(2);
 });
 
-test.for([
+const wins = results.filter(({ gain }) => gain > 1);
+const losses = results.filter(({ gain }) => gain < 1);
+
+/** The rows of why.md's tables of ratios: the workload, the faster side and its results. */
+const ratioRows = [
+  ["A hot account, 16 callers or more", "yichus", throughputs, /(hot|paying)-(16|1000?)$/],
+  ["No hot account, 100 callers or more", "yichus", throughputs, /uniform-1000?$/],
+  ["Funds are lacking, 100 callers", "yichus", throughputs, /(sold-out|lacking-\d+)-100$/],
+  ["One caller", "Plain SQL", throughputs, /-1$/],
   [
-    "FACTOR times as fast as one SQL statement per transfer",
+    "No hot account, 16 callers, Bosatsu handlers",
+    "Plain SQL",
     throughputs,
-    /funds-paying-100$/,
-    "gain",
+    /postgres-uniform-16$/,
   ],
-  ["plain SQL is up to FACTOR times as fast", throughputs, /-network-/, "loss"],
-  ["up to FACTOR times the throughput", throughputs, /./, "loss"],
-  ["up to FACTOR times lower p99 latency", latencies, /./, "loss"],
-  ["p99 latency is then up to FACTOR times lower", latencies, tiePattern, "loss"],
-  ["FACTOR times as fast as PostgreSQL's `isolationtester`", results, /race-doctors$/, "gain"],
-  ["up to FACTOR times as fast as `yichus interleave`", results, spinPattern, "loss"],
-  ["With that time, it is up to FACTOR times", results, /^interleaving\/.*-compile$/, "loss"],
-  ["up to FACTOR times the memory", results, /^interleaving\/.*-memory$/, "loss"],
-  ["FACTOR times slower than pgledger's transfer", results, /add-clients-/, "loss"],
-] as const)("why.md quotes the results in: %s", ([phrase, candidates, pattern, direction]) => {
-  const worst = Math.min(...selectGains(candidates, pattern));
-  expect(worst < 1 ? "loss" : "gain").toBe(direction);
-  expect(readProse("docs/why.md")).toContain(phrase.replace("FACTOR", formatFactor(worst)));
+  ["Some transfers lack funds, 16 callers", "Plain SQL", throughputs, /funds-lacking-\d+-16$/],
+  [
+    "Funds are lacking, 16 callers, across a network",
+    "Plain SQL",
+    throughputs,
+    /network-(sold-out|lacking-\d+)-16$/,
+  ],
+  ["Some transfers fail with a database error", "Plain SQL", throughputs, /failing-/],
+  ["Some transfers fail: p99 latency", "Plain SQL", latencies, /failing-/],
+  ["A row stays locked", "Plain SQL", throughputs, /-lock(ed|-wait)-/],
+  ["A row stays locked: p99 latency", "Plain SQL", latencies, /-lock(ed|-wait)-/],
+  [
+    "A few transfers are deferred, 100 callers: p99 latency",
+    "Plain SQL",
+    latencies,
+    /deferred-.*-100$/,
+  ],
+  [
+    "Against a hand-written batch, the workloads that yichus wins",
+    "yichus",
+    wins,
+    /postgres-loop-/,
+  ],
+  ["Against a hand-written batch, all others", "Hand-written batch", losses, /postgres-loop-/],
+  [
+    "`yichus admit` on a file, against a greedy script that proves nothing",
+    "The script",
+    results,
+    /batch-command$/,
+  ],
+  ["`yichus race`, against `isolationtester`", "yichus", results, /race-doctors$/],
+  [
+    "`yichus interleave`, against SPIN's compiled verifier",
+    "SPIN",
+    results,
+    /^interleaving\/(?!race-|.*-(compile|memory)$)/,
+  ],
+  ["With SPIN's compile time, three models", "SPIN", losses, /-compile$/],
+  ["With SPIN's compile time, the fourth model", "yichus", wins, /-compile$/],
+  ["`yichus interleave`: peak memory", "SPIN", results, /-memory$/],
+  ["evenly's `add`, against pgledger's transfer", "pgledger", results, /add-clients-/],
+  ["evenly's `consume`, against a polling loop", "The loop", results, /ledger\/consume$/],
+  ["`evenly verify-ledger`, against `hledger check`", "evenly", results, /verify-hledger$/],
+  ["`evenly verify-ledger`, against `ledger bal`", "Ledger", results, /verify-ledger-bal$/],
+] as const;
+
+test.for(ratioRows)(
+  "why.md has the faster side and the ratio for: %s",
+  ([label, side, candidates, pattern]) => {
+    const gains = selectGains(candidates, pattern);
+    expect(new Set(gains.map((gain) => gain > 1))).toEqual(new Set([/yichus|evenly/.test(side)]));
+    expect(readProse("docs/why.md")).toContain(`| ${label} | ${side} | ${formatRange(gains)} |`);
+  },
+);
+
+test("why.md has a row for every loss to another program, with the same ratio in Japanese", () => {
+  const rival =
+    /SQL statement|PL\/pgSQL|greedy|SPIN|isolationtester|pgledger|polling|`h?ledger |dvc/;
+  const listed = ratioRows.flatMap(([, , candidates, pattern]) =>
+    candidates.filter(({ id }) => pattern.test(id)),
+  );
+  expect(losses.filter((loss) => rival.test(loss.baseline) && !listed.includes(loss))).toEqual([]);
+  const readNumbers = (file: string) => readProse(file).match(/(?<=\| )[\d.,–]+(?= \|)/g);
+  expect(readNumbers("docs/ja/why.md")).toEqual(readNumbers("docs/why.md"));
 });
 
 test.for([
@@ -174,9 +226,7 @@ const hotConnections = readReport("admission")
   .map(readConnections)[0];
 
 test("why.md gives the connections of the hot account's baseline", () => {
-  expect(readProse("docs/why.md")).toContain(
-    `best of 1, 4 and 16 connections, which is ${hotConnections}.`,
-  );
+  expect(readProse("docs/why.md")).toContain(`were fastest on ${hotConnections}.`);
 });
 
 test.for(["README.md", "docs/why.md"])(
@@ -206,4 +256,10 @@ function readProse(file: string): string {
   return readFileSync(file, "utf8")
     .replaceAll(/\[([^\]]*)\]\([^)]*\)/g, "$1")
     .replaceAll("\n", " ");
+}
+
+/** Returns the lowest and the highest factor, or one if they print alike. */
+function formatRange(gains: readonly number[]): string {
+  const factors = gains.map((gain) => Math.max(gain, 1 / gain));
+  return [...new Set([Math.min(...factors), Math.max(...factors)].map(formatFactor))].join("–");
 }
