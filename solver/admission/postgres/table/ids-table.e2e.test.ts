@@ -136,3 +136,105 @@ describe("an ids table that the application's migration has created", () => {
     },
   );
 });
+
+const renameTable = "alter table accounts rename to wallets";
+
+test.for([
+  ["a view", `${renameTable}; create view accounts as table wallets`, { table: "wallets" }],
+  [
+    "a materialized view",
+    `${renameTable}; create materialized view accounts as table wallets`,
+    { table: "wallets" },
+  ],
+  [
+    "a generated column",
+    "alter table accounts rename balance to cents; alter table accounts add balance bigint generated always as (cents) stored",
+    { balanceColumn: "cents" },
+  ],
+] as const)(
+  "a retry is already applied after a rename in which %s takes the old name",
+  async ([, migration, options]) => {
+    const db = await createDatabase();
+    await db.admit(files);
+    await db.sql(migration);
+    const { submit } = await db.open({ ...options, onNotice: expect.fail });
+    expect((await submit(payment)).verdict).toBe("already applied");
+  },
+);
+
+test("a renamed table that has two default ids tables keeps the newer one", async () => {
+  const db = await createDatabase();
+  await db.open();
+  await db.sql(`${renameTable}; create view accounts as table wallets`);
+  await db.admit(files, { table: "wallets", "ids-table": "yichus_applied_wallets_balance" });
+  await db.sql("alter table wallets rename to purses");
+  expect((await db.admit(files, { table: "purses" })).stdout).toContain("Already applied");
+});
+
+describe("a new ids table for balances that were copied to another column", () => {
+  const drop = "alter table accounts drop balance";
+  const openCopy = async (change: string) => {
+    const db = await createDatabase();
+    await db.admit(files);
+    await db.sql(
+      `alter table accounts add cents bigint; update accounts set cents = balance; ${change}`,
+    );
+    const notices: string[] = [];
+    const { submit } = await db.open({
+      balanceColumn: "cents",
+      onNotice: (each) => notices.push(each),
+    });
+    return { db, submit, warnings: notices.filter((each) => each.startsWith("Warning")) };
+  };
+
+  test.for([
+    ["yichus creates it", drop],
+    [
+      "a migration creates it",
+      `${drop}; create table yichus_applied_accounts_cents (like ${idsTable} including all)`,
+    ],
+  ] as const)("has a warning whose advice keeps all ids, if %s", async ([, change]) => {
+    const { db, submit, warnings } = await openCopy(change);
+    expect(warnings).toEqual([expect.stringContaining(idsTable)]);
+    const tip = transfer("tip", "ann", "bo", 1);
+    expect((await submit(tip)).verdict).toBe("admitted");
+    const [, name = "", statements = ""] =
+      /--ids-table (\S+) .* run: (.*)/.exec(warnings.join()) ?? [];
+    await db.sql(statements);
+    const repaired = await db.open({
+      balanceColumn: "cents",
+      idsTable: name,
+      onNotice: expect.fail,
+    });
+    for (const retry of [payment, tip])
+      expect((await repaired.submit(retry)).verdict).toBe("already applied");
+  });
+
+  test.for([
+    ["the old column remains", ""],
+    ["the old ids table is empty", `${drop}; delete from ${idsTable}`],
+  ] as const)("has no warning if %s", async ([, change]) => {
+    expect((await openCopy(change)).warnings).toEqual([]);
+  });
+});
+
+test.for([
+  ["omits that note", {}, {}, "already applied"],
+  ["has a value for that note", { campaign: "spring" }, {}, "refused"],
+  ["has another amount", { amount: 11 }, {}, "refused"],
+  ["omits a known note that the retry has", {}, { order: "7" }, "refused"],
+] as const)(
+  "rules that lack a newer note judge the retry of an operation that %s",
+  async ([, first, retry, verdict]) => {
+    const db = await createDatabase();
+    const deliver = async (notes: readonly string[], fields: object) => {
+      const operations = {
+        transfer: { takes: ["source"], adds: ["target"], amount: "amount", notes },
+      };
+      const { submit } = await db.open({ sources: [createRulesFile({ operations })] });
+      return (await submit({ ...payment, input: { ...payment.input, ...fields } })).verdict;
+    };
+    expect(await deliver(["order", "campaign"], first)).toBe("admitted");
+    expect(await deliver(["order"], retry)).toBe(verdict);
+  },
+);
