@@ -58,13 +58,13 @@ async function screen(
 ): Promise<Suspects> {
   const dependencies = await refreshSchema(session, target, []);
   const { model, ids } = target;
-  const { locks, readsOtherRows } = dependencies;
+  const { locks, reach } = dependencies;
   if (ids === undefined) return new Map();
   const scope = computeScope(model.program, entries);
   const { rows, records } = await waitForRows(session, target, scope.keys, (lockWaitMs) =>
     lockAndRead(
       session,
-      { ...target, lockWaitMs, locks, readsOtherRows, resetsModes: false },
+      { ...target, lockWaitMs, locks, reach, resetsModes: false },
       entries,
       scope.keys,
     ),

@@ -25,7 +25,7 @@ export function buildFitChecks(
   const { target, summedKeys } = writer;
   const { table } = target;
   const { rules } = writer.tables;
-  const { serialCause, runsUserCode, readsOtherRows, hasChildTables, writePlan } = dependencies;
+  const { serialCause, userCode, reach, writePlan } = dependencies;
   const { totals, delta, balanceBefore, fromRows } = createLoopSql(target);
   const later = listRowBounds(target).flatMap(({ bound, isAfter }) =>
     isAfter && serialCause !== undefined ? [bound] : [],
@@ -34,15 +34,16 @@ export function buildFitChecks(
   // A new row may have been inserted with its final balance.
   const row = createsRows(target) ? { ...totals, balance: balanceBefore } : totals;
   const fits = buildRowCheck({ rules, table }, { formatKeys, bounds, row });
-  const mayChangeBalances = runsUserCode || writePlan.observesBalances;
+  const mayChangeBalances = userCode === "writers" || writePlan.observesBalances;
   // An update that has waited sees other rows as they were before the wait.
-  const needsLocks = (bounds.some(isRowBound) || rules.conditions.length > 0) && readsOtherRows;
+  const needsLocks =
+    (bounds.some(isRowBound) || rules.conditions.length > 0) && reach.readsOtherRows;
   const inputChecks = formatInputChecks(table, legCount);
   const readsBalances =
     inputChecks.length > 0 ||
     mayChangeBalances ||
     needsLocks ||
-    hasChildTables ||
+    reach.hasChildTables ||
     summedKeys.size > 0 ||
     createsRows(target);
   const hasMisfit = `exists (select ${fromRows("yichus_keys")} and (${fits}) is not true)`;
