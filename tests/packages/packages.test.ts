@@ -12,9 +12,15 @@ import {
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { buildSync } from "esbuild";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { getRepositoryFields, readPackageJson } from "../../scripts/pack/npm-package.ts";
 import { buildProgramPackage, getProgramPackage } from "../../scripts/pack/program-package.ts";
+import {
+  createRulesFile,
+  transfer,
+  useTestServer,
+} from "../../solver/admission/postgres/database.testing.ts";
 import { includesNightly } from "../support/nightly.ts";
 
 const programs = ["yichus", "evenly"] as const;
@@ -202,6 +208,64 @@ test("yichus/race finds a race where ES modules cannot be loaded, as in Jest", (
   // Jest rejects import() too.
   const bundle = readFileSync(path.join(directory, "node_modules/yichus/bin/race.cjs"), "utf8");
   expect(bundle.match(/\bimport\(.*/g)).toBeNull();
+});
+
+describe("on a server", async () => {
+  const { createDatabase, server } = await useTestServer();
+  const runNode = (...args: readonly string[]) =>
+    spawnSync(process.execPath, args, { cwd: directory, encoding: "utf8" });
+  /** Bundles a script with esbuild's defaults for Node, into a directory that has no packages. */
+  const bundle = (contents: string) => {
+    const outfile = path.join(mkdtempSync(path.join(tmpdir(), "bundle-")), "service.cjs");
+    onTestFinished(() => rmSync(path.dirname(outfile), { recursive: true }));
+    const stdin = { contents, resolveDir: directory };
+    expect(buildSync({ stdin, outfile, bundle: true, platform: "node" }).warnings).toEqual([]);
+    return outfile;
+  };
+
+  test.for([
+    [
+      "where ES modules cannot be loaded, as in Jest",
+      (script: string) => ["--no-experimental-require-module", "--eval", script],
+    ],
+    ["in a CommonJS bundle", (script: string) => [bundle(script)]],
+  ] as const)("yichus/postgres admits an operation %s", async ([, toArgs]) => {
+    const { url: database } = await createDatabase();
+    const options = {
+      database,
+      sources: [createRulesFile()],
+      table: "accounts",
+      keyColumn: "account",
+      balanceColumn: "balance",
+    };
+    const script = `require("yichus/postgres").openAdmitter(${JSON.stringify(options)}).then(async ({ submit, close }) => {
+      console.log((await submit(${JSON.stringify(transfer("rent", "ann", "bo", 10))})).verdict);
+      await close();
+    });`;
+    expect(runNode(...toArgs(script))).toMatchObject({ status: 0, stdout: "admitted\n" });
+  });
+
+  test("require and import give one AdmissionError, in Node and in a bundle", () => {
+    const script = `import("yichus/postgres").then(({ AdmissionError }) =>
+      console.log(String(AdmissionError === require("yichus/postgres").AdmissionError)));`;
+    for (const args of [["--eval", script], [bundle(script)]])
+      expect(runNode(...args).stdout).toBe("true\n");
+  });
+
+  test("evenly records an expense in a CommonJS bundle", () => {
+    const script = `import { add, addPeople, balances, migrate, open, orThrow } from "evenly";
+      (async () => {
+        const location = { server: ${JSON.stringify(server.url())} };
+        const now = () => ({ at: new Date().toISOString(), seed: crypto.randomUUID() });
+        orThrow(await migrate(location));
+        const ledger = orThrow(await open(location));
+        orThrow(await addPeople(ledger, { group: "Flat", members: ["Ann", "Bea"] }, now()));
+        orThrow(await add(ledger, { group: "Flat", title: "Supper", amount: "12 EUR", paid: "Ann" }, now()));
+        console.log(orThrow(await balances(ledger, { group: "Flat" })).find(({ name }) => name === "Ann").text);
+        await ledger.close();
+      })();`;
+    expect(runNode(bundle(script))).toMatchObject({ stderr: "", stdout: "6.00 EUR\n" });
+  });
 });
 
 test("the types of each entry of yichus and evenly resolve with moduleResolution node10", () => {
