@@ -29,15 +29,16 @@ export async function readRowsIfPresent(
   observer: ObserverClient,
   tables: readonly SchemaTable[],
 ): Promise<ReadonlyMap<SchemaTable, Rows>> {
-  const rowsByTable = new Map<SchemaTable, Rows>();
-  for (const table of tables) {
-    const tableRows = await readRows(observer, [table]).catch((error: unknown) => {
-      // The table does not exist, or is a materialized view without data.
+  const tryToRead = (some: readonly SchemaTable[]) =>
+    readRows(observer, some).catch((error: unknown) => {
+      // A table does not exist, or is a materialized view without data.
       if (isServerError(error) && ["42P01", "55000"].includes(error.code)) return undefined;
       throw error;
     });
-    rowsByTable.set(table, tableRows?.get(table) ?? []);
-  }
+  const all = await tryToRead(tables);
+  if (all !== undefined) return all;
+  const rowsByTable = new Map<SchemaTable, Rows>();
+  for (const table of tables) rowsByTable.set(table, (await tryToRead([table]))?.get(table) ?? []);
   return rowsByTable;
 }
 

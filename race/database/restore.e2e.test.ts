@@ -197,3 +197,31 @@ test("an aggregate's hazards belong to the statements that name it, and not to e
       expect(schema.code.onAnyStatement).toEqual(new Set());
     },
   ));
+
+test("after a temporary table, the database is replaced only if another change has lasted", () =>
+  withTables(["create view shown as table plain"], async (address) => {
+    const state = await openDatabaseState(address, { participantCount: 1 });
+    await state.saveTemplate();
+    const oidSql = "select oid from pg_database where datname = current_database()";
+    const reset = async () => {
+      await state.reset("read committed");
+      return (await state.observer.query(oidSql)).rows[0].oid;
+    };
+    for (const [change, isReplaced] of [
+      ["insert into plain values (1)", false],
+      ["drop table scratch", false],
+      ["alter table plain rename n to m", true],
+      ["drop view shown", true],
+      ["create index on indexed (id); rollback", true],
+      ["insert into plain values (1)", false],
+    ] as const) {
+      const oid = await reset();
+      const text = `create temp table scratch (id serial primary key, note text); ${change}`;
+      expect((await state.sessions[0]?.[0]?.send({ text }))?.[1].ok).toBe(true);
+      expect((await reset()) !== oid, change).toBe(isReplaced);
+      expect((await state.observer.query("select n from plain union table shown")).rows).toEqual(
+        [],
+      );
+    }
+    await state.close();
+  }));
