@@ -58,7 +58,15 @@ export async function exploreLate(
 ): Promise<ExploredLevel | string> {
   try {
     const onRun = (runs: number) => options.onRun?.(explored.runs + runs);
-    return await backend.explore({ ...options, ...passOptions, onRun, onViolation: undefined });
+    // A late pass has no early report.
+    const stopsAt = options.stopsAt === "early report" ? undefined : options.stopsAt;
+    return await backend.explore({
+      ...options,
+      ...passOptions,
+      stopsAt,
+      onRun,
+      onViolation: undefined,
+    });
   } catch (error) {
     if (error instanceof AssumptionError) return "the calls behaved differently than before";
     const isObstacle = error instanceof RaceProblem || error instanceof UndecidedError;

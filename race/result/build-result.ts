@@ -2,6 +2,7 @@ import type { Race, RaceLevel, RaceStep } from "@receipts/formats/solver/race.ts
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { getNoteText } from "../common/note.ts";
 import { withoutViolation } from "../common/violation.ts";
+import type { RaceSchema } from "../database/schema.ts";
 import type { TableSnapshot } from "../scheduler/database-state.ts";
 import { toRaceResponse, toRaceStatement, type VaryingValues } from "../scheduler/varying.ts";
 import type { ExplorationResult, StepGraph } from "../search/graph.ts";
@@ -13,8 +14,14 @@ import {
   toCommittedState,
 } from "./committed.ts";
 import { listOutcomes } from "./outcomes.ts";
-import type { RaceResult } from "./race-result.ts";
+import type { RaceResult, ResultPurpose } from "./race-result.ts";
+import { findTouchedRelations, listDeadlocks, withHexadecimalBytes } from "./report-facts.ts";
 import { sumInterleavings } from "./verdict.ts";
+
+type ResultHeader = Pick<
+  RaceResult,
+  "source" | "title" | "transactions" | "rules" | "ignoredTables"
+> & { readonly purpose?: ResultPurpose | undefined };
 
 /**
  * Builds the result for the explored levels. Indexes are assigned during a walk of the finished graphs, so the result
@@ -25,12 +32,20 @@ export function buildRaceResult(
   {
     schema,
     initial,
-  }: { readonly schema: Pick<MaskingContext, "tables">; readonly initial: TableSnapshot },
-  header: Pick<RaceResult, "source" | "title" | "transactions" | "rules" | "ignoredTables">,
+  }: {
+    readonly schema: Pick<MaskingContext, "tables"> &
+      Partial<Pick<RaceSchema, "tablesByRelationName">>;
+    readonly initial: TableSnapshot;
+  },
+  { purpose = "document", ...header }: ResultHeader,
   exploredLevels: readonly (ExploredLevel & { readonly level: RaceLevel["level"] })[],
   varying: VaryingValues,
 ): RaceResult {
-  const { lists, addGraph } = createGraphWriter(initial, { tables: schema.tables, varying });
+  const { lists, addGraph } = createGraphWriter(
+    initial,
+    { tables: schema.tables, varying },
+    purpose,
+  );
   const buildPass = ({ graph, undecided, preemptions }: ExplorationResult) => {
     const start = addGraph(graph);
     const outcomes = listOutcomes(graph);
@@ -41,7 +56,14 @@ export function buildRaceResult(
       undecided: undecided?.message ?? null,
       undecidedCode: undecided?.code,
       ...(preemptions === undefined ? {} : { preemptions }),
-      outcomes: outcomes.map((outcome) => ({ ...outcome, orders: toCount(outcome.orders) })),
+      outcomes: outcomes.map((outcome) => {
+        const deadlocks = listDeadlocks(graph, outcome.clearest, schema.tablesByRelationName);
+        return {
+          ...outcome,
+          orders: toCount(outcome.orders),
+          ...(deadlocks.length > 0 && { deadlocks }),
+        };
+      }),
       start,
     };
   };
@@ -52,16 +74,25 @@ export function buildRaceResult(
     ...(notes.length === 0 ? {} : { notes: notes.map(getNoteText) }),
     codedNotes: notes.filter((note) => typeof note !== "string"),
   }));
-  const tables = schema.tables.map(({ name, columns, numbers, primaryKey }) => ({
+  const graphs = exploredLevels.flatMap(({ graph, overlap }) =>
+    overlap ? [graph, overlap.graph] : [graph],
+  );
+  const touched = purpose === "message" ? findTouchedRelations(graphs) : undefined;
+  const tables = schema.tables.map(({ oid, name, columns, numbers, primaryKey }) => ({
     name,
     columns: [...columns],
     primaryKey: primaryKey.map((number) => numbers.indexOf(number)),
+    ...(touched?.has(oid) === false && { isUntouched: true as const }),
   }));
   return { schema: "yichus.race/1", ...header, levels, tables, ...lists };
 }
 
 /** Creates the lists that the passes of a result share. `addGraph` extends them, and returns the first node's index. */
-function createGraphWriter(initial: TableSnapshot, masking: MaskingContext) {
+function createGraphWriter(
+  initial: TableSnapshot,
+  masking: MaskingContext,
+  purpose: ResultPurpose,
+) {
   const { varying } = masking;
   const statements = createInternTable<Race["statements"][number]>();
   const answers = createInternTable<Race["answers"][number]>();
@@ -80,9 +111,13 @@ function createGraphWriter(initial: TableSnapshot, masking: MaskingContext) {
     const steps = node.steps.map(({ step, next }): RaceStep => {
       const { participantIndex, statement, responses } = step;
       const nextState = applyStep(state, step, masking);
+      const parameters =
+        purpose === "message"
+          ? statement.parameters.map(withHexadecimalBytes)
+          : statement.parameters;
       return [
         participantIndex,
-        statements.intern(toRaceStatement(statement, varying)),
+        statements.intern(toRaceStatement({ ...statement, parameters }, varying)),
         answers.intern(
           responses.map(([index, response]) => [
             index,

@@ -2,6 +2,7 @@ import type { Race, RaceLevel, RaceOutcome } from "@receipts/formats/solver/race
 import type { CodedNote, NoteCode } from "../common/note.ts";
 import type { UndecidedCode } from "../common/undecided.ts";
 import type { CheckedEnd } from "../common/violation.ts";
+import type { TableLineage } from "../database/wait-context.ts";
 
 /**
  * The result of a race: the document `yichus.race/1`, with facts that the format does not store. Code branches on
@@ -23,11 +24,25 @@ export type ResultPass = Omit<RaceLevel, "overlap" | "outcomes"> & {
   readonly overlap?: Omit<ResultPass, "level" | "overlap" | "notes" | "codedNotes"> | undefined;
 };
 
-/** Its `violation` is that of the interleaving `clearest`. */
-export type ResultOutcome = RaceOutcome & CheckedEnd;
+/** Its `violation` and `deadlocks` are those of the interleaving `clearest`. */
+export type ResultOutcome = RaceOutcome & CheckedEnd & { readonly deadlocks?: readonly Deadlock[] };
+
+/** A deadlock whose victim, `call`, was waiting for a row of `table`. `step` is the index of the step in which it failed. */
+export type Deadlock = {
+  readonly step: number;
+  readonly call: number;
+  readonly table: TableLineage;
+};
+
+/** A `document` may be stored. A result for a test's `message` never is, so it has bytes in hexadecimal, and marks untouched tables. */
+export type ResultPurpose = "document" | "message";
 
 /** `primaryKey` has the indexes of the key's columns. It is empty if there is none, or if it is unknown. */
-type ResultTable = Race["tables"][number] & { readonly primaryKey: readonly number[] };
+type ResultTable = Race["tables"][number] & {
+  readonly primaryKey: readonly number[];
+  /** Set if it is known that no call has read, written or locked it. */
+  readonly isUntouched?: true;
+};
 
 /** `builtIn` is absent from the user's rules. */
 export type ResultRule = Race["rules"][number] & { readonly builtIn?: "serial" | "error" };

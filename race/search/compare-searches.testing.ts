@@ -29,7 +29,7 @@ export function compareSearches(
       onFailedAssumption: ({ assumption, message }) =>
         expect(assumption, message).not.toBe("rowsIndependent"),
     });
-    const exhaustive = await search({ isExhaustive: true });
+    const exhaustive = await search({ reduction: "none" });
     // This note would mean that a misprediction was detected and the reduction was disabled.
     expect(String(reduced.race.levels[0]?.notes)).not.toContain("No interleaving was skipped");
     const [reducedReason, reason] = [reduced, exhaustive].map(
@@ -42,7 +42,7 @@ export function compareSearches(
       expect(reason).toBeNull();
       expect(summarizeRace(reduced.race)).toEqual(summarizeRace(exhaustive.race));
     }
-    return countsTableRuns ? (await search({ ignoresRows: true })).runs - reduced.runs : 0;
+    return countsTableRuns ? (await search({ reduction: "tables" })).runs - reduced.runs : 0;
   });
 }
 
@@ -80,7 +80,15 @@ export function withProgram<Result>(
     };
     const search: Search = async (options) => {
       const varying = { columns: new Set<string>(), positions: new Set<string>() };
-      const defaults = { level, checkRules, before, varying, isSqlOnly, runsMax: 2000 };
+      const outsideDependence = isSqlOnly ? "impossible" : "possible";
+      const defaults: LevelOptions = {
+        level,
+        checkRules,
+        before,
+        varying,
+        outsideDependence,
+        runsMax: 2000,
+      };
       const levelResult = await raceLevel(dbState, calls, { ...defaults, ...options });
       const source = { path: "", sha256: "" };
       const head = { source, title: "", transactions: calls.map(({ name }) => name), rules: [] };

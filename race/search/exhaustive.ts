@@ -7,7 +7,7 @@ import type {
   InterleavingRunner,
   StepGraph,
 } from "./graph.ts";
-import type { LevelSearch } from "./options.ts";
+import type { LevelSearch } from "./level-search.ts";
 import { learnVaryingValues } from "./runner.ts";
 
 type TreeNode = {

@@ -1,5 +1,5 @@
 import type { Anomaly, Diagnosis } from "../../result/diagnosis/types.ts";
-import { hasPause, rowOrderFixes } from "../../result/text/diagnosis-text.ts";
+import { hasPause, listRowOrderFixes } from "../../result/text/diagnosis-text.ts";
 
 const advisoryLockAdvice =
   "Run each call in a transaction that starts by taking the same lock, such as pg_advisory_xact_lock(key).";
@@ -37,7 +37,7 @@ export function listUnverifiedAdvice(
 ): readonly string[] {
   const { anomaly } = diagnosis;
   const specific = hasPause(diagnosis)
-    ? rowOrderFixes.join(" ")
+    ? listRowOrderFixes(diagnosis).join(" ")
     : anomaly && adviceByAnomaly[anomaly];
   // A lock inside the transaction comes too late for now().
   const advisesLock = !hasVerifiedFix && anomaly !== "stale now()";

@@ -29,7 +29,9 @@ export type CallsRaceResult = RaceRun & {
 };
 
 export type RaceCallsOptions = RaceOptions &
-  Pick<RaceSettings, "onViolation"> & { readonly mode?: RaceMode };
+  Pick<RaceSettings, "onViolation" | "stopsAtEarlyReport" | "purpose"> & {
+    readonly mode?: RaceMode;
+  };
 
 export type RaceRequest = RaceCallsOptions & {
   readonly labels: RaceLabels | undefined;
@@ -71,6 +73,8 @@ export async function runRacePass(
     levels: [isolation],
     runsMax: request.runs ?? runsMaxDefault,
     stopsAtFirst: request.first,
+    stopsAtEarlyReport: request.stopsAtEarlyReport,
+    purpose: request.purpose,
     failsOnErrors: request.strict,
     onViolation: request.onViolation,
   });

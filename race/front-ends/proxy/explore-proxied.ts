@@ -48,7 +48,7 @@ export async function exploreProxied(
     levelResult = await raceLevel(dbState, calls, {
       ...options,
       checkRules,
-      sharesMemory,
+      outsideDependence: getOutsideDependence(proxy),
       onFailedAssumption: ({ assumption, evidence }) => {
         if (assumption === "tablesIndependent" && evidence !== undefined) onUnexpectedRun();
       },
@@ -93,6 +93,10 @@ async function forgetThrownFailure(proxy: ProxyState, error: unknown): Promise<v
   if (!(error instanceof AssumptionError) || error !== proxy.pendingError) return;
   await endInterleaving(proxy);
   proxy.pendingError = undefined;
+}
+
+function getOutsideDependence({ isShared }: ProxyState): "known" | "possible" {
+  return isShared ? "known" : "possible";
 }
 
 function canHideConstantQueries({ options, failed }: ProxyRaceState): boolean {

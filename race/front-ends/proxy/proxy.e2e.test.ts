@@ -493,6 +493,8 @@ test("a statement is answered if the scheduler's own query fails in its step", a
 
 test.for([
   ["changes the schema", ["create temp table scratch (n int)"]],
+  ["changes the schema", ["create table if not exists extra (n int)"]],
+  ["changed the schema", ["set search_path = pg_temp", "create table if not exists stock (n int)"]],
   ["changed the schema", ["do $$ begin create table if not exists extra (n int); end $$"]],
   ["COPY FROM STDIN", ["copy orders from stdin"]],
   [
@@ -509,6 +511,14 @@ test.for([
     expect(getCounts(await runRace({ calls }))).toEqual([expect.stringContaining(reason)]);
   },
 );
+
+test("calls that create existing objects with if not exists are raced", async () => {
+  const ensure = `create schema if not exists app; create table if not exists app.visits (n int);
+    create index if not exists by_n on app.visits (n); create sequence if not exists numbers;
+    create extension if not exists plpgsql`;
+  const calls = forBothCalls(sendStatements(ensure, "table app.visits"));
+  expect(getCounts(await runRace({ calls, schema: `${schema}; ${ensure}` }))).toEqual(["0 of 6"]);
+});
 
 const addOrderSql = `create or replace function pg_temp.add() returns void language sql as
   $$ insert into orders select 'x' where not exists (table orders) $$; select pg_temp.add()`;

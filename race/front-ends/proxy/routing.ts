@@ -6,6 +6,7 @@ import { createAbandonedError, type ScheduledStatement } from "../../scheduler/p
 import { describeStatement } from "../../sql/describe.ts";
 import { definesOnlyTemporaryFunctions, findStatementHazards } from "../../sql/hazards.ts";
 import { toStatementShape } from "../../sql/literals.ts";
+import { type ExistingObjects, omitRedundantCreations } from "../../sql/redundant-creations.ts";
 import {
   type ActiveCall,
   failProxy,
@@ -40,7 +41,7 @@ export function scheduleStatement(
   const caller = findActiveCall(channel);
   if (caller?.isRunning !== true)
     return abandon(new UnattributedStatementError(channel.owner ?? "the application", text));
-  if (isDdl(text) && !definesOnlyTemporaryFunctions(text)) {
+  if (changesSchema(text, proxy.existingObjects)) {
     const message = `${caller.name} changes the schema, which cannot be undone while it stays connected: ${text}`;
     return abandon(new UndecidedError({ code: "schema_changed", message }));
   }
@@ -78,6 +79,12 @@ export function reportUndecided(sender: Sender, reason: string): void {
 
 export function findActiveCall({ proxy: { callers }, owner }: Sender): ActiveCall | undefined {
   return callers.find(({ name, isRunning }) => (owner === undefined ? isRunning : name === owner));
+}
+
+function changesSchema(text: string, existing: ExistingObjects): boolean {
+  if (!isDdl(text)) return false;
+  const rest = omitRedundantCreations(text, existing);
+  return isDdl(rest) && !definesOnlyTemporaryFunctions(rest);
 }
 
 /**

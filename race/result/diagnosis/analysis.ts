@@ -31,6 +31,7 @@ export type FindingPart = readonly [TracedExchange, ConflictRole];
 export type Finding = {
   readonly anomaly?: Anomaly;
   readonly tables: readonly number[];
+  readonly contested?: Diagnosis["contested"];
   readonly key?: Diagnosis["key"];
   /** The most important part comes first. */
   readonly parts: readonly FindingPart[];

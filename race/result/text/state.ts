@@ -2,6 +2,7 @@ import type { RaceValue } from "@receipts/formats/solver/race.ts";
 import type { CommittedTable } from "@receipts/formats/solver/race-graph.ts";
 import { columnsMax, distinguish, distinguishValues } from "../../common/abridge.ts";
 import { subtractRows } from "../../common/row-diff.ts";
+import type { RaceResult } from "../race-result.ts";
 import { formatFullRow, formatRow } from "./format.ts";
 
 /**
@@ -11,16 +12,17 @@ import { formatFullRow, formatRow } from "./format.ts";
 const tablesMax = 8;
 const rowsMax = 12;
 
-/** Renders the tables at the end of an interleaving. */
+/** Renders the tables at the end of an interleaving, apart from the unchanged ones that `tables` marks as untouched. */
 export function renderFinalState(
   initial: readonly CommittedTable[],
   final: readonly CommittedTable[],
+  tables: RaceResult["tables"] = [],
 ): string {
   const lines = final.flatMap(({ name, columns, rows }, index) => {
     const initialRows = initial[index]?.rows ?? [];
     const added = subtractRows(rows, initialRows);
     const isChanged = added.length > 0 || rows.length !== initialRows.length;
-    if (final.length > tablesMax && !isChanged) return [];
+    if (!isChanged && (final.length > tablesMax || tables[index]?.isUntouched)) return [];
     const isLarge = rows.length > rowsMax || columns.length > columnsMax;
     const visibleRows = isLarge ? added.slice(0, rowsMax) : rows;
     const hiddenCount = rows.length - visibleRows.length;
