@@ -103,6 +103,23 @@ test("after the quick start, the further examples of the service guide print the
   expect(await db.sql("select event -> 'legs' -> 0 from outbox")).toEqual([[JSON.parse(leg)]]);
 });
 
+test("the examples of the guide to your own transactions print the output that they show", async () => {
+  const cwd = createProject();
+  const read = (language: string) =>
+    readCodeBlocks("transactions")
+      .flatMap((block) => (block.language === language ? block.text : []))
+      .join("");
+  const db = await createDatabase(read("sql"));
+  writeFileSync(join(cwd, "shop.json"), read("json"));
+  writeFileSync(join(cwd, "shop.mjs"), read("js"));
+  const env = { ...process.env, DATABASE_URL: db.url };
+  expect(spawnSync(process.execPath, ["shop.mjs"], { cwd, env, encoding: "utf8" })).toMatchObject({
+    status: 0,
+    stdout: read("text"),
+    stderr: expect.stringMatching(/^yichus: Created the table .*\n$/),
+  });
+});
+
 test("the monitoring guide exports a lock wait, finds its holder, and prunes only old ids", async () => {
   const file = join(createProject(), "metrics.mjs");
   writeFileSync(file, readCodeBlock("monitoring", "js"));
