@@ -154,7 +154,7 @@ test("expectNoRace judges a small race by tables, so that it finds a failure in 
     order = "";
   };
   await expect(
-    expectNoRace({ ...options, before, rule: () => order !== "221112" }),
+    expectNoRace({ ...options, before, first: false, rule: () => order !== "221112" }),
   ).rejects.toThrow(/^1 of 20 /m);
 });
 

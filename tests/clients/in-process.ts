@@ -64,6 +64,7 @@ async function raceBothVersions(
   const race = (lock: boolean) =>
     expectNoRace({
       database,
+      first: false,
       schema: readFileSync(path.join(applicationsDirectory, "schema.sql"), "utf8"),
       calls: { ana: () => anaShop.buy("ana", lock), ben: () => benShop.buy("ben", lock) },
       rule: async (db, results) => {
