@@ -64,7 +64,8 @@ function checkReference(site: Site, page: BuiltPage, reference: string): string 
   const name = toFilePath(site.base, decodeURIComponent(pathname));
   if (!site.files.has(name)) return `${name} does not exist`;
   const target = site.pages.get(name);
-  if (hash === "" || target === undefined) return undefined;
+  // A widget reads the fragment of a share link, such as `#w1:n=24`.
+  if (hash === "" || /^#[a-z]\d+:/.test(hash) || target === undefined) return undefined;
   const id = decodeURIComponent(hash.slice(1));
   return target.ids.includes(id) ? undefined : `no element of ${name} has the id ${id}`;
 }

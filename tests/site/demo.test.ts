@@ -517,6 +517,12 @@ describe("a share link of the admission demo", () => {
     expect(await readText(".counts")).toContain("6 admitted, 2 deferred");
   });
 
+  test("in the section on the search bound reaches that bound", async () => {
+    await page.goto(site.url("en/demos/admission/"));
+    await page.getByRole("link", { name: "all on D" }).click();
+    await expect.poll(() => readText(".counts")).toMatch(/[12]\d inconclusive/);
+  });
+
   const markup = "<img src=x onerror=alert(1)>";
 
   test("shows markup in operation ids as text", async () => {

@@ -13,8 +13,7 @@ const messages = {
   description:
     "Articles and demos on race conditions, append-only ledgers and batch admission in PostgreSQL. Results are rerun at each deploy or labelled as recorded.",
   headline: "An engineering blog about money, concurrency and PostgreSQL",
-  tagline:
-    "Each deploy reruns every result except benchmarks, load tests, and fuzzing, fault and mutation counts.",
+  tagline: "Click an underlined number to see the run behind it.",
   puzzle:
     "Ana and Ben both try to buy the last ticket. You choose how their SQL statements interleave.",
   raceArticle: "Read why the ticket can be sold twice, and three ways to fix it",
