@@ -32,7 +32,7 @@ const features = [
     script: "_astro/language-features.",
     bytesMax: scriptBudgets.languageFeatures,
   },
-  { part: "race", script: "play-race", bytesMax: 45_000 },
+  { part: "race", script: "play-race", bytesMax: 47_000 },
   { part: "database", script: "live-ledger.worker", folder: "database/", bytesMax: 10_000_000 },
 ];
 

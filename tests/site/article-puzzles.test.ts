@@ -112,11 +112,24 @@ test("the second outbox puzzle is replayed by position with the same turns, and 
   expect(await readSteps(player)).toEqual(
     failedSteps.with(-1, "Relay: delivers 50, 40, gets ID\u00a03"),
   );
-  expect(await player.locator(".outbox-place").allTextContents()).toEqual([
-    ...["position 2", "seq 1"],
-    ...["position 2", "seq 2"],
+  const places = await player.locator(".outbox-place").allTextContents();
+  expect(places.map((text) => text.replaceAll("\u00a0", " "))).toEqual([
+    ...["position max(own 2, ended 0) = 2", "seq 1"],
+    ...["position max(own 1, ended 2) = 2", "seq 2"],
   ]);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(viewport.width);
+});
+
+test("the example of the fix by position fails without it, from a step that a phone labels", async () => {
+  const page = await openFreshTab({ viewport, reducedMotion: "reduce" });
+  await page.goto(site.url(`en/${outboxArticle}`));
+  const player = findPlayer(page, "relay-below-watermark");
+  await player.getByRole("radio", { name: "position" }).press("Space");
+  await player.getByRole("button", { name: "Show an example" }).press("Enter");
+  await player.locator(".says .mark.good").waitFor();
+  await player.getByRole("radio", { name: "watermark only" }).press("Space");
+  await expect.poll(() => player.locator(".says").textContent()).toContain("are reordered");
+  expect(await player.getByText("too late from here").isVisible()).toBe(true);
 });
 
 test.for(["light", "dark"] as const)(

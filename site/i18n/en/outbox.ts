@@ -11,7 +11,9 @@ const messages = {
   byNumber: "by sequence number",
   byId: "by transaction ID",
   byPosition: "by position, then by seq",
-  position: (position: number) => `position ${position}`,
+  position: (own: number, ended: number, position: number) =>
+    `position max(own\u00a0${own}, ended\u00a0${ended})\u00a0=\u00a0${position}`,
+  ended: "highest ended ID",
   seq: (number: number) => `seq ${number}`,
   keepsLast: "keeps the last amount",
   cursor: "cursor",
@@ -39,7 +41,7 @@ const messages = {
   watermarkKey:
     " committed rows after the cursor, up to the watermark: the lowest transaction ID still running.",
   positionKey:
-    " committed rows after the cursor, up to the watermark. A position is the greater of the writer’s ID and the highest ID that had ended. The sequence number, seq, breaks a tie.",
+    " committed rows after the cursor, up to the watermark. A position is the greater of the writer’s own ID and the highest ID that had ended at the insert. The sequence number, seq, breaks a tie.",
   provenance: "The outbox is drawn from them, with IDs renumbered from 1.",
 
   // The status line.

@@ -11,6 +11,8 @@ export type StatementLabels = {
   readonly done: string;
   /** The label after the statement runs, if it affected no rows. */
   readonly noRows: string;
+  /** Marks a `select` that calls a function which writes. */
+  readonly isWrite?: true;
 };
 
 export const statementLabel = (prefix: string, next: string, noRows = next): StatementLabels => ({

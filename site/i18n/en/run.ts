@@ -7,6 +7,7 @@ const messages = {
   components: { audit: "Audit this site in your browser" } as Partial<Messages>,
   indexDescription: "Every command behind this site’s results, grouped by subject.",
   orNewer: (tool: string) => `${tool} or newer`,
+  emptyDatabase: "an empty database, which PGHOST and PGDATABASE name",
   acceptedWith: (tool: string, version: string) => `${tool} (accepted with ${version})`,
   notRunCaption: "Not run for this build: these are the accepted results.",
   permission: "Permission",

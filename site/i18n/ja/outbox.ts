@@ -10,7 +10,8 @@ export const messages: OutboxMessages = {
   byNumber: "連番順",
   byId: "ID順",
   byPosition: "位置、連番の順",
-  position: (position) => `位置 ${position}`,
+  position: (own, ended, position) => `位置 max(自分${own}, 終了${ended})\u00a0=\u00a0${position}`,
+  ended: "終了済み 最大ID",
   seq: (number) => `連番 ${number}`,
   keepsLast: "最後の値が残る",
   cursor: "カーソル",
@@ -36,7 +37,7 @@ export const messages: OutboxMessages = {
   watermarkKey:
     "は、カーソルより後で、ウォーターマーク（実行中の最小のトランザクションID）より前の、コミット済みの行です。",
   positionKey:
-    "は、カーソルより後で、ウォーターマークより前の、コミット済みの行です。位置は、書き手のIDと、終了済みの最大のIDのうち、大きいほうです。位置が同じなら、連番の順に並べます。",
+    "は、カーソルより後で、ウォーターマークより前の、コミット済みの行です。位置は、書き手自身のIDと、挿入の時点で終了済みの最大のIDのうち、大きいほうです。位置が同じなら、連番の順に並べます。",
   provenance: "アウトボックスの図は応答をもとに描き、IDは1から振り直しています。",
 
   passed: (writer, event) => `${writer}がコミットする前に、カーソルが${event}を通り過ぎました。`,

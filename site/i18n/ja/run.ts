@@ -4,6 +4,7 @@ export const messages: RunMessages = {
   components: { audit: "このサイトをブラウザーで監査する" },
   indexDescription: "このサイトの結果の元になるすべてのコマンドを、分野別に掲載しています。",
   orNewer: (tool) => `${tool}以降`,
+  emptyDatabase: "空のデータベース（PGHOSTとPGDATABASEで指定）",
   acceptedWith: (tool, version) => `${tool}（承認時は${version}）`,
   notRunCaption: "このビルドでは実行していません。表示は承認済みの結果です。",
   permission: "権限",

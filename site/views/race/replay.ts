@@ -1,7 +1,12 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { getOutgoingSteps } from "@receipts/formats/solver/race-graph.ts";
-import type { StepChoices } from "./interleavings.ts";
-import { getFirstInterleaving, getLevel } from "./race-view.ts";
+import { resolveSteps, type StepChoices } from "./interleavings.ts";
+import {
+  getExampleInterleaving,
+  getFirstInterleaving,
+  getLevel,
+  type RaceView,
+} from "./race-view.ts";
 
 /** The turns that the reader has played, and whether they reached a verdict. */
 export type Attempt = { readonly choices: StepChoices; readonly isFinished: boolean };
@@ -20,4 +25,17 @@ export function replayAttempt(attempt: Attempt, race: Race, level: number): Step
     node = step.nextNode;
   }
   return attempt.isFinished ? [...choices, ...getFirstInterleaving(race, node)] : choices;
+}
+
+type RaceAtLevel = { readonly view: RaceView; readonly level: number };
+
+/** Returns the example of a variant. A fix shows the puzzle's failure, if it can take the same steps. */
+export function findExample({ view, level }: RaceAtLevel, puzzle: RaceAtLevel): StepChoices {
+  const { start, broken } = getLevel(view.race, level);
+  const failure = getExampleInterleaving(puzzle.view, puzzle.level);
+  const end = resolveSteps(view.race, start, failure)?.at(-1)?.nextNode;
+  const isFix = view.race !== puzzle.view.race && broken === "0";
+  return isFix && end !== undefined && getOutgoingSteps(view.race, end).length === 0
+    ? failure
+    : getExampleInterleaving(view, level);
 }

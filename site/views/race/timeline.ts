@@ -99,7 +99,7 @@ function createStepBox(view: RaceView, statement: RaceStatement, response: RaceR
   const isEmptyResult = values === undefined ? / 0$/.test(response.done) : values.length === 0;
   const template = isEmptyResult ? label.noRows : label.done;
   return {
-    kind: getStatementKind(statement),
+    kind: label.isWrite ? "writes" : getStatementKind(statement),
     text: template.replace("#", () => (values ?? []).join(", ")),
   };
 }
@@ -118,6 +118,7 @@ export function getStatementLabel(
 
 function getStatementKind({ text }: RaceStatement): StepBox["kind"] {
   if (/^\s*(begin|start|commit|rollback|end|abort)\b/i.test(text)) return "ends";
+  if (/^\s*with\b.*[()]\s*(insert|update|delete|merge)\s/is.test(text)) return "writes";
   return /^\s*(select|with|show|table|values)\b/i.test(text) ? "reads" : "writes";
 }
 

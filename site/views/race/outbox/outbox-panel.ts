@@ -69,6 +69,9 @@ function renderRows(scene: OutboxScene): Markup {
       part("range"),
       slots,
       isPastAllRows ? part("aside", small(messages.looksHere)) : undefined,
+      scene.hasPosition
+        ? part("aside ended", small(messages.ended), bold(`${scene.ended}`))
+        : undefined,
       part("cursor", small(`${messages.cursor} →`)),
       hasWatermark ? part("watermark", small(messages.watermark)) : undefined,
     ),

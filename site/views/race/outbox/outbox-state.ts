@@ -25,6 +25,8 @@ export type OutboxState = {
   readonly cursor: number;
   /** The lowest running ID, or else the next ID. Infinite for a relay without a watermark. */
   readonly watermark: number;
+  /** The highest ID that has ended, or 0. */
+  readonly ended: number;
   /** The row that the cursor has passed, or the edit that will be delivered before an earlier one. */
   readonly faultyRow: OutboxRow | undefined;
 };
@@ -32,7 +34,7 @@ export type OutboxState = {
 /** Derives the outbox after some steps from PostgreSQL's recorded responses and the committed tables. */
 export function getOutboxState(steps: readonly ResolvedStep[], design: OutboxDesign): OutboxState {
   const { hasWatermark, hasBill } = design;
-  const { writes, committers, ids } = readWrites(steps, design);
+  const { writes, committers, ids, ended } = readWrites(steps, design);
   const sorted = writes.toSorted(compareWrites);
   const tables = steps.at(-1)?.committed ?? [];
   const deliveredValues = readColumn(tables, "delivered", hasBill ? "amount" : "seq");
@@ -55,6 +57,7 @@ export function getOutboxState(steps: readonly ResolvedStep[], design: OutboxDes
     nextPoll: rows.filter(({ status }) => status === "ready"),
     cursor,
     watermark,
+    ended,
     faultyRow: hasBill
       ? commits.find((row, index) => rows.indexOf(row) < index)
       : rows.slice(0, cursor).find(({ status }) => status !== "delivered"),

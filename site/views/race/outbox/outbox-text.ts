@@ -34,6 +34,7 @@ export function describeOutbox(scene: OutboxScene): string {
     describe(`${messages.outbox} ${scene.orderLabel}`, scene.rows.map(describeRow)),
     describe(messages.cursor, [messages.cursorPosition(scene.rows[cursor - 1]?.id ?? 0)]),
     ...(hasWatermark ? [describe(messages.watermark, [`ID ${scene.watermark}`])] : []),
+    ...(scene.hasPosition ? [describe(messages.ended, [`${scene.ended}`])] : []),
     describe(messages.consumer, scene.delivered.map(formatEvent)),
     describe(messages.nextPoll, scene.nextPoll.map(formatEvent)),
   ].join(" ");

@@ -20,6 +20,8 @@ export type Write = {
   readonly value: string;
   /** The event's position and sequence number, once it is written to an outbox that has positions. */
   readonly place?: { readonly position: number; readonly seq: number };
+  /** The highest ID that had ended when the event got its position, or 0. */
+  readonly ended?: number;
 };
 
 export type WriteHistory = {
@@ -29,6 +31,8 @@ export type WriteHistory = {
   readonly committers: readonly number[];
   /** The ID of each transaction that has one. */
   readonly ids: ReadonlyMap<number, number>;
+  /** The highest ID that has ended, or 0. */
+  readonly ended: number;
 };
 
 /**
@@ -58,15 +62,23 @@ export function readWrites(
       .map(({ writer }, index) => [writer, index + 1]),
   );
   const getId = ({ writer }: { readonly writer: number }) => ids.get(writer) ?? 0;
+  const getEndedBefore = (at: number) =>
+    Math.max(
+      0,
+      ...[...commits, ...deliveries].filter((end) => responses.indexOf(end) < at).map(getId),
+    );
   const writes = firstWrites.map(({ writer }): Write => {
     const event = events.find((candidate) => candidate.writer === writer);
     const write = { writer, id: getId({ writer }), value: String(event?.rows?.[0]?.[0] ?? "") };
     if (event === undefined || !hasPosition) return write;
-    const endedIds = [...commits, ...deliveries]
-      .filter((end) => responses.indexOf(end) < responses.indexOf(event))
-      .map(getId);
-    const position = Math.max(write.id, ...endedIds);
-    return { ...write, place: { position, seq: events.indexOf(event) + 1 } };
+    const ended = getEndedBefore(responses.indexOf(event));
+    const position = Math.max(write.id, ended);
+    return { ...write, ended, place: { position, seq: events.indexOf(event) + 1 } };
   });
-  return { writes, committers: commits.map(({ writer }) => writer), ids };
+  return {
+    writes,
+    committers: commits.map(({ writer }) => writer),
+    ids,
+    ended: getEndedBefore(Infinity),
+  };
 }

@@ -123,11 +123,42 @@ test("the panel by position shows sequence numbers in exactly the 28 interleavin
 });
 
 test.for([
-  ["0111200", "ID 2 · Ben 50 ready position 2 seq 1, then ID 1 · Ana 40 ready position 2 seq 2."],
-  ["0100211", "ID 1 · Ana 40 delivered position 1, then ID 2 · Ben 50 ready position 3."],
-  ["0002111", "ID 1 · Ana 40 delivered position 1, then ID 3 · Ben 50 ready position 3."],
+  [
+    "0111200",
+    "ID 2 · Ben 50 ready position max(own 2, ended 0) = 2 seq 1, then ID 1 · Ana 40 ready position max(own 1, ended 2) = 2 seq 2.",
+  ],
+  [
+    "0100211",
+    "ID 1 · Ana 40 delivered position max(own 1, ended 0) = 1, then ID 2 · Ben 50 ready position max(own 2, ended 3) = 3.",
+  ],
+  [
+    "0002111",
+    "ID 1 · Ana 40 delivered position max(own 1, ended 0) = 1, then ID 3 · Ben 50 ready position max(own 3, ended 2) = 3.",
+  ],
 ] as const)("after the turns %s, the panel by position shows %s", ([turns, rows]) => {
-  expect(render("outbox", playTurns("relay-by-position", turns))).toContain(rows);
+  expect(
+    render("outbox", playTurns("relay-by-position", turns)).replaceAll("\u00a0", " "),
+  ).toContain(rows);
+});
+
+test.for([
+  ["011", 0],
+  ["0111", 2],
+  ["011100", 2],
+  ["0111002", 3],
+] as const)("after the turns %s, the highest ended ID is %i", ([turns, id]) => {
+  expect(render("outbox", playTurns("relay-by-position", turns))).toContain(
+    `highest ended ID</small><b>${id}<`,
+  );
+});
+
+test.for([
+  ["relay-below-watermark", "sets the bill"],
+  ["total-lost-update", "writes"],
+] as const)("in %s, the step '%s' is shaded as a write", ([name, label]) => {
+  expect(render("board", playTurns(name, "00"))).toMatch(
+    new RegExp(`box writes"><span[^/]*/span>${label}`),
+  );
 });
 
 test("by position, the board counts the ID that a delivering poll takes", () => {
