@@ -28,7 +28,7 @@ test("the redelivery figure loads its states on first use, and is solved by keyb
   expect(await widget.getByRole("status").textContent()).toContain("Asha pays twice");
   expect(await widget.locator(":focus").getAttribute("aria-disabled")).toBe("true");
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(viewport.width);
-  expect(await listViolationsInBothSchemes(page, { within: "#redelivery" })).toEqual([]);
+  expect(await listViolationsInBothSchemes(page, { within: ["#redelivery"] })).toEqual([]);
   await press("Start over");
   await expect.poll(readBalances).toEqual(["0", "0"]);
 });

@@ -1,14 +1,14 @@
 import type { RedeliveryMessages } from "../en/redelivery.ts";
 
 export const messages: RedeliveryMessages = {
-  challenge: "Ashaに旅館代を二重に払わせてください。",
+  challenge: "Ashaに旅館代を二重に払わせよう",
   buttons: { bill: "支出を送る", correction: "訂正を送る", wait: "2分待つ", retry: "再試行" },
   startOver: "最初から",
   steps: { bill: "支出", correction: "訂正", wait: "2分後", retry: "再試行" },
   senders: { sameId: "支出のIDを変えない送信元", newId: "送るたびにIDを作る送信元" },
   balance: "Ashaの残高",
   reasons: {
-    known: "既知のキー：追記なし",
+    known: "既知のキーなので追記しない",
     waiting: "支出の到着待ち",
     parked: "退避",
     stillParked: "支出がなく、退避のまま",
