@@ -1,10 +1,10 @@
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { applyEventsFile } from "../delivery/apply.ts";
-import { deliverEvent } from "../delivery/deliver.ts";
+import { deliverEvent, deliverWithRetry } from "../delivery/deliver.ts";
 import { encodePayload } from "../delivery/event.ts";
 import * as evenly from "../index.ts";
 import { openPostgres } from "../store/postgres.ts";
@@ -62,6 +62,53 @@ test("an edit that equals a waiting event fails, and names that event", async ()
   expect(await readFindings()).toEqual([]);
 });
 
+test.for([
+  ["edit", "told_differently", amended],
+  ["edit", "deleted_already", deletion(id("e3"), id("1"), 1)],
+  ["remove", "version_conflict", amended],
+] as const)(
+  "%s fails with %s while another correction waits, and advises delivery",
+  async ([call, code, waiting]) => {
+    const { ledger } = await setUp(created);
+    orThrow(await evenly.deliver(ledger, now()));
+    orThrow(await evenly.record(ledger, { events: [waiting] }));
+    const entry = { group, entry: "1" };
+    const result =
+      call === "edit"
+        ? evenly.edit(ledger, { ...entry, amount: "7" }, now())
+        : evenly.remove(ledger, entry, now());
+    expect(await result).toMatchObject({
+      problem: { code, message: expect.stringContaining("call `deliver`") },
+    });
+  },
+);
+
+test("an edit of a damaged entry by its title reports the damage", async () => {
+  const { ledger, deliverUnstored } = await setUp();
+  await deliverUnstored(created);
+  expect(
+    await evenly.edit(ledger, { group, entry: created.title, amount: "7" }, now()),
+  ).toMatchObject({
+    problem: { message: expect.stringContaining("entry 1 is damaged") },
+  });
+});
+
+test("the manual's query finds the id that reverses an edited payment", async () => {
+  const { ledger, client, insert } = await setUp();
+  await insert(id("e4"), settlement(id("2"), { event: id("e4"), minor: 100n }));
+  orThrow(await evenly.deliver(ledger, now()));
+  orThrow(await evenly.edit(ledger, { group, entry: "1", amount: "5" }, now()));
+  const [entry] = orThrow(await evenly.entries(ledger, { group }));
+  const [query = ""] =
+    /select split_part[^`]+/.exec(readFileSync("docs/evenly/library.md", "utf8")) ?? [];
+  const { rows } = await client.query(query, [group, entry?.number]);
+  orThrow(await evenly.record(ledger, { events: [settlementReversal(id("e5"), rows[0].id)] }));
+  orThrow(await evenly.deliver(ledger, now()));
+  expect(orThrow(await evenly.entries(ledger, { group }))).toMatchObject([
+    { id: id("2"), isRemoved: true },
+  ]);
+});
+
 test("apply delivers the waiting events that a file repeats under new ids", async () => {
   const { ledger, database, readFindings } = await setUp(...everyType);
   await applyEventsFile(database, eventsFile(...repeated), { live: testIdsAndClock("apply") });
@@ -112,6 +159,50 @@ test.for([
   expect(await readFindings()).toEqual(["parkedEvents"]);
 });
 
+test.for(
+  ["waiting", "parked"].flatMap((state) => [
+    { state, fault: "a new id", field: "id", payloadId: id("f1"), rowGroup: group },
+    { state, fault: "a copied id", field: "id", payloadId: id("e4"), rowGroup: group },
+    { state, fault: "another group", field: "group", payloadId: amended.id, rowGroup: id("91") },
+  ]),
+)(
+  "a payload with $fault that 0.14.0 left $state is parked under its row's id",
+  async ({ state, field, payloadId, rowGroup }) => {
+    const { url, ledger, client, database, insert, readFindings } = await setUp(
+      settlement(id("2"), { event: id("e4"), minor: 100n }),
+    );
+    const payload = { ...amended, id: payloadId };
+    await insert(amended.id, payload, rowGroup);
+    orThrow(await evenly.deliver(ledger, now()));
+    // 0.14.0 moved its checkpoint past the row, and deferred the payload under its own id and group.
+    await client.query("delete from parked_events");
+    await deliverWithRetry(
+      database,
+      payload,
+      testIdsAndClock("old"),
+      state === "waiting" ? 1000 : 0,
+    );
+    await insert(created.id, created);
+    orThrow(await evenly.deliver(ledger, now()));
+    const runParked = (...args: string[]) => runEvenly("parked", ...args, "--database", url);
+    const { err } = await runParked("retry", state === "parked" ? payloadId : amended.id);
+    expect(await readFindings()).toEqual(["parkedEvents"]);
+    expect(err).toMatch(new RegExp(`"${field}" differs.*parked drop ${amended.id}`));
+
+    await runParked("drop", amended.id, "--because", "corrected");
+    await insert(id("f1"), { ...amended, id: id("f1") });
+    expect(orThrow(await evenly.deliver(ledger, now()))).toMatchObject({
+      applied: 1,
+      waiting: 0,
+      parked: 0,
+    });
+    expect(orThrow(await evenly.entries(ledger, { group, only: [id("1")] }))).toMatchObject([
+      { total: { minor: 600n } },
+    ]);
+    expect(await readFindings()).toEqual([]);
+  },
+);
+
 test("a delivered payload with another id is not parked, and the manual's statement repairs it", async () => {
   const { ledger, client, insert, deliverUnstored, readFindings } = await setUp();
   await insert(id("f1"), created);
@@ -143,10 +234,10 @@ async function setUp(...events: readonly Event[]) {
     ledger,
     client,
     database,
-    insert: (rowId: string, event: Event) =>
+    insert: (rowId: string, event: Event, rowGroup = group) =>
       client.query("insert into outbox values ($1, $2, $3, $4)", [
         rowId,
-        group,
+        rowGroup,
         event.type,
         encodePayload(event),
       ]),

@@ -4,12 +4,17 @@ import type { RecordProblem } from "../../delivery/problem.ts";
 import { formatLedgerProblem, formatMoney } from "../../messages/problem-messages.ts";
 import type { GroupWithMembers } from "../members/groups.ts";
 
+/** `isReserved` means that a recorded, undelivered correction has taken the entry's next version. */
+export type WriteProblem = (RecordProblem | ParkReason) & { readonly isReserved?: boolean };
+
 /** Explains why an event was rejected, with member names instead of ids and formatted amounts instead of minor units. */
 export function formatRejection(
-  problem: RecordProblem | ParkReason,
+  problem: WriteProblem,
   event: Event,
   { members }: GroupWithMembers,
 ): string {
+  if (problem.isReserved)
+    return "another change of this entry is waiting for delivery: run `evenly relay`, or call `deliver`, and then read the entry again";
   const message =
     formatAmountProblem(problem, getEventCurrency(event)) ?? formatLedgerProblem(problem);
   return members.reduce((text, { id, name }) => text.replaceAll(id, name), message);
