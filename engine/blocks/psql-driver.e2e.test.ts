@@ -44,6 +44,9 @@ const cases = [
   ["a cell can set a variable", "\\x on\nselect max(a) from t \\gset", "Expanded display is on."],
   ["a value ignores the display settings", "`{psql} :'max'`", "日本"],
   ["a null value is empty, despite a notice", "`{psql} nullif(pg_advisory_unlock(1), false)`", ""],
+  ["timing can be on", "\\set day 2026-03-09\n\\timing on", "Timing is on."],
+  ["a variable is its text, without a timing", "`{psql} :day`", "2026-03-09"],
+  ["a value can look like a timing", "`{psql} 'Time: 1 ms'`", "Time: 1 ms"],
   ["the time zone is UTC", "`{psql} to_timestamp(0)`", "1970-01-01 00:00:00+00"],
 ] as const;
 
