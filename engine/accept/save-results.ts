@@ -1,12 +1,15 @@
 import { printLine } from "@receipts/command-line/terminal.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { keepBackup } from "../ownership/backups.ts";
+import { formatAcceptCommand } from "../privacy/accept-command.ts";
 import { writeAccepted } from "../runs/comparison/accepted-files.ts";
+import { withoutDirectories } from "../runs/inputs/run-graph.ts";
 import { saveManifest } from "../runs/manifest/manifest-file.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
 import { applyCopyPlan, planCopies } from "./copy-updates.ts";
 import { checkNotFiltered } from "./filtered-files.ts";
 import { checkNotIgnored } from "./ignored-files.ts";
+import { removeEmptiedDirectories } from "./settling/emptied-directories.ts";
 import type { SettledRuns } from "./settling/settle-runs.ts";
 
 /** Writes `accepted/`, the outputs in their places and the manifest. Throws `UnusableFileError` if a file is in the way. */
@@ -28,8 +31,17 @@ export function saveResults(
     printLine(`saved    your version of ${file} as ${keepBackup(file, bytes)}`);
   // The manifest identifies the old files, so it changes last: an interrupted command can be repeated.
   writeAccepted(results, before.runs);
-  const lines = applyCopyPlan(plan);
-  saveManifest(after);
+  const { emptied } = settled.graph;
+  const lines = [
+    ...applyCopyPlan(plan),
+    ...removeEmptiedDirectories(settled.obsolete, emptied, after.runs),
+  ];
+  // A listed directory is created for every execution, so it must also leave the runs that were not named.
+  const entries = new Map(before.runs.map((run) => [run.id, run]));
+  const runs = after.runs.map((run) => withoutDirectories(run, emptied, entries.get(run.id)));
+  saveManifest({ ...after, runs });
+  for (const { id } of runs.filter((run, at) => run !== after.runs[at] && !executions.has(run.id)))
+    lines.push(`${id} has lost an emptied directory. Accept it too: ${formatAcceptCommand(id)}`);
   for (const line of lines) printLine(line);
 }
 

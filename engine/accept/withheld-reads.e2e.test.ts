@@ -1,6 +1,7 @@
+import { rmSync } from "node:fs";
 import { expect, test } from "vitest";
 import { machines, readAllBelow } from "../git/repository.testing.ts";
-import { inRoot } from "../project.ts";
+import { artifactsDirectory, inRoot, reportsDirectory } from "../project.ts";
 import { read, shareProject, write } from "../runs/discovery/project.testing.ts";
 import { editScripts, newPipeline, readResult, receipts } from "./pipeline.testing.ts";
 
@@ -80,3 +81,52 @@ test("a run with ** that searches a withheld output needs consent once that chan
   expect(await receipts("accept", 1)).toContain("accept show --publish stdout.txt");
   expect(isDisclosed()).toBe(false);
 });
+
+test.for(
+  machines.flatMap(([name, it]) =>
+    ["accept", "remove pay"].map((step) => [step, name, it] as const),
+  ),
+)(
+  "the copy of a withheld output that %s leaves behind still needs consent, %s",
+  async ([command, , variables]) => {
+    await newPipeline({ show: "cat data/*.csv", pay: "echo 0" }, variables);
+    editScripts({ pay });
+    await receipts("accept pay --withhold data/pay.csv");
+    editScripts({ pay: pay.replace("data/", "") });
+    await receipts(command);
+    rmSync(inRoot(artifactsDirectory), { recursive: true });
+    expect(await receipts("accept show", 1)).toContain("No run writes data/pay.csv");
+    expect(isDisclosed()).toBe(false);
+    rmSync(inRoot("data/pay.csv"));
+    await receipts("accept show");
+    expect(readResult("show")).toBe("1");
+  },
+);
+
+test.for(machines)(
+  "no report quotes a run that gets withheld rows through other runs, until those are accepted, %s",
+  async ([, variables]) => {
+    await newPipeline(
+      {
+        join: "cat data/*.csv >all.csv",
+        sort: "sort all.csv | tee sorted.csv",
+        show: "cat sorted.csv",
+        check: "! grep .. all.csv >&2",
+        pay: "echo 0",
+      },
+      variables,
+    );
+    editScripts({ pay });
+    write("README.md", "<!-- receipts show stdout.txt -->\n<!-- /receipts -->\n");
+    await receipts("accept pay --withhold data/pay.csv");
+    for (const command of ["accept", "rerun --all", "rerun --format json"]) {
+      const output = await receipts(command, 1);
+      const reports = [`${artifactsDirectory}/rerun.json`, `${reportsDirectory}/accepted.html`];
+      expect([output, ...reports.map((file) => read(file))].join(), command).not.toMatch(
+        /\b4711\b/,
+      );
+    }
+    await receipts("accept join --publish all.csv");
+    expect(await receipts("rerun", 1)).toContain("+ 2: 4711");
+  },
+);

@@ -1,9 +1,11 @@
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
+import { listPlacedDigests } from "../ownership/placed-files.ts";
 import { everyFile, isGlob, matchesGlob } from "../paths/globs.ts";
 import { type ListedOutput, listPublicOutputs, listRunOutputs } from "../paths/outputs.ts";
 import { formatAcceptCommand, formatFileArgument } from "../privacy/accept-command.ts";
 import { findWithheldFiles, type WithheldFiles } from "../privacy/withheld-files.ts";
 import { root } from "../project.ts";
+import { isUnaccepted } from "../runs/comparison/compare.ts";
 import { failRun, type RunResult } from "../runs/comparison/compare-run.ts";
 import type { Execution } from "../runs/execution/execution.ts";
 import { listProducers } from "../runs/inputs/run-graph.ts";
@@ -26,7 +28,16 @@ export function refuseWithheldReads(
 ): { readonly results: readonly RunResult[]; readonly settings: AcceptSettings } {
   const entries = new Map(file.manifest.runs.map((run) => [run.id, run]));
   const getEntry = (run: Run) => entries.get(run.id) ?? run;
-  const hasNewReads = (run: Run) => run.observed && listNewReads(run, getEntry(run)).length > 0;
+  const listed = new Set(file.manifest.withheld);
+  // The glob `**` can gain a file that leaves the result unchanged.
+  const unchanged = new Set(
+    results.flatMap(({ comparison: { run, verdict } }) => (verdict === "good" ? run.id : [])),
+  );
+  const listAdded = (run: Run) => [
+    ...listNewReads(run, getEntry(run)),
+    ...(unchanged.has(run.id) ? [] : listNewLeftovers(run, getEntry(run), listed)),
+  ];
+  const hasNewReads = (run: Run) => run.observed && listAdded(run).length > 0;
   if (!results.some(({ comparison }) => hasNewReads(comparison.run))) return { results, settings };
   const { after, executions } = withSettings(
     splitAcceptable(createRerunResult(results, file)).accepted,
@@ -36,7 +47,12 @@ export function refuseWithheldReads(
   const executed = after.runs.filter(({ id }) => executions.has(id));
   const reasons = new Map<string, string>();
   for (const run of executed.filter(hasNewReads)) {
-    const names = findUnintendedReads(run, getEntry(run), executions.get(run.id), withheld);
+    const names = findUnintendedReads(
+      listAdded(run),
+      { run, entry: getEntry(run) },
+      executions.get(run.id),
+      withheld,
+    );
     if (names.length > 0 && !hasConsent(run, getEntry(run), settings))
       reasons.set(run.id, formatRefusal(run, names));
   }
@@ -67,14 +83,28 @@ function listNewReads({ materials }: Run, entry: Run): readonly string[] {
   return materials.filter(({ name, from }) => from && !known.has(name)).map(({ name }) => name);
 }
 
+/**
+ * Lists the new sources that may be copies of former outputs, which are `listed` as withheld. So are former inputs, which
+ * `add` has just shown to the author of a new run.
+ */
+function listNewLeftovers(run: Run, entry: Run, listed: ReadonlySet<string>): readonly string[] {
+  const known = new Set(entry.materials.filter((it) => it.digest).map((it) => it.name));
+  const names = run.materials
+    .filter(({ name, from }) => !from && !known.has(name) && listed.has(name.normalize()))
+    .map(({ name }) => name);
+  if (names.length === 0 || !isUnaccepted(entry)) return names;
+  const placed = listPlacedDigests();
+  return names.filter((name) => placed.has(name));
+}
+
 function findUnintendedReads(
-  run: Run,
-  entry: Run,
+  names: readonly string[],
+  { run, entry }: Readonly<Record<"run" | "entry", Run>>,
   execution: Execution | undefined,
   { inputs }: WithheldFiles,
 ): readonly string[] {
   const isPrivate = (name: string) => inputs.has(name) && !inputs.get(name)?.isOnlyUnread;
-  const added = listNewReads(run, entry).filter(isPrivate);
+  const added = names.filter(isPrivate);
   // A source may have been public before a run started to write it.
   const known = entry.materials.filter(
     (input) =>
@@ -99,5 +129,10 @@ function formatRefusal(run: Run, names: readonly string[]): string {
   const toFlag = ({ part, path, file }: ListedOutput) =>
     `--publish ${part === "product" ? formatFileArgument(path) : file}`;
   const command = [formatAcceptCommand(run.id), ...listPublicOutputs(run).map(toFlag)].join(" ");
-  return `now uses the withheld ${names.join(", ")}, perhaps through a wildcard, and its results are public. Change the command, or write that file elsewhere. If the results may be public: ${command}`;
+  const leftovers = run.materials.filter(({ name, from }) => !from && names.includes(name));
+  const fix =
+    leftovers.length > 0
+      ? `No run writes ${leftovers.map(({ name }) => name).join(", ")}: move or delete that file, or change the command`
+      : "Change the command, or write that file elsewhere and delete its old copy";
+  return `now uses the withheld ${names.join(", ")}, perhaps through a wildcard, and its results are public. ${fix}. If the results may be public: ${command}`;
 }

@@ -1,8 +1,10 @@
-import { mkdirSync } from "node:fs";
+import { mkdirSync, rmdirSync } from "node:fs";
 import path from "node:path";
 import { describeFsError } from "@receipts/disk/fs-error.ts";
 import { writeFilesAtomic } from "@receipts/disk/write.ts";
 import { sha256 } from "../bytes.ts";
+import { isWithin, listParents } from "../paths/globs.ts";
+import { resolveRealPath } from "../paths/real-path.ts";
 import { artifactsDirectory, inRoot } from "../project.ts";
 import { UnusableFileError } from "../unusable-file.ts";
 import { deferSignals } from "./defer-signals.ts";
@@ -18,6 +20,9 @@ export type PlacedFile = {
 };
 
 const recordName = ".owned-outputs";
+
+/** The record has a directory as its name with a final slash, and this content. */
+const noBytes = Buffer.of();
 
 /** Returns whether receipts left a file with these bytes on this machine. */
 export function wasPlaced(file: string, bytes: Buffer): boolean {
@@ -50,7 +55,11 @@ export function recordPlaced(
 export function placeFiles(files: readonly PlacedFile[]): void {
   for (const { file, realPath } of files) {
     try {
-      mkdirSync(path.dirname(realPath), { recursive: true });
+      const first = mkdirSync(path.dirname(realPath), { recursive: true });
+      const created = listParents(file).filter(
+        (name) => first !== undefined && isWithin(resolveRealPath(inRoot(name)), first),
+      );
+      recordPlaced(created.map((name) => ({ file: `${name}/`, bytes: noBytes })));
     } catch (error) {
       throw new UnusableFileError(`${file}: cannot be written: ${describeFsError(error)}.`);
     }
@@ -65,4 +74,17 @@ export function placeFiles(files: readonly PlacedFile[]): void {
     throw new UnusableFileError(`${failed?.file}: cannot be written: ${error.reason}.`);
   }
   recordPlaced(files);
+}
+
+/** Deletes an empty directory if receipts created it for an output on this machine. Returns whether it did. */
+export function removePlacedDirectory(name: string): boolean {
+  const record = inRoot(artifactsDirectory, recordName);
+  if (!readRecord(record)?.get(`${name}/`)?.isWritten) return false;
+  appendToRecord(record, [["deleting", "", `${name}/`]]);
+  try {
+    rmdirSync(inRoot(name));
+    return true;
+  } catch {
+    return false;
+  }
 }

@@ -3,7 +3,7 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { listParents } from "../../paths/globs.ts";
 import type { RunResult } from "../../runs/comparison/compare-run.ts";
 import { hasAssumedInputs } from "../../runs/inputs/assumed-inputs.ts";
-import type { RunGraph } from "../../runs/inputs/run-graph.ts";
+import { type RunGraph, withoutDirectories } from "../../runs/inputs/run-graph.ts";
 
 export type FileState = {
   /** The run that writes the file. Omitted for a file of the project. */
@@ -54,6 +54,22 @@ export function findChangedFiles(
       return !isSameFile(before, after) || (before?.hasFailed && !after?.hasFailed);
     return mayBecomeInput(run, before, after) && mayHaveLookedFor(name, result);
   });
+}
+
+/** Returns the directories that have been emptied or filled again since an attempt, and that may affect its result. */
+export function findChangedDirectories(
+  entry: Run,
+  { result, start }: Attempt,
+  { emptied }: RunGraph,
+): readonly string[] {
+  const { run, verdict } = result.comparison;
+  return [...emptied, ...start.graph.emptied]
+    .filter((name) => emptied.has(name) !== start.graph.emptied.has(name))
+    .filter(
+      (name) =>
+        (verdict === "fail" && emptied.has(name)) ||
+        [entry, run].some((it) => withoutDirectories(it, new Set([name]), entry) !== it),
+    );
 }
 
 function createLookup(

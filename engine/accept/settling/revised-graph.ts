@@ -10,6 +10,7 @@ import {
   withProducers,
 } from "../../runs/inputs/run-graph.ts";
 import { getPassedOutputs } from "../../runs/report/artifacts.ts";
+import { findEmptiedDirectories } from "./emptied-directories.ts";
 import {
   type FormerOutput,
   findKeptCopies,
@@ -55,6 +56,7 @@ export function createRevisedGraph(
     createRunGraph(runs, unsaved, {
       revised: withoutLostInputs([...revisions.values()], runs.map(getLatest)),
       obsolete: new Set(listObsolete().map(({ file }) => file)),
+      emptied: findEmptiedDirectories(listObsolete(), runs.map(getLatest)),
       readStoredOutput,
     });
   let graph = link();

@@ -1,6 +1,7 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { checkArtifacts, clearArtifacts } from "../../ownership/run-files.ts";
 import type { RunResult } from "../../runs/comparison/compare-run.ts";
+import { createRedactor } from "../../runs/comparison/withheld-content.ts";
 import { type RunGraph, runInDependencyOrder, withProducers } from "../../runs/inputs/run-graph.ts";
 import { type ManifestFile, readManifest } from "../../runs/manifest/manifest-file.ts";
 import { withExecutionLock } from "../../runs/manifest/manifest-lock.ts";
@@ -66,7 +67,8 @@ async function executeUntilSettled(
       selected.map(({ id }) => id),
     );
     checkArtifacts(opened.runs, runs);
-    return opened;
+    const measured = settlement.listResults().map(({ comparison }) => comparison.run);
+    return { ...opened, redact: createRedactor(opened.graph, measured) };
   };
   let pipeline: Pipeline = await open();
   if (pipeline.runs.length === runs.length) {

@@ -3,7 +3,13 @@ import { getOutputPath, listOutputPaths } from "../../paths/outputs.ts";
 import type { RunResult } from "../../runs/comparison/compare-run.ts";
 import { getContentDigest, type InputContent } from "../../runs/inputs/content.ts";
 import { getPassedOutputs } from "../../runs/report/artifacts.ts";
-import { type Attempt, type FileState, findChangedFiles, type Snapshot } from "./changed-files.ts";
+import {
+  type Attempt,
+  type FileState,
+  findChangedDirectories,
+  findChangedFiles,
+  type Snapshot,
+} from "./changed-files.ts";
 import { withMissedCopies } from "./former-outputs.ts";
 import { createRevisedGraph, type RevisedGraph, type Selection } from "./revised-graph.ts";
 import { openStoredOutputs, type StoredOutputs } from "./stored-outputs.ts";
@@ -34,7 +40,11 @@ export function createSettlement(runs: readonly Run[], selection: Selection): Se
   });
   const listChangedFiles = (entry: Run) => {
     const attempt = attempts.get(entry.id);
-    return attempt ? findChangedFiles(entry, attempt, toSnapshot(latest), touched) : [];
+    if (attempt === undefined) return [];
+    return [
+      ...findChangedFiles(entry, attempt, toSnapshot(latest), touched),
+      ...findChangedDirectories(entry, attempt, links.getGraph()),
+    ];
   };
   const finish = (entry: Run, attempt: Attempt): boolean => {
     if (!revise(entry, attempt.result)) {
