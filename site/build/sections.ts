@@ -29,6 +29,13 @@ const excludedClasses = new Set([
   "receipts-listing",
   "receipts-legend",
   "untranslated",
+  // The parts of a race player, and the copy of a widget for readers without scripts.
+  "levels",
+  "board",
+  "outbox",
+  "under",
+  "ways",
+  "read",
 ]);
 /** Elements that can be part of a word. Every other element is separated from its neighbours by a space. */
 const inlineElements = new Set([

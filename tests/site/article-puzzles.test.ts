@@ -120,6 +120,15 @@ test("the second outbox puzzle is replayed by position with the same turns, and 
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(viewport.width);
 });
 
+test("the table of the outbox article's load test fits its column", async () => {
+  const page = await openFreshTab({ viewport: { width: 1280, height: 900 } });
+  await page.goto(site.url(`en/${outboxArticle}`));
+  const overflow = await page
+    .locator("table", { hasText: "By position, eight clients" })
+    .evaluate((table) => table.clientWidth - Number(table.parentElement?.clientWidth));
+  expect(overflow).toBeLessThanOrEqual(0);
+});
+
 test("the example of the fix by position fails without it, from a step that a phone labels", async () => {
   const page = await openFreshTab({ viewport, reducedMotion: "reduce" });
   await page.goto(site.url(`en/${outboxArticle}`));

@@ -468,11 +468,39 @@ test("stopping the audit marks the unchecked runs as unknown", async () => {
   await startEndlessAudit();
   await page.locator("audit-here button.stop").press("Enter");
   await page.locator("audit-here .not-checked").waitFor();
-  expect(await getStatus().textContent()).toContain("You stopped the audit");
+  expect(await getStatus().textContent()).toMatch(/^not finished You stopped the audit/);
   expect((await findRowsWithMark("unknown")).length).toBe(rerunnableRuns.length);
   expect(await isTableVisible()).toBe(false);
   expect(await isFocused("button.go")).toBe(true);
 });
+
+const stopped = "You stopped the audit, so it is incomplete.";
+
+test.for([
+  ["deploy-manifest.json", "an intact", `not finished ${stopped}`],
+  ["SHA256SUMS", "an intact", `not finished ${stopped}`],
+  ["sources/**", "an intact", `not finished ${stopped}`],
+  ["sources/**", "a changed", `failed ${stopped} 1 file problem was found.`],
+] as const)(
+  "stopping the audit while it downloads %s of %s site reports no cancelled download",
+  async ([files, state, expected]) => {
+    const changed = state === "a changed" ? ["artifacts/admission/escrow/stdout.txt"] : [];
+    for (const name of changed) editSiteFiles([name], (text) => `${text} `);
+    await openAuditPage();
+    const url = `${server.origin}${base}${files}`;
+    await page.route(url, () => undefined);
+    await Promise.all([
+      page.waitForRequest(url),
+      page.locator("audit-here button.go").press("Enter"),
+    ]);
+    await page.locator("audit-here button.stop").press("Enter");
+    await getStatus().getByText(stopped).waitFor();
+    expect(await getStatus().textContent()).toBe(expected);
+    expect(await page.locator("audit-here .found b").allTextContents()).toEqual(
+      changed.map((name) => `changed: ${name}`),
+    );
+  },
+);
 
 function isFocused(selector: string): Promise<boolean> {
   return page

@@ -517,10 +517,12 @@ describe("a share link of the admission demo", () => {
     expect(await readText(".counts")).toContain("6 admitted, 2 deferred");
   });
 
-  test("in the section on the search bound reaches that bound", async () => {
+  test("in the section on the search bound reaches that bound, and shows the totals on a phone", async () => {
+    page = await openFreshTab({ viewport: { width: 390, height: 844 }, reducedMotion: "reduce" });
     await page.goto(site.url("en/demos/admission/"));
     await page.getByRole("link", { name: "all on D" }).click();
     await expect.poll(() => readText(".counts")).toMatch(/[12]\d inconclusive/);
+    await expectInWindow(".headline");
   });
 
   const markup = "<img src=x onerror=alert(1)>";

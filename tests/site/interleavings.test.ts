@@ -185,7 +185,13 @@ test("the scenario editor reproduces the published result, and runs edits of the
   const { workbench, status, openEditor, choose, write, run } = getLab(page);
   await openEditor();
   await choose("lost-update");
+  await workbench
+    .getByRole("button", { name: "Run it here" })
+    .evaluate((button) => button.scrollIntoView({ block: "end" }));
   await run("matches the published result");
+  await expect
+    .poll(() => status.evaluate((it) => innerHeight - it.getBoundingClientRect().bottom))
+    .toBeGreaterThan(0);
   expect(await status.textContent()).toContain("Violated: no withdrawal is lost.");
   expect(await workbench.locator("#schedule-here .turns table:visible").count()).toBe(1);
   await getStepControls(workbench.locator("#schedule-here")).slider.press("End");

@@ -68,7 +68,7 @@ describe("the live ledger", () => {
   const journals = () => page.locator(".journal-list tbody");
   /** Returns every table except the transaction ids, which rejected operations also consume. */
   const readTables = () =>
-    page.locator(".ledger-now :is(.balances, .journals, .feed)").allTextContents();
+    page.locator(".ledger-page :is(.balances, .journals, .feed)").allTextContents();
   /** Presses a button, and returns the status message that follows it. */
   async function pressAndReadStatus(
     container: ReturnType<typeof section>,
@@ -126,7 +126,19 @@ describe("the live ledger", () => {
       const step = page.locator("li", { has: page.locator(`[data-step=${name}]`) });
       await step.locator(".verdict").waitFor();
       expect(await step.locator(".verdict").textContent(), name).toBe("as predicted");
+      expect(await page.locator(".opened .mark.good").isVisible(), name).toBe(false);
     }
+    const headingOffset = await page
+      .locator(".journal-list")
+      .evaluate(
+        (list) =>
+          Number(list.querySelector("thead")?.getBoundingClientRect().top) -
+          list.getBoundingClientRect().top,
+      );
+    expect(headingOffset).toBeGreaterThanOrEqual(0);
+    expect(
+      await page.locator(".ledger-now").evaluate((it) => it.scrollHeight - it.clientHeight),
+    ).toBe(0);
     expect(await journals().count()).toBe(17);
     expect(await page.locator(".feed li").last().textContent()).toContain("No money moved");
     // A reversal and the journal that it reverses link to each other.
@@ -157,6 +169,7 @@ describe("the live ledger", () => {
       "reset to its initial state",
     );
     expect(await resetSection.textContent()).toContain("Saved steps: 0");
+    expect(await page.locator(".opened .mark.good").isVisible()).toBe(true);
     expect(await journals().count()).toBe(10);
     expect(await page.locator(".doing :is(.result:not(:empty), .rows)").allTextContents()).toEqual([
       "The ledger was reset to its initial state.",
@@ -252,6 +265,19 @@ describe("the live ledger", () => {
     expect(await pressAndReadStatus(form("New member"), "Add the member")).toContain(
       "Mika is already a member",
     );
+  });
+
+  test.for([
+    ["Expense", "Description"],
+    ["Payment or write-off", "Amount"],
+    ["New member", "Name"],
+  ] as const)("submits the form %s when Enter is pressed in %s", async ([title, label]) => {
+    const input = form(title).getByLabel(label);
+    await input.fill("");
+    await input.press("Enter");
+    await expect
+      .poll(() => form(title).getByRole("status").textContent())
+      .toContain(`Fill in “${label}”`);
   });
 
   test("shows an event as pending in the outbox until the relay delivers it", async () => {
@@ -488,6 +514,15 @@ describe("the live ledger", () => {
       expect(balances?.y).toBeGreaterThanOrEqual(0);
       expect(bottom).toBeLessThan(Number((await button.boundingBox())?.y));
     }
+  });
+
+  test("shows the first field below the balances when an expense is edited on a phone", async () => {
+    const button = page.getByRole("button", { name: "Edit in the form" });
+    await button.evaluate((element) => scrollBy(0, element.getBoundingClientRect().top - 280));
+    await button.press("Enter");
+    const balances = await page.locator(".current-balances").boundingBox();
+    const field = await form("Expense").getByLabel("Description").boundingBox();
+    expect(field?.y).toBeGreaterThan(Number(balances?.y) + Number(balances?.height));
   });
 
   test("has made no cross-origin request and caused no console error", () => {

@@ -317,6 +317,16 @@ test("a cell of the anomaly table opens that anomaly at that isolation level", a
   expect(await page.locator(".race-case race-here:visible").count()).toBe(1);
 });
 
+test("three transactions show their whole statements on a phone", async () => {
+  const page = await openFreshTab({ viewport: { width: 390, height: 844 } });
+  await page.goto(site.url("en/runs/race/otv/"));
+  const statements = page.locator("race-here .go code");
+  await statements.first().waitFor();
+  expect(
+    await statements.evaluateAll((all) => all.map((it) => it.scrollHeight > it.clientHeight + 1)),
+  ).toEqual([false, false, false]);
+});
+
 test.for(["#otv-observed-transaction-vanishes", "#r1:run=race/otv&level=serializable&turns=0"])(
   "the link %s to the former anomalies page shows only that anomaly, and says that no interleaving fails",
   async (fragment) => {

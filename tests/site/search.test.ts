@@ -95,6 +95,13 @@ const questions: readonly (readonly [en: string, ja: string, answer: RegExp])[] 
   ["what is a lost update", "ロストアップデートとは何ですか", /glossary|race\/results|blog\/races/],
 ];
 
+test("the index has a race's count, but not the labels of its player", () => {
+  const sections: SearchSection[] = JSON.parse(readSiteFile("en/search.json").toString());
+  const text = sections.find(({ address }) => address === watermarkPost)?.text;
+  expect(text).toContain("interleavings lose an event");
+  expect(text).not.toMatch(/adds an event\?|nothing yet|Each click|Select one/);
+});
+
 describe.each([
   ["en", englishCases],
   ["ja", japaneseCases],

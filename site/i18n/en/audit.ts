@@ -90,7 +90,10 @@ const messages = {
   allFilesMatch: (count: number) => `All ${count} files checked match their digests.`,
   fileProblems: (count: number) =>
     count === 1 ? "1 file problem was found." : `${count} file problems were found.`,
-  figuresCompared: (count: number) => `Figures compared with their outputs: ${count}.`,
+  figuresCompared: (count: number) =>
+    count === 1
+      ? "1 figure was compared with its output."
+      : `${count} figures were compared with their outputs.`,
   runsReproduced: (good: number, total: number) => `${good} of ${total} runs were reproduced here.`,
   runsDiffering: (count: number) =>
     count === 1 ? "1 run produced different output." : `${count} runs produced different output.`,

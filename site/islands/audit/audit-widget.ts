@@ -21,11 +21,12 @@ import { createReportFooter } from "./report-footer.ts";
 import {
   type BrowserAuditOptions,
   type BrowserAuditResult,
+  type InterruptedAudit,
   runBrowserAudit,
 } from "./run-checks.ts";
 import { fetchSiteSize } from "./site-size.ts";
 import { summarizeAudit, summarizeUnfinishedAudit } from "./summary.ts";
-import { createAuditTable } from "./table.ts";
+import { createAuditTable, createProblemLine } from "./table.ts";
 import { getUnavailableVerdict } from "./verdicts.ts";
 
 const messages = auditMessages[pageLanguage];
@@ -112,15 +113,18 @@ async function runAudit(
       onRun: results.showRun,
       onPartialResult: (result) => showPartialResult(status, result),
     });
-    const { mark, reasons } = summarizeAudit(auditResult, signal.aborted, messages);
     const { tampered } = options;
     const tamperNotes = tampered
       ? [tamperMessages[pageLanguage].changedByReader(tampered.name)]
       : [];
+    if ("differences" in auditResult) return showInterruption(state, auditResult, tamperNotes);
+    const { mark, reasons } = summarizeAudit(auditResult, signal.aborted, messages);
+    const label = signal.aborted && mark !== "bad" ? messages.unfinished : messages.results[mark];
     const text = [...reasons, ...tamperNotes].join(messages.sentenceSeparator);
-    setContent(status, verdictLine(mark, messages.results[mark], text));
+    setContent(status, verdictLine(mark, label, text));
     resultsArea.append(...createReportFooter(auditResult, module));
   } catch (error) {
+    if (signal.aborted) return showInterruption(state, { differences: [] }, []);
     setContent(
       status,
       verdictLine(
@@ -132,6 +136,22 @@ async function runAudit(
   } finally {
     end();
   }
+}
+
+/** Says that the audit was stopped. A difference that it had already found still fails it. */
+function showInterruption(
+  { status, resultsArea }: AuditState,
+  { differences }: InterruptedAudit,
+  tamperNotes: readonly string[],
+): void {
+  const reasons = [messages.stopped, messages.fileProblems(differences.length), ...tamperNotes];
+  setContent(
+    status,
+    differences.length === 0
+      ? verdictLine("unknown", messages.unfinished, messages.stopped)
+      : verdictLine("bad", messages.results.bad, reasons.join(messages.sentenceSeparator)),
+  );
+  setContent(resultsArea, differences.map(createProblemLine));
 }
 
 /** Shows what is known while the runs are repeated. Unchanged text is kept, or a screen reader would repeat it. */

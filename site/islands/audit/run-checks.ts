@@ -1,5 +1,10 @@
 import { isFormerDownload } from "@receipts/formats/site/former-downloads.ts";
-import type { AuditReport, NotChecked, PublishedCopy } from "receipts/audit/standalone/index.ts";
+import type {
+  AuditReport,
+  NotChecked,
+  Problem,
+  PublishedCopy,
+} from "receipts/audit/standalone/index.ts";
 import { rerun } from "../rerun/rerun.ts";
 import { createRerunPlan } from "../rerun/rerun-plan.ts";
 import type { runInWorker } from "../rerun/run-in-worker.ts";
@@ -12,6 +17,7 @@ import {
   type FileGroup,
   fileGroups,
   getUnavailableVerdict,
+  isConclusive,
   isPageFile,
   type RerunVerdict,
   type ServedFilesResult,
@@ -26,6 +32,12 @@ export type BrowserAuditResult = {
   readonly manifestRuns: readonly AuditedRun[];
   readonly files: ReadonlyMap<string, ServedFilesResult>;
   readonly runs: ReadonlyMap<string, RerunVerdict>;
+};
+
+/** An audit that the reader stopped before every file was checked. It has no report. */
+export type InterruptedAudit = {
+  /** The differences in the files that had arrived. */
+  readonly differences: readonly Problem[];
 };
 
 export type BrowserAuditOptions = {
@@ -74,7 +86,7 @@ const formerDownloadsGap: NotChecked = {
 export async function runBrowserAudit(
   options: BrowserAuditOptions,
   context: BrowserAuditContext,
-): Promise<BrowserAuditResult> {
+): Promise<BrowserAuditResult | InterruptedAudit> {
   const { module, base, signal } = context;
   // `addressPlace` opens the published site at a URL, and `manifestRows` parses the runs of a manifest.
   const served = module.addressPlace(base, signal, "", context.onPause);
@@ -90,6 +102,7 @@ export async function runBrowserAudit(
     ...(options.execution === undefined ? {} : { execution: options.execution }),
     skip: options.withPages ? isFormerDownload : isPageFile,
     onFile: (name, total) => {
+      if (signal.aborted) return;
       filesRead.push(name);
       // Redrawing the progress bar for each of a thousand files would slow down the audit.
       const shouldReport =
@@ -98,6 +111,9 @@ export async function runBrowserAudit(
       if (shouldReport) context.onProgress("fileProgress", filesRead.length, total);
     },
   });
+  // Each cancelled download is reported as a problem. Before the first file, even the lists of digests may be incomplete.
+  if (signal.aborted)
+    return { differences: filesRead.length === 0 ? [] : report.problems.filter(isConclusive) };
   // The audit program attributes every skipped file to the reader.
   if (options.withPages)
     report.notChecked = report.notChecked.map((each) =>

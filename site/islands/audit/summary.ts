@@ -22,6 +22,7 @@ export function summarizeAudit(
   ).length;
   const unavailable = count("unavailable") - skipped - recorded;
   const reasons = [
+    ...(isStopped ? [messages.stopped] : []),
     describeFiles(report, messages),
     ...(report.figures > 0 ? [messages.figuresCompared(report.figures)] : []),
     messages.runsReproduced(count("good"), runs.size),
@@ -31,7 +32,6 @@ export function summarizeAudit(
     ...(skipped > 0 ? [messages.runsSkipped(skipped)] : []),
     ...(unavailable > 0 ? [messages.runsUnavailable(unavailable)] : []),
     ...(recorded > 0 ? [messages.runsRecorded(recorded)] : []),
-    ...(isStopped ? [messages.stopped] : []),
   ];
   const marks = listMarks(audit);
   return { mark: getWorstMark(isStopped ? [...marks, "unknown"] : marks), reasons };

@@ -94,7 +94,8 @@ function createRunLabel(id: string, title = id): HTMLElement {
   return element("div", "", link, element("br", ""), element("code", "", id));
 }
 
-function createProblemLine({ kind, name, sentence: englishMessage }: Problem): HTMLElement {
+/** Creates the line that names a file and its problem. */
+export function createProblemLine({ kind, name, sentence: englishMessage }: Problem): HTMLElement {
   const kinds: Readonly<Record<string, string>> = messages.problemLabels;
   const heading = element("b", "", `${kinds[kind] ?? kind}: ${name}`);
   return line([heading, " ", element("span", { lang: "en" }, englishMessage)]);

@@ -91,8 +91,13 @@ export function isPageFile(name: string): boolean {
 /** The kinds of problem that leave it unknown whether a file was changed. */
 const inconclusiveKinds: ReadonlySet<string> = new Set(["missing", "web page", "could not check"]);
 
+/** Returns whether a problem shows that the site differs from what was published. */
+export function isConclusive({ kind }: Problem): boolean {
+  return !inconclusiveKinds.has(kind);
+}
+
 function getFilesMark(problems: readonly Problem[], readCount: number): AuditMark {
-  if (problems.some(({ kind }) => !inconclusiveKinds.has(kind))) return "bad";
+  if (problems.some(isConclusive)) return "bad";
   return problems.length > 0 || readCount === 0 ? "unknown" : "good";
 }
 

@@ -10,8 +10,18 @@ export function createCollapsibleSection(
   return element("details", "part", element("summary", "", element("h3", "", title)), content);
 }
 
+/** Creates a form. If it has a text field, Enter presses its first button. */
 export function createFormSection(title: string, ...content: readonly Content[]): HTMLElement {
-  return element("div", "form", element("h4", "", title), content);
+  const form = element(
+    "form",
+    { class: "form", novalidate: true },
+    element("h4", "", title),
+    content,
+  );
+  if (form.querySelector("input[type=text]") !== null)
+    form.querySelector("button")?.setAttribute("type", "submit");
+  form.addEventListener("submit", (event) => event.preventDefault());
+  return form;
 }
 
 export function createTableSection(title: string, ...content: readonly Content[]): HTMLElement {

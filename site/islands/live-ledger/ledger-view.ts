@@ -7,7 +7,7 @@ import { renderBalanceTable, renderLinkedJournals } from "./snapshot-tables.ts";
 import type { LedgerState, LiveLedgerView } from "./state.ts";
 
 /** Creates the views of the balances, journals, outbox and activity feed, which are redrawn after each change. */
-export function createLedgerView(page: LedgerState): HTMLElement {
+export function createLedgerView(page: LedgerState): Record<"ledger" | "events", HTMLElement> {
   const balances = element("div", scrollAttributes(messages.balances, "scroll"));
   const journals = createScrollBox(messages.journals, "journal-list");
   const outbox = createScrollBox(messages.outbox, "outbox-list");
@@ -24,15 +24,20 @@ export function createLedgerView(page: LedgerState): HTMLElement {
     feed.replaceChildren(createFeedList(view));
     for (const list of [journals, outbox, feed]) list.scrollTop = list.scrollHeight;
   });
-  return element(
+  const ledger = element(
     "div",
     "ledger-now",
     element("h3", "", messages.ledger),
     element("div", "current-balances", createTableSection(messages.balances, balances)),
     createTableSection(messages.journals, journals),
+  );
+  const events = element(
+    "div",
+    "",
     createTableSection(messages.feed, feed),
     createTableSection(messages.outbox, relayStatus, outbox),
   );
+  return { ledger, events };
 }
 
 function renderOutboxTable({ outbox }: LiveLedgerView): Markup {

@@ -13,12 +13,17 @@ import { createLedgerState, type LedgerState } from "./state.ts";
 import { createMemberForm, createRelayForm, createTransferForm } from "./transfers.ts";
 import { createUndoSection } from "./undo-section.ts";
 
-/** Fills `host` with the open ledger: the actions on one side, the tables on the other. */
+/** Fills `host` with the open ledger: the actions beside the ledger, and its events below both. */
 export async function openLedgerPage(session: LedgerSession, host: HTMLElement): Promise<void> {
   const page = await createLedgerState(session, host);
   const openedNotice = element("p", { tabindex: -1 }, messages.opened);
   const replayFailedNotice = session.hasDroppedActions ? line(messages.replayFailed) : undefined;
   page.onReset(() => replayFailedNotice?.remove());
+  const initialStateLine = createInitialStateLine(session);
+  // The match with the published ledger ends with the reader's first change.
+  page.onView(() => {
+    initialStateLine.hidden = session.initialState.tag === "same" && session.actions().length > 0;
+  });
   const forgerySection = createForgerySection(page);
   const actions = element(
     "div",
@@ -36,10 +41,11 @@ export async function openLedgerPage(session: LedgerSession, host: HTMLElement):
     forgerySection.toggleAttribute("open", true);
     actions.prepend(forgerySection);
   }
+  const { ledger, events } = createLedgerView(page);
   setContent(
     host,
-    element("div", "opened", openedNotice, createInitialStateLine(session), replayFailedNotice),
-    element("div", "ledger-page", actions, createLedgerView(page)),
+    element("div", "opened", openedNotice, initialStateLine, replayFailedNotice),
+    element("div", "ledger-page", element("div", "columns", actions, ledger), events),
   );
   // The button that had the focus has been removed.
   openedNotice.focus({ preventScroll: true });
