@@ -20,14 +20,18 @@ const sharedCases: readonly SearchCase[] = [
   ["複式簿記", ledgerPost],
   ["vitest", "docs/race/expect-no-race/"],
   ["license", "docs/license/"],
-  ["outbox", watermarkPost],
+  ["outbox", watermarkPost, "notes/outbox-positions/"],
   ["transactional outbox", watermarkPost],
 ];
 
 const englishCases: readonly SearchCase[] = [
   ...sharedCases,
   ["getting started", "docs/#getting-started"],
-  ["deadlock", "docs/race/search/#deadlocks-inside-statements"],
+  [
+    "deadlock",
+    "docs/race/search/#deadlocks-inside-statements",
+    "docs/race/limitations/#missed-deadlocks",
+  ],
   ["double-entry", ledgerPost],
   ["settle-up", "docs/evenly/#settle-up"],
   ["install", "docs/install/"],
