@@ -30,8 +30,8 @@ afterAll(async () => {
 
 const releases = "tests/release/fixtures";
 const fixtureDirectories = readdirSync(releases)
-  // These releases stored no ledger, or only backups, which tests/release restores.
-  .filter((release) => !["0.10.0", "0.11.0", "0.12.0", "0.13.0"].includes(release))
+  // These releases stored no ledger, or a backup, which tests/release restores.
+  .filter((release) => !["0.10.0", "0.11.0", "0.12.0", "0.13.0", "0.14.0"].includes(release))
   .sort()
   .map((release) =>
     release === "0.1.0" ? "ledger/testing/stored" : `${releases}/${release}/ledger`,
