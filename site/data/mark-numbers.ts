@@ -26,6 +26,12 @@ export function createNumberMarker(id: string, schema: string, where?: string): 
   const output =
     run.products.find((it) => getOutputSchema(run, it)?.startsWith(`${schema}/`))?.name ??
     failBuild(where, `the run "${id}" writes no ${schema} document`);
+  return createOutputMarker(id, output, where);
+}
+
+/** Creates a marker for a JSON output of a run. */
+export function createOutputMarker(id: string, output: string, where?: string): NumberMarker {
+  const { run } = getRun(id, where);
   const document = parseJsonResult(output, readArtifactBytes(run, output, where));
   const getMark: NumberMarker["getMark"] = (text, ...sources) => {
     if (numberPattern.exec(text)?.[0] !== text) return undefined;
