@@ -36,6 +36,13 @@ const originalDigests: Readonly<Record<string, string>> = {
   "race/ledger-overtaken": "71a2f327",
 };
 
+/** The earlier revision of each digest whose statements were only rewritten, with the same steps and interleavings. */
+const earlierRevisions: Readonly<Record<string, string>> = {
+  "race/ledger-joined 954a5494": "93c481b8",
+  "race/ledger-once c4dd4177": "ec5c17cb",
+  "race/ledger-ordered 2d5d2f1c": "a07ea250",
+};
+
 /**
  * Returns the revision that a share link into a race must have for its steps to apply: a digest of the race's
  * statements, or an empty string if those are still the original ones.
@@ -43,7 +50,8 @@ const originalDigests: Readonly<Record<string, string>> = {
 export function getRaceRevision(run: string, race: Race): string {
   const hash = createHash("sha256").update(JSON.stringify(listPlacedStatements(race)));
   const digest = hash.digest("hex").slice(0, 8);
-  return digest === originalDigests[run] ? "" : digest;
+  if (digest === originalDigests[run]) return "";
+  return earlierRevisions[`${run} ${digest}`] ?? digest;
 }
 
 /** Lists each statement with its transaction and its position there, which is what a step of a link selects. */
