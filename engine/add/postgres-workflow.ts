@@ -16,7 +16,8 @@ export function formatPostgresWarnings(runs: readonly Run[]): readonly string[] 
   if (notebooks.length === 0) return [];
   const highest = Math.max(...notebooks.map(({ major }) => major));
   const older = notebooks.filter(({ major }) => major < highest);
-  const lacking = readGeneratedWorkflows().filter(({ text }) => !/^[^#\n]*postgres/im.test(text));
+  const step = new RegExp(`^[^#\\n]*(?:${postgresStepName}|postgresql\\W?${highest}\\b)`, "im");
+  const lacking = readGeneratedWorkflows().filter(({ text }) => !step.test(text));
   return [
     older.length > 0 &&
       `warning: a deploy has one PostgreSQL version, the highest that a notebook was accepted with: ${highest}. These notebooks may then give other results: ${older.map(({ id, major }) => `${id} (${major})`).join(", ")}. Put psql ${highest} on PATH, and run: npx --no -- receipts accept ${older.map(({ id }) => id).join(" ")}`,

@@ -59,6 +59,15 @@ test("a psql post only warns until accept, which records the major version for t
     tools: [{ name: "psql", version: "99" }],
   };
   expect(formatPostgresWarnings([run, newer]).join()).toMatch(/psql 99 on PATH.*accept lamps$/);
+  for (const [step, warnings] of [
+    [`run: apt-get install postgresql-${version}`, 0],
+    ["run: apt-get install postgresql-14", 1],
+    ["run: apt-get install postgresql-client", 1],
+    ["working-directory: postgres-blog", 1],
+  ] as const) {
+    write(".github/workflows/receipts-check.yml", step);
+    expect(formatPostgresWarnings([run]), step).toHaveLength(warnings);
+  }
   write(".github/workflows/receipts-check.yml", "# No PostgreSQL\n");
   expect(await receipts("accept lamps")).toMatch(/no step in \S*receipts-check\.yml .*init --site/);
 

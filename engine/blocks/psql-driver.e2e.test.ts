@@ -41,6 +41,12 @@ const cases = [
     "--| error: true\nselect 1/0;\n\\echo b",
     "ERROR: division by zero b",
   ],
+  ["a value has that error's message", "`{psql} :LAST_ERROR_MESSAGE`", "division by zero"],
+  [
+    "a later value still has that statement's status",
+    "`{psql} concat_ws(' ', :'ERROR', :'SQLSTATE', :ROW_COUNT)`",
+    "true 22012 0",
+  ],
   ["a cell can set a variable", "\\x on\nselect max(a) from t \\gset", "Expanded display is on."],
   ["a value ignores the display settings", "`{psql} :'max'`", "日本"],
   ["a null value is empty, despite a notice", "`{psql} nullif(pg_advisory_unlock(1), false)`", ""],

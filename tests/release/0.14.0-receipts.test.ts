@@ -36,6 +36,14 @@ describe("a project with corrections and retired runs, created by release 0.14.0
     receipts("rerun", 1);
   });
 
+  test("does not execute the {psql} code in the prose of a post that has no cells", () => {
+    const { inProject, receipts } = openProject();
+    const post = "---\nreceipt: syntax\n---\nSome tools write `{psql} QUERY`.\n";
+    writeFileSync(inProject("src/posts/syntax.mdx"), post);
+    receipts("accept");
+    expect(readFileSync(inProject("deploy-manifest.json"), "utf8")).not.toContain("syntax");
+  });
+
   test("keeps its two corrections beside a third", () => {
     const { inProject, receipts } = openProject();
     const read = () => readJson(inProject("accepted/honey/.corrections.json")).corrections;

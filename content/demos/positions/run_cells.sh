@@ -77,6 +77,10 @@ done
 mkdir "$work/shown" "$work/quiet"
 awk -v work="$work" '
   function announce(text) { print "\\echo\n\\echo [[" text "]]" }
+  function copy_status(from, to,    names, i) {
+    split("ERROR SQLSTATE ROW_COUNT", names)
+    for (i = 1; i in names; i++) print "\\set " to names[i] " :" from names[i]
+  }
   BEGIN { print "SELECT setseed(0) \\g /dev/null" }
   /^-- %% (cell|value) [0-9]+( may fail)?( quiet)?$/ {
     if (count++) close(file)
@@ -89,7 +93,10 @@ awk -v work="$work" '
     print "\\set ON_ERROR_STOP " ($5 == "may" ? "off" : "on")
     # A terse notice has no further lines with details.
     if (quiet) print "\\set cells_verbosity :VERBOSITY\n\\set VERBOSITY terse"
+    # An inline value is a query, which would replace the status of the last statement.
+    if (kind == "value") copy_status("", "cells_")
     print "\\i " file
+    if (kind == "value") copy_status("cells_", "")
     if (quiet) print "\\set VERBOSITY :cells_verbosity"
     next
   }
