@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, test } from "vitest";
 import { fixturePath, readTree } from "./fixture-files.ts";
@@ -42,6 +42,15 @@ describe("a project with corrections and retired runs, created by release 0.14.0
     writeFileSync(inProject("src/posts/syntax.mdx"), post);
     receipts("accept");
     expect(readFileSync(inProject("deploy-manifest.json"), "utf8")).not.toContain("syntax");
+  });
+
+  test("does not take an author's run_cells.sh for a generated file", () => {
+    const { inProject, receipts } = openProject();
+    mkdirSync(inProject("own"));
+    writeFileSync(inProject("own/run_cells.sh"), "echo 1\n");
+    installed.run("receipts", ["add", "own", "--", "sh", "run_cells.sh"], inProject("own"));
+    rmSync(inProject("src/posts/wax.mdx"));
+    expect(receipts("remove own wax")).not.toContain("run_cells.sh");
   });
 
   test("keeps its two corrections beside a third", () => {
