@@ -42,7 +42,7 @@ export async function readStoredSteps(
   const lookups = [
     selectExpenses(events),
     ...MOVEMENT_TYPES.map((name) => selectMovements(events, name)),
-    selectDeliveredEvents(events),
+    selectDeliveredEvents(events.filter((event) => getSubjectPosition(event) > 1)),
   ].filter(({ keys }) => keys.length > 0);
   if (lookups.length === 0) return { recorded: [], delivered: [] };
   const queries = lookups.map(({ sql }, index) => shiftParameters(sql, index));
@@ -50,11 +50,20 @@ export async function readStoredSteps(
     `${queries.join(UNION)}\n     order by subject, place, payload`,
     lookups.map(({ keys }) => [...new Set(keys)]),
   );
-  const payloads = rows.flatMap((row) => getTextOrNull(row, "payload") ?? []);
   return {
     recorded: rows.filter((row) => row["subject"] !== null).map(toRecordedStep),
-    delivered: payloads.flatMap((payload) => parseEventPayload(payload) ?? []),
+    delivered: toEvents(rows),
   };
+}
+
+/** Reads the events that have the journals of these ones. */
+export async function readDeliveredEvents(
+  session: Session,
+  events: readonly Event[],
+): Promise<readonly Event[]> {
+  if (events.length === 0) return [];
+  const { sql, keys } = selectDeliveredEvents(events);
+  return toEvents(await session.query(`select payload from (${sql}) as delivered`, [keys]));
 }
 
 const UNION = "\n     union all\n     ";
@@ -88,8 +97,13 @@ function selectDeliveredEvents(events: readonly Event[]): Lookup {
   return {
     sql: `select null, null, null, null, null, null, (select payload::text from outbox where event_id = j.event_id)
      from journals as j where idempotency_key = any($1::text[])`,
-    keys: events.filter((event) => getSubjectPosition(event) > 1).flatMap(getJournalKeys),
+    keys: events.flatMap(getJournalKeys),
   };
+}
+
+function toEvents(rows: readonly Row[]): readonly Event[] {
+  const payloads = rows.flatMap((row) => getTextOrNull(row, "payload") ?? []);
+  return payloads.flatMap((payload) => parseEventPayload(payload) ?? []);
 }
 
 function toRecordedStep(row: Row): RecordedStep {
