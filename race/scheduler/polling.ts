@@ -153,11 +153,39 @@ export function findPolledResponses(
   );
 }
 
+/**
+ * Returns whether a loop that is not known yet could make a call yield within these steps. It compares only the shapes of
+ * statements, because any value may still turn out to vary.
+ */
+export function mayYieldInNewLoop(
+  steps: readonly ExecutedStep[],
+  loops: readonly Loop[],
+  varying: VaryingValues,
+): boolean {
+  return [...new Set(steps.map((step) => step.participantIndex))].some((participantIndex) => {
+    const history = createCallHistory(participantIndex, loops, varying);
+    for (const step of steps) recordStep(history, step);
+    return hasRepeatedAttempts(history.entries);
+  });
+}
+
 /** Returns the statements of one attempt, for a message. */
 export function formatLoop({ attempt }: Loop, varying: VaryingValues): string {
   return attempt
     .map(({ statement }) => trimSemicolons(maskStatementText(statement.text, varying)))
     .join("; ");
+}
+
+/** Returns whether statements that write nothing occur `pollAttemptsMax` times in a row, and then begin again. */
+function hasRepeatedAttempts(entries: readonly Entry[]): boolean {
+  for (let length = 1; length * pollAttemptsMax < entries.length; length += 1) {
+    let matchCount = 0;
+    for (const [index, { shape, hasWritten }] of entries.entries()) {
+      matchCount = !hasWritten && shape === entries[index + length]?.shape ? matchCount + 1 : 0;
+      if (matchCount > length * (pollAttemptsMax - 1)) return true;
+    }
+  }
+  return false;
 }
 
 function endsWithAttempt({ entries, varying }: CallHistory, { context, attempt }: Loop): boolean {

@@ -40,6 +40,8 @@ type CallBehavior = {
 type ViolationHistory = {
   /** Whether a run of the current pass has broken a rule. */
   hasBrokenRun: boolean;
+  /** Whether a run since the last restart has a violation that a polling loop, found later, would not rule out. */
+  isCertain: boolean;
   /** Whether a rule was broken in an interleaving that revealed a polling loop. The graph has no such interleaving. */
   isBrokenByPolling: boolean;
   /** Whether `onViolation` was called. */
@@ -71,7 +73,12 @@ export function createSearch(
       risksOvertaking: false,
       definitions: new Set(),
     },
-    violations: { hasBrokenRun: false, isBrokenByPolling: false, isReported: false },
+    violations: {
+      hasBrokenRun: false,
+      isCertain: false,
+      isBrokenByPolling: false,
+      isReported: false,
+    },
     notes: new Set(),
     stuckReasons: new Set(),
   };

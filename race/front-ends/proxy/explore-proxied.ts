@@ -56,7 +56,7 @@ export async function exploreProxied(
     throwPendingError(proxy);
     const passes = [levelResult, levelResult.overlap];
     if (passes.some((pass) => pass?.undecided?.code === "not_deterministic")) onUnexpectedRun();
-    if (isFinished(levelResult.undecided)) await assertIdleAndUnchanged(raceState);
+    if (needsIdleCheck(levelResult, options)) await assertIdleAndUnchanged(raceState);
     if (proxy.isShared && !sharesMemory) throw new AssumptionError("clientsSeparate");
   } catch (error) {
     await forgetThrownFailure(proxy, error);
@@ -93,6 +93,12 @@ async function forgetThrownFailure(proxy: ProxyState, error: unknown): Promise<v
   if (!(error instanceof AssumptionError) || error !== proxy.pendingError) return;
   await endInterleaving(proxy);
   proxy.pendingError = undefined;
+}
+
+/** A search that has stopped early may have checked its rule before a late statement arrived, which restarts the race. */
+function needsIdleCheck({ undecided }: ExploredLevel, { stopsAt }: LevelOptions): boolean {
+  const hasStoppedEarly = stopsAt === "early report" && undecided?.code === "first_violation";
+  return hasStoppedEarly || isFinished(undecided);
 }
 
 function getOutsideDependence({ isShared }: ProxyState): "known" | "possible" {

@@ -162,7 +162,7 @@ test.for([
   },
 );
 
-test("a renamed table that has two default ids tables keeps the newer one", async () => {
+test("a renamed table that has two default ids tables skips the one whose recorded name a view has taken", async () => {
   const db = await createDatabase();
   await db.open();
   await db.sql(`${renameTable}; create view accounts as table wallets`);
