@@ -8,7 +8,7 @@ import type { RunResult } from "../../runs/comparison/compare-run.ts";
 import { createFinding } from "../../runs/comparison/finding.ts";
 import { getMediaType } from "../../runs/discovery/media-type.ts";
 import { getKindOnDisk } from "../../runs/inputs/project-view.ts";
-import { findReasonToKeep } from "../copy-updates.ts";
+import { findReasonToKeep, hasUneditedCopy } from "../copy-updates.ts";
 
 // The copy of an output outlives the code that wrote it, and a wildcard would take it for a source.
 
@@ -21,7 +21,11 @@ export function listFormerOutputs(entry: Run, run: Run): readonly FormerOutput[]
   const names = new Set(run.products.map(({ name }) => name));
   return entry.products
     .filter(({ name }) => !names.has(name))
-    .map((output) => ({ run: entry, output, file: getOutputPath(entry, output) }));
+    .map((output) => ({ run: entry, output, file: getOutputPath(entry, output) }))
+    .filter(
+      ({ output, file }) =>
+        isWithheld(output) || getKindOnDisk(file) !== "file" || hasUneditedCopy(entry, output),
+    );
 }
 
 /** Finds the copies that an earlier `accept` kept only for their readers, if all of those are now to be observed. */
