@@ -38,6 +38,7 @@ const messages = {
     "A number with a dotted underline links to the program output that it comes from. Those marked ◆ are recorded: they were measured once. The others were reproduced for this build.",
   footerNotRun:
     "A number with a dotted underline links to the program output that it comes from. Those marked ◆ are recorded: they were measured once. Some other runs were not executed for this build, and show their accepted results.",
+  sentenceSeparator: " ",
   footerExceptions:
     "A deploy does not rerun benchmarks, load tests, or fuzzing, fault and mutation counts.",
   footerRepository: "Source repository",
