@@ -54,6 +54,20 @@ const cases = [
   ["a variable is its text, without a timing", "`{psql} :day`", "2026-03-09"],
   ["a value can look like a timing", "`{psql} 'Time: 1 ms'`", "Time: 1 ms"],
   ["the time zone is UTC", "`{psql} to_timestamp(0)`", "1970-01-01 00:00:00+00"],
+  ["queries can be echoed", "\\timing off\n\\set ECHO queries", "Timing is off."],
+  ["a value omits its query", "`{psql} 6 * 7`", "42"],
+  ["the driver's commands are not echoed", "\\set ECHO all", ""],
+  ["a value omits its input", "`{psql} 6 * 8`", "48"],
+  [
+    "a later cell is echoed, even if it fails",
+    "--| error: true\nselect 1/0;",
+    expect.stringMatching(/select 1\/0; ERROR: division by zero$/),
+  ],
+  ["the echo can end", "\\unset ECHO", "\\unset ECHO"],
+  ["the log can be shown", "set log_statement = 'all'; set client_min_messages = log", "SET SET"],
+  ["a value omits the log", "`{psql} 6 * 9`", "54"],
+  ["results can be redirected", "\\set QUIET on\n\\pset recordsep_zero\n\\o /dev/null", ""],
+  ["a value is not redirected, and keeps its lines", "`{psql} 'a' || chr(10) || 'b'`", "a b"],
 ] as const;
 
 const varying = `create table levels with (parallel_workers = 2) as select random() from generate_series(1, 60000);
@@ -75,7 +89,7 @@ beforeAll(() => {
 });
 
 test.for(cases)("in one session, with the author's own settings around it, %s", (row) => {
-  expect(session.outputs[cases.indexOf(row) + 1]).toBe(row[2]);
+  expect(session.outputs[cases.indexOf(row) + 1]).toEqual(row[2]);
 });
 
 test("random rows, their estimate and their parallel sum repeat", () => {
