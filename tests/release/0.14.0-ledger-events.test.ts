@@ -38,6 +38,31 @@ test("a payload that is sent again in a new row before its delivery is applied o
   await expectIntact(200n);
 });
 
+test("a parked payload that is sent again in a new row is retried", async () => {
+  const { client, insert, deliver, expectIntact } = await setUp();
+  const pay = (from: string, to: string, minor: bigint): Event => ({
+    type: "settlement.recorded",
+    id: randomUUID(),
+    at,
+    group,
+    settlement: randomUUID(),
+    date: "2026-10-03",
+    from,
+    to,
+    amount: { currency: "EUR", minor },
+  });
+  const large = 9n * 10n ** 18n;
+  const overflowing = pay(ann, bea, large);
+  for (const event of [pay(ann, bea, large), overflowing]) await insert(event);
+  await insert(overflowing, randomUUID());
+  await insert(pay(bea, ann, large));
+  await deliver();
+  expect((await client.query("table parked_events")).rowCount).toBe(1);
+  await insert(overflowing, randomUUID());
+  expect(await deliver()).toMatchObject({ applied: 1, parked: 0 });
+  await expectIntact(large);
+});
+
 test("parked retry also releases the duplicate that apply of 0.14.0 parked without an outbox row", async () => {
   const { client, insert, deliver, run, expectIntact } = await setUp();
   await insert(createBill(1));
