@@ -89,7 +89,7 @@ test("as in release 0.14.0, a long race goes on if its rule was checked before a
     rule: () => {
       checkCount += 1;
       if (checkCount < 25) return true;
-      setTimeout(() => lastPool?.query(update).catch(() => undefined), 50);
+      setTimeout(() => lastPool?.query(update).catch(() => undefined), 0);
       return false;
     },
     // The rest of the race would wait for silence after each statement, which is slow.
