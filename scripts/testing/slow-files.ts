@@ -2,22 +2,25 @@ import path from "node:path";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { root } from "../common/paths.ts";
 
-/** The test files that start first. Take them from the "Slowest files" that a full run prints. */
+/** The test files that start first after `earlyDirectories`. Take them from the "Slowest files" that a full run prints. */
 export const slowFiles: readonly string[] = [
   "tests/packages/init-site.test.ts",
   "tests/deploy/author.site.test.ts",
-  "race/front-ends/scan/responses.e2e.test.ts",
-  "race/front-ends/scan/keep-findings.e2e.test.ts",
   "tests/packages/package-managers.test.ts",
   "tests/packages/astro-versions.test.ts",
   "tests/packages/application-quick-starts.test.ts",
   "tests/packages/receipts-recipes.test.ts",
   "tests/clients/applications.test.ts",
-  "race/drivers/default-rule.e2e.test.ts",
 ];
 
 /**
- * Starts the slow files first, so that no core is idle while one of them ends the run. In a fresh clone, Vitest knows no
+ * The directories whose tests start many processes, and need little memory. They run while the workers are still small.
+ * Node forks to start a process, which takes many times as long once a worker holds packages, pages or embedded databases.
+ */
+const earlyDirectories = ["engine/", "race/", "solver/"];
+
+/**
+ * Starts the slow files early, so that no core is idle while one of them ends the run. In a fresh clone, Vitest knows no
  * durations, and would order the files by size.
  */
 export class SlowFirstSequencer extends BaseSequencer {
@@ -31,6 +34,8 @@ export class SlowFirstSequencer extends BaseSequencer {
 }
 
 function getRank({ moduleId }: TestSpecification): number {
-  const index = slowFiles.indexOf(path.relative(root, moduleId));
+  const file = path.relative(root, moduleId);
+  if (earlyDirectories.some((directory) => file.startsWith(directory))) return -1;
+  const index = slowFiles.indexOf(file);
   return index < 0 ? slowFiles.length : index;
 }
