@@ -110,7 +110,7 @@ async function execute(entry: Run, graph: RunGraph, provider: RunProvider) {
     const earlier = (isSealed(entry) ? undefined : findPendingRun(entry)) ?? entry;
     const context = { runs, graph, provider, chosen: [], warn: printError, input: undefined };
     const proposal = await proposeRun(run, context);
-    checkRebuilt(earlier, proposal);
+    checkRebuilt(earlier, run, proposal);
     return proposal;
   }
   const programs = await loadPrograms([run], provider);

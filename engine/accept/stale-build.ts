@@ -16,12 +16,20 @@ import { getKindOnDisk } from "../runs/inputs/project-view.ts";
 const shownNamesMax = 5;
 
 /** Throws `CannotRecordError` if such an input has changed since `earlier`, and nothing was built after that. */
-export function checkRebuilt(earlier: Run, { run, observation, execution }: Proposal): void {
+export function checkRebuilt(
+  earlier: Run,
+  current: Run,
+  { run, observation, execution }: Proposal,
+): void {
   const { used } = withoutGitAccesses(run, observation);
   if (used === undefined) return;
   const inputs = [...execution.materials];
   const digests = new Map(earlier.materials.map(({ name, digest }) => [name, digest?.sha256]));
+  // An untraced recording also gains outputs that the `current` entry does not describe, and those are no edits.
+  const described = new Set(current.materials.map(({ name }) => name));
+  const outputs = new Set(run.materials.flatMap(({ name, from }) => (from ? name : [])));
   const edited = inputs
+    .filter(([name]) => described.has(name) || !outputs.has(name))
     .filter(([name, it]) => !used.has(name) && getContentDigest(it) !== digests.get(name))
     .map(([name]) => name);
   const deleted = [...digests.keys()]

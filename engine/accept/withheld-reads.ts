@@ -8,6 +8,7 @@ import { root } from "../project.ts";
 import { isUnaccepted } from "../runs/comparison/compare.ts";
 import { failRun, type RunResult } from "../runs/comparison/compare-run.ts";
 import type { Execution } from "../runs/execution/execution.ts";
+import { isUnreadOutput } from "../runs/inputs/assumed-inputs.ts";
 import { listProducers } from "../runs/inputs/run-graph.ts";
 import { createRerunResult } from "../runs/report/rerun-result.ts";
 import { type AcceptSettings, splitAcceptable, withSettings } from "./acceptable.ts";
@@ -78,9 +79,15 @@ export function refuseWithheldReads(
 }
 
 /** Lists the outputs that a run uses, and has not been accepted with. */
-function listNewReads({ materials }: Run, entry: Run): readonly string[] {
-  const known = new Set(entry.materials.filter((it) => it.from && it.digest).map((it) => it.name));
-  return materials.filter(({ name, from }) => from && !known.has(name)).map(({ name }) => name);
+function listNewReads(run: Run, entry: Run): readonly string[] {
+  const known = new Set(listAcceptedReads(entry).flatMap(({ name, from }) => (from ? name : [])));
+  return run.materials
+    .filter((it) => it.from && !known.has(it.name) && !(run.recorded && isUnreadOutput(run, it)))
+    .map(({ name }) => name);
+}
+
+function listAcceptedReads(entry: Run): Run["materials"] {
+  return entry.materials.filter((input) => input.digest && !isUnreadOutput(entry, input));
 }
 
 /**
@@ -88,7 +95,7 @@ function listNewReads({ materials }: Run, entry: Run): readonly string[] {
  * `add` has just shown to the author of a new run.
  */
 function listNewLeftovers(run: Run, entry: Run, listed: ReadonlySet<string>): readonly string[] {
-  const known = new Set(entry.materials.filter((it) => it.digest).map((it) => it.name));
+  const known = new Set(listAcceptedReads(entry).map((it) => it.name));
   const names = run.materials
     .filter(({ name, from }) => !from && !known.has(name) && listed.has(name.normalize()))
     .map(({ name }) => name);
@@ -106,9 +113,8 @@ function findUnintendedReads(
   const isPrivate = (name: string) => inputs.has(name) && !inputs.get(name)?.isOnlyUnread;
   const added = names.filter(isPrivate);
   // A source may have been public before a run started to write it.
-  const known = entry.materials.filter(
-    (input) =>
-      input.digest && isPrivate(input.name) && (isWithheld(input) || !added.includes(input.name)),
+  const known = listAcceptedReads(entry).filter(
+    (input) => isPrivate(input.name) && (isWithheld(input) || !added.includes(input.name)),
   );
   const wildcards = (run.globs ?? []).filter((glob) => glob !== everyFile && isGlob(glob));
   return added.filter((name) => {

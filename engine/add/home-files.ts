@@ -19,8 +19,13 @@ const quotedPath = /(?:\/receipts(?:-[\da-f]+)?\/home|~)\/([^\s"'`:,)]+)/g;
 
 const emptyHomeNote = "A post's code has an empty home directory.";
 
-/** Returns a hint for a failed execution that has missed files of the user's home directory. */
+const readOnlyNote =
+  "A post's code cannot change your home directory or its libraries. Install a library in your shell or in a `network` block, and write other files into a temporary directory.";
+
+/** Returns a hint for a failed execution that has missed, or could not change, files of the user's home directory. */
 export function formatHomeHint(run: Run, observation: Observation): string | undefined {
+  const output = `${quoteEnd(observation.stdout)}\n${quoteEnd(observation.stderr)}`;
+  if (/read-only file system/i.test(output) && isKeptFromHome(run)) return readOnlyNote;
   const missed = listMissedPaths(run, observation);
   const data = missed.filter((name) => isData(name, observation));
   const names = data.length > 0 ? data : missed.filter(isFile);

@@ -73,6 +73,14 @@ test.for(machines)(
   },
 );
 
+test.for(machines.filter(({ sandbox }) => sandbox))(
+  "a cell that writes into a library directory is told what to do instead, with $name",
+  async (machine) => {
+    newBlog(machine);
+    expect(await acceptPost(notebook("mkdir ~/.local/lib/new"), 1)).toContain("in your shell");
+  },
+);
+
 test.for(anyMachine)(
   "a download and a typed command can fill a cache in the home directory, with $name",
   async (machine) => {

@@ -8,6 +8,7 @@ import { withExecutionLock } from "../../runs/manifest/manifest-lock.ts";
 import { sortLongestFirst } from "../../runs/manifest/selection.ts";
 import { openPipeline, type Pipeline, processRun } from "../../runs/pipeline.ts";
 import { writeReports } from "../../runs/report/artifacts.ts";
+import { withoutContent } from "../../runs/report/error-output.ts";
 import { createRerunResult } from "../../runs/report/rerun-result.ts";
 import { type RerunOptions, withExtraRuns } from "../../runs/rerun-all.ts";
 import { isEdited } from "./edited-runs.ts";
@@ -19,6 +20,8 @@ type SettleOptions = Pick<
   "provider" | "extraRuns" | "unsaved" | "revise" | "named" | "onCompared"
 > & {
   readonly only: (id: string) => boolean;
+  /** Set if files are about to be withheld. Any finding may still quote them. */
+  readonly isWithholding: boolean;
   /** Called before a run is executed again, with the files that have changed since its last execution. */
   readonly onOutdated: (id: string, names: readonly string[]) => void;
 };
@@ -48,7 +51,10 @@ export function settleRuns(options: SettleOptions): Promise<SettledRuns> {
     const settlement = createSettlement(file.manifest.runs, options);
     await executeUntilSettled(settlement, file, options);
     const results = settlement.listResults();
-    writeReports(createRerunResult(results, file));
+    const reported = options.isWithholding
+      ? results.map((it) => ({ ...it, comparison: withoutContent(it.comparison) }))
+      : results;
+    writeReports(createRerunResult(reported, file));
     return { file, results, graph: settlement.getGraph(), obsolete: settlement.listObsolete() };
   });
 }

@@ -26,6 +26,11 @@ export function hasAssumedInputs({ globs = [] }: Run): boolean {
   return globs.includes(everyFile);
 }
 
+/** Returns whether an input is an output that a recording has only because of the glob `**`. */
+export function isUnreadOutput(run: Run, { name, from }: Input): boolean {
+  return from !== undefined && hasAssumedInputs(run) && (run.unread?.includes(name) ?? false);
+}
+
 /** Returns whether a run has the glob `**` of earlier releases, which matches untracked files and publishes tracked ones. */
 export function publishesEveryFile(run: Run): boolean {
   return hasAssumedInputs(run) && !getRunPolicy(run).limitsAssumedInputs;

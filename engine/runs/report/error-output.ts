@@ -1,7 +1,7 @@
 import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
 import { indexRuns, listUnreviewedProducers } from "../../privacy/unreviewed-inputs.ts";
 import { findWithheldFiles, findWithheldSource } from "../../privacy/withheld-files.ts";
-import { root } from "../../project.ts";
+import { artifactsDirectory, root } from "../../project.ts";
 import { isPassing, type RunComparison } from "../comparison/compare.ts";
 import { withoutQuotation } from "../comparison/finding.ts";
 import { createRunGraph } from "../inputs/run-graph.ts";
@@ -23,6 +23,21 @@ export function withoutErrorOutput(
     );
     return { ...comparison, findings };
   });
+}
+
+/** Removes all quotations, digests and changed lines from the findings of a run. */
+export function withoutContent(comparison: RunComparison): RunComparison {
+  const findings = comparison.findings.map(
+    ({ accepted: _accepted, actual: _actual, ...finding }) => ({
+      ...withoutQuotation(
+        finding,
+        `output omitted: see ${artifactsDirectory}/${comparison.run.id}/`,
+      ),
+      differences: [],
+      differing: 0,
+    }),
+  );
+  return { ...comparison, findings };
 }
 
 /** Replaces the new results that may be private with the accepted ones, because the report of a stale figure quotes them. */
