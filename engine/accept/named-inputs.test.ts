@@ -1,8 +1,20 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { expect, test } from "vitest";
-import { createNameTest } from "./named-inputs.ts";
+import { createNameTest, isNamedInput } from "./named-inputs.ts";
 
 const reader = 'read("pay.json")';
+const show: Run = {
+  id: "show",
+  title: { en: "Show" },
+  directory: ".",
+  command: ["node", "main.js"],
+  exitCode: 0,
+  materials: [],
+  products: [],
+  byproducts: [],
+  requires: [],
+  pages: [],
+};
 
 test.for<[string, Record<string, string>, boolean]>([
   ["./pay", {}, true],
@@ -16,17 +28,21 @@ test.for<[string, Record<string, string>, boolean]>([
 ])("whether require(%j) with %j names pay.json is %s", ([module, others, expected]) => {
   const files = new Map(Object.entries({ "main.js": `require("${module}")`, ...others }));
   const run: Run = {
-    id: "show",
-    title: { en: "Show" },
-    directory: ".",
-    command: ["node", "main.js"],
-    exitCode: 0,
+    ...show,
     materials: [...[...files.keys()].map((name) => ({ name })), { name: "pay.json", from: "pay" }],
-    products: [],
-    byproducts: [],
-    requires: [],
-    pages: [],
   };
   const isNamed = createNameTest(run, (name) => Buffer.from(files.get(name) ?? ""));
   expect(isNamed("pay.json")).toBe(expected);
+});
+
+test.for([
+  ["cat pay.csv", "pay.csv", ".", true],
+  ["cat pay.csv *.txt old/*.csv", "pay.csv", ".", true],
+  ["query 'select * from pay.csv'", "pay.csv", ".", true],
+  ["cat old/pay.csv *.csv", "pay.csv", ".", false],
+  ["cat old/pay.csv ./p*", "pay.csv", ".", false],
+  ["cat old/pay.csv ../data/*", "data/pay.csv", "report", false],
+] as const)("whether `%s` names %s from %s is %s", ([script, name, directory, expected]) => {
+  const run = { ...show, directory, command: ["sh", "-c", script] };
+  expect(isNamedInput(name, run, undefined)).toBe(expected);
 });
