@@ -43,6 +43,6 @@ test.for([
   ["cat old/pay.csv ./p*", "pay.csv", ".", false],
   ["cat old/pay.csv ../data/*", "data/pay.csv", "report", false],
 ] as const)("whether `%s` names %s from %s is %s", ([script, name, directory, expected]) => {
-  const run = { ...show, directory, command: ["sh", "-c", script] };
+  const run: Run = { ...show, directory, command: ["sh", "-c", script] };
   expect(isNamedInput(name, run, undefined)).toBe(expected);
 });
