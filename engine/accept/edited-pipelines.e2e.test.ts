@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { artifactsDirectory } from "../project.ts";
 import { read, write } from "../runs/discovery/project.testing.ts";
-import { editScripts, newPipeline, readResult, receipts } from "./pipeline.testing.ts";
+import { editScripts, newPipeline, readResult, receipts, untraced } from "./pipeline.testing.ts";
 
 const pay = "echo $((4000 + 711)) >data/pay.csv";
 const more = "echo 2 >data/b.csv";
@@ -19,6 +19,39 @@ test("a recorded run with ** reports a new output of its producer", async () => 
   editScripts({ more: `${more}; echo 3 >data/c.txt` });
   await receipts("accept more");
   expect(await receipts("rerun", 1)).toContain("data/c.txt");
+});
+
+const report = "cat data/*.csv >report.txt";
+
+/** Adds a run after an untraced recording with `**`, and records that again with a new script. */
+async function recordBefore(later: string, bench: string): Promise<void> {
+  await newPipeline({ "bench --recorded --reads **": "echo 0" }, untraced);
+  editScripts({ later });
+  await receipts("add later -- sh later.sh");
+  await receipts("accept later");
+  editScripts({ bench });
+  await receipts("accept bench --record");
+}
+
+test("a wildcard sees the new output of an untraced recording with **", async () => {
+  await recordBefore(report, more);
+  await receipts("accept");
+  expect(read("report.txt")).toBe("1\n2\n");
+});
+
+test.for([
+  ["reads", "cat data/b.csv", "2"],
+  ["reads through a wildcard", "cat data/*.csv", "1 2"],
+  ["lists", "ls data", "a.csv b.csv"],
+] as const)("an untraced recording with ** %s a later run's output", async ([, script, result]) => {
+  await recordBefore(more, script);
+  expect(readResult("bench")).toBe(result);
+});
+
+test("a new recording names its output that a producer's wildcard does not see", async () => {
+  await newPipeline({ report, "bench --recorded": "cat report.txt" });
+  editScripts({ bench: `cat report.txt; ${more}` });
+  expect(await receipts("accept bench --record")).toContain("report does not see data/b.csv");
 });
 
 test("the accept that withholds a file quotes no failing reader", async () => {

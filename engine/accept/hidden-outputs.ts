@@ -1,4 +1,5 @@
 import path from "node:path";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { matchesGlob } from "../paths/globs.ts";
 import { listOutputPaths } from "../paths/outputs.ts";
 import { quoteEnd } from "../results/output-end.ts";
@@ -18,13 +19,16 @@ export function formatHiddenOutputs(
   const writers = [
     ...new Map([...graph.runs, ...graph.revised].map((run) => [run.id, run])).values(),
   ];
-  return results.flatMap((result) => {
-    const { run } = result.comparison;
+  const resultsById = new Map(results.map((result) => [result.comparison.run.id, result]));
+  // The producers of a recording are not among the results.
+  return graph.runs.flatMap((entry) => {
+    const result = resultsById.get(entry.id);
+    const run = result?.comparison.run ?? entry;
     if (!run.observed) return [];
     const view = graph.getView(run);
     const own = new Set(listOutputPaths(run));
     const isMissed = (name: string) =>
-      view.getProducers(name).length === 0 && !own.has(name) && mayHaveMissed(name, result);
+      view.getProducers(name).length === 0 && !own.has(name) && mayHaveMissed(name, run, result);
     return writers
       .filter(({ id }) => id !== run.id && (changed.has(id) || changed.has(run.id)))
       .flatMap((writer) => {
@@ -35,15 +39,14 @@ export function formatHiddenOutputs(
   });
 }
 
-function mayHaveMissed(
-  name: string,
-  { comparison: { run, verdict }, execution }: RunResult,
-): boolean {
+function mayHaveMissed(name: string, run: Run, result: RunResult | undefined): boolean {
+  const execution = result?.execution;
   const accesses = execution?.traced?.accesses?.project;
   const directory = path.posix.dirname(name);
   // Python and make list the working directory for their own purposes.
   const wasListed = directory !== run.directory && accesses?.get(directory)?.uses.has("list");
-  const streams = verdict === "fail" && execution ? [execution.stdout, execution.stderr] : [];
+  const hasFailed = result?.comparison.verdict === "fail";
+  const streams = hasFailed && execution ? [execution.stdout, execution.stderr] : [];
   return (
     hasAssumedInputs(run) ||
     wasListed ||

@@ -25,7 +25,7 @@ export function checkRebuilt(
   if (used === undefined) return;
   const inputs = [...execution.materials];
   const digests = new Map(earlier.materials.map(({ name, digest }) => [name, digest?.sha256]));
-  // An untraced recording also gains outputs that the `current` entry does not describe, and those are no edits.
+  // A recording also gains the other outputs of a new producer, and those are no edits.
   const described = new Set(current.materials.map(({ name }) => name));
   const outputs = new Set(run.materials.flatMap(({ name, from }) => (from ? name : [])));
   const edited = inputs

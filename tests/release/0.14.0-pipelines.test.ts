@@ -56,3 +56,13 @@ test("--reads, --env and a required module name the withheld input of an untrace
   receipts("add module -- node main.js");
   receipts("accept");
 });
+
+test("a later run can start to read the output of an untraced recording with **", () => {
+  const receipts = createProject({}, { RECEIPTS_TRACE: "0" });
+  receipts("add bench --recorded --reads ** -- cp data/a.csv bench.txt");
+  receipts("add plot -- cp data/a.csv plot.txt");
+  receipts("accept");
+  receipts("accept bench --record");
+  receipts("add plot -- cp bench.txt plot.txt");
+  receipts("accept");
+});
