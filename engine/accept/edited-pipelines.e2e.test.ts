@@ -48,10 +48,23 @@ test.for([
   expect(readResult("bench")).toBe(result);
 });
 
+test("--reads gives an untraced recording a later output that it only examines", async () => {
+  await recordBefore(more, "test -f data/b.csv && echo found; true");
+  await receipts("add bench --recorded --reads ** --reads data/b.csv -- sh bench.sh");
+  await receipts("accept");
+  expect(readResult("bench")).toBe("found");
+});
+
 test("a new recording names its output that a producer's wildcard does not see", async () => {
   await newPipeline({ report, "bench --recorded": "cat report.txt" });
   editScripts({ bench: `cat report.txt; ${more}` });
   expect(await receipts("accept bench --record")).toContain("report does not see data/b.csv");
+});
+
+test("accepting a reader does not name its old output as hidden from its producer", async () => {
+  await newPipeline({ "sum --reads **": "echo 1 >sum.txt", plot: "cp sum.txt plot.txt" });
+  editScripts({ plot: "cp sum.txt plot.txt; echo done" });
+  expect(await receipts("accept plot")).not.toContain("does not see");
 });
 
 test("the accept that withholds a file quotes no failing reader", async () => {

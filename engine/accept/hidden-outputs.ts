@@ -20,15 +20,18 @@ export function formatHiddenOutputs(
     ...new Map([...graph.runs, ...graph.revised].map((run) => [run.id, run])).values(),
   ];
   const resultsById = new Map(results.map((result) => [result.comparison.run.id, result]));
-  // The producers of a recording are not among the results.
+  const acceptedOutputs = new Set(graph.runs.flatMap(listOutputPaths));
   return graph.runs.flatMap((entry) => {
     const result = resultsById.get(entry.id);
     const run = result?.comparison.run ?? entry;
     if (!run.observed) return [];
     const view = graph.getView(run);
-    const own = new Set(listOutputPaths(run));
+    // A run that was not selected can miss only a new output.
+    const ignored = result ? new Set(listOutputPaths(run)) : acceptedOutputs;
     const isMissed = (name: string) =>
-      view.getProducers(name).length === 0 && !own.has(name) && mayHaveMissed(name, run, result);
+      view.getProducers(name).length === 0 &&
+      !ignored.has(name) &&
+      mayHaveMissed(name, run, result);
     return writers
       .filter(({ id }) => id !== run.id && (changed.has(id) || changed.has(run.id)))
       .flatMap((writer) => {

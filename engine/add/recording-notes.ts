@@ -34,7 +34,7 @@ export function formatRecordingNotes(run: Run, observation: Observation, executi
     mentioned.length > 0 &&
       `warning: the command or an input mentions ${mentioned.join(", ")}, which you have set and the kept execution lacked.`,
     observation.accesses === undefined &&
-      `warning: the command was not traced, so its use of git's history or of files outside the project cannot be noticed.${advise(" If it uses the size of a file that it does not read, name the file with `add --reads`.")}`,
+      `warning: the command was not traced, so its use of git's history or of files outside the project cannot be noticed.${advise(" If it uses the size or existence of a file that it does not read, name the file with `add --reads`.")}`,
   ].filter((note) => typeof note === "string");
 }
 
