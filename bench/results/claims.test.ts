@@ -142,7 +142,7 @@ const ratioRows = [
     throughputs,
     /postgres-uniform-16$/,
   ],
-  ["Some transfers lack funds, 16 callers", "Plain SQL", throughputs, /funds-lacking-\d+-16$/],
+  ["Funds are lacking, 16 callers", "Plain SQL", throughputs, /funds-(sold-out|lacking-\d+)-16$/],
   [
     "Funds are lacking, 16 callers, across a network",
     "Plain SQL",
@@ -153,12 +153,7 @@ const ratioRows = [
   ["Some transfers fail: p99 latency", "Plain SQL", latencies, /failing-/],
   ["A row stays locked", "Plain SQL", throughputs, /-lock(ed|-wait)-/],
   ["A row stays locked: p99 latency", "Plain SQL", latencies, /-lock(ed|-wait)-/],
-  [
-    "A few transfers are deferred, 100 callers: p99 latency",
-    "Plain SQL",
-    latencies,
-    /deferred-.*-100$/,
-  ],
+  ["A few transfers are deferred: p99 latency", "Plain SQL", latencies, tiePattern],
   [
     "Against a hand-written batch, the workloads that yichus wins",
     "yichus",
