@@ -23,36 +23,61 @@ test("a recorded run with ** reports a new output of its producer", async () => 
 
 const report = "cat data/*.csv >report.txt";
 
-/** Adds a run after an untraced recording with `**`, and records that again with a new script. */
-async function recordBefore(later: string, bench: string): Promise<void> {
-  await newPipeline({ "bench --recorded --reads **": "echo 0" }, untraced);
+/** Adds a run after a recording with `**`, and gives that a new script. Returns the command that adds the recording. */
+async function editRecordingBefore(later: string, bench: string, flags = "", variables = untraced) {
+  const words = `bench --recorded --reads **${flags}`;
+  await newPipeline({ [words]: "echo 0" }, variables);
   editScripts({ later });
   await receipts("add later -- sh later.sh");
   await receipts("accept later");
   editScripts({ bench });
-  await receipts("accept bench --record");
+  return `add ${words} -- sh bench.sh`;
 }
 
-test("a wildcard sees the new output of an untraced recording with **", async () => {
-  await recordBefore(report, more);
-  await receipts("accept");
-  expect(read("report.txt")).toBe("1\n2\n");
-});
+const record = "accept bench --record";
 
 test.for([
-  ["reads", "cat data/b.csv", "2"],
-  ["reads through a wildcard", "cat data/*.csv", "1 2"],
-  ["lists", "ls data", "a.csv b.csv"],
-] as const)("an untraced recording with ** %s a later run's output", async ([, script, result]) => {
-  await recordBefore(more, script);
-  expect(readResult("bench")).toBe(result);
+  ["only writes", more, record],
+  ["reads git's index", `git status >/dev/null 2>&1; ${more}`, record],
+  ["is added again", more, undefined],
+] as const)(
+  "a wildcard sees the new output of an untraced recording with ** that %s",
+  async ([, script, command]) => {
+    const add = await editRecordingBefore(report, script);
+    await receipts(command ?? add);
+    await receipts("accept");
+    expect(read("report.txt")).toBe("1\n2\n");
+  },
+);
+
+test("--reads DIRECTORY does not make a recording with ** depend on a later output there", async () => {
+  await receipts(await editRecordingBefore("cat data/*.csv >data/all.txt", more, " --reads data"));
+  await receipts("accept");
+  expect(read("data/all.txt")).toBe("1\n2\n");
 });
 
-test("--reads gives an untraced recording a later output that it only examines", async () => {
-  await recordBefore(more, "test -f data/b.csv && echo found; true");
-  await receipts("add bench --recorded --reads ** --reads data/b.csv -- sh bench.sh");
-  await receipts("accept");
-  expect(readResult("bench")).toBe("found");
+const listSizes = "find data -type f -printf '%f:%s\\n' | sort";
+
+test.for(["", " --network"])(
+  "an untraced recording with **%s sees a later output only with --reads, and says so",
+  async (flags) => {
+    const add = await editRecordingBefore(more, listSizes, flags);
+    expect(await receipts(record)).toContain("does not see the outputs of later");
+    expect(readResult("bench")).toBe("a.csv:2");
+    expect(await receipts("rerun")).not.toContain("is new");
+
+    expect(await receipts(add.replace("**", "** --reads data/b.csv"))).not.toContain("not see");
+    await receipts("accept");
+    expect(readResult("bench")).toBe("a.csv:2 b.csv:2");
+    await receipts(record);
+    expect(readResult("bench")).toBe("a.csv:2 b.csv:2");
+  },
+);
+
+test("a traced recording with ** sees a later output", async () => {
+  await editRecordingBefore(more, listSizes, "", { RECEIPTS_TRACE: "1" });
+  expect(await receipts(record)).not.toContain("not see");
+  expect(readResult("bench")).toBe("a.csv:2 b.csv:2");
 });
 
 test("a new recording names its output that a producer's wildcard does not see", async () => {
