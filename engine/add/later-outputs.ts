@@ -17,7 +17,7 @@ type Observed = {
   readonly omitted: readonly string[];
 };
 
-/** Observes a command. An untraced recording with `**` sees only those later outputs that it names. Throws `CannotRecordError`. */
+/** Observes a command. An untraced recording with `**` sees the outputs of a later entry only if it names one. Throws `CannotRecordError`. */
 export async function observeRequestedRun(
   run: Run,
   context: ExecutorContext,
@@ -33,7 +33,7 @@ export async function observeRequestedRun(
   // Some commands fail under the tracer, and are then repeated without it.
   if (traced?.observation.accesses !== undefined) return traced;
   warn(
-    `warning: ${run.id} is not traced, so it does not see the outputs of ${later.join(", ")}. If it uses one, add it again with --reads FILE for each.`,
+    `warning: ${run.id} is not traced, so it does not see the outputs of ${later.join(", ")}. If it uses one, add it again with --reads FILE.`,
   );
   return observeWithout(later);
 }
