@@ -25,6 +25,7 @@ export type AccessibilityReport = {
 /** Runs axe on one page of each kind, in every language and both colour schemes, with every `<details>` element open. */
 export async function createAccessibilityReport(
   siteDirectory: string,
+  pagePaths = samplePagePaths,
 ): Promise<AccessibilityReport> {
   const preview = await startPreview(siteDirectory);
   const browser = await chromium.launch({
@@ -37,7 +38,7 @@ export async function createAccessibilityReport(
     for (const colourScheme of ["light", "dark"] as const) {
       const context = await browser.newContext({ colorScheme: colourScheme });
       const tab = await context.newPage();
-      for (const page of expandToAllLanguages(samplePagePaths)) {
+      for (const page of expandToAllLanguages(pagePaths)) {
         await tab.goto(preview.url + page);
         const result = await runAxe(tab);
         axeVersion = result.testEngine.version;

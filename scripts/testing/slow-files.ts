@@ -9,8 +9,11 @@ export const slowFiles: readonly string[] = [
   "tests/packages/package-managers.test.ts",
   "tests/packages/astro-versions.test.ts",
   "tests/packages/application-quick-starts.test.ts",
-  "tests/packages/receipts-recipes.test.ts",
-  "tests/clients/applications.test.ts",
+  "tests/packages/quick-starts.test.ts",
+  "tests/clients/mirror-adapters.test.ts",
+  "tests/clients/node-adapter.test.ts",
+  "tests/packages/from-git.test.ts",
+  "tests/packages/recorded-post.test.ts",
 ];
 
 /**

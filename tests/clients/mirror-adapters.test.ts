@@ -13,6 +13,7 @@ import {
   rspecRails,
 } from "../../scripts/install/test-programs.ts";
 import { canSandbox } from "../support/can-sandbox.ts";
+import { nightly } from "../support/nightly.ts";
 
 const python = "/usr/bin/python3";
 const manage = `${python} manage.py`;
@@ -48,9 +49,11 @@ function race(name: keyof typeof applications, flags: readonly string[], env: No
 
 test.for([
   ["manage.py test", "django", `${manage} test`, django],
-  ["pytest", "django", `${python} -m pytest -p no:cacheprovider likes/tests.py`, pytestDjango],
   ["Minitest", "rails", "/usr/bin/ruby likes_test.rb", rails],
-  ["RSpec", "rails", "/usr/bin/ruby likes_spec.rb", rspecRails],
+  ...nightly(
+    ["pytest", "django", `${python} -m pytest -p no:cacheprovider likes/tests.py`, pytestDjango],
+    ["RSpec", "rails", "/usr/bin/ruby likes_spec.rb", rspecRails],
+  ),
 ] as const)(
   "under %s, the %s adapter races a request from uncommitted rows, and names those that need an overridden setting",
   ([, name, command, program], { skip }) => {

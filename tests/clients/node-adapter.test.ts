@@ -4,6 +4,7 @@ import { beforeAll, expect, test } from "vitest";
 import { inRoot } from "../../scripts/common/paths.ts";
 import { installOnDemand } from "../../scripts/dependencies/install-on-demand.ts";
 import { canSandbox } from "../support/can-sandbox.ts";
+import { includesNightly } from "../support/nightly.ts";
 
 const directory = "tests/clients/applications/node-suite";
 const node = `'${process.execPath}'`;
@@ -60,7 +61,7 @@ test.for(runners)(
   },
 );
 
-test.for(runners)(
+test.for(runners.filter(([name]) => includesNightly || name === "Jest"))(
   "under %s, the Node adapter scans the requests of Fastify's inject, and names the routes that only a test defines",
   ([, command]) => {
     const { status, stdout, stderr } = scan(

@@ -20,6 +20,7 @@ import { writeBundle } from "../../scripts/programs/bundle-cache.ts";
 import { findFreePort } from "../../scripts/servers/free-port.ts";
 import { loadAcceptedExecution } from "../support/accepted-execution.ts";
 import { base, listSiteFiles, readSiteFile } from "../support/built-site.ts";
+import { nightly } from "../support/nightly.ts";
 import { copyRepository, getInheritedEnv, readFileTree, root } from "../support/repository-copy.ts";
 
 // Simulates an author who adds a demo, Python scripts and posts and then builds the site, in a checkout with a different directory,
@@ -222,7 +223,12 @@ describe("a newly accepted demo in another checkout", () => {
       resolveInCopy("content/posts/en/a-note.mdx"),
       '\n<OutputExcerpt run="admission/escrow" from="t4" to="t5" />\n',
     );
-    const { status, output } = copy.run("build.ts", "--joined", "build/shards", "--evidence");
+    const { status, output } = copy.run(
+      "build.ts",
+      "--joined",
+      "build/shards",
+      ...nightly("--evidence"),
+    );
     expect(output).toMatch(/^\d+ runs, \d+ good, 2 recorded(?:$|;)/m);
     expect(status, output).toBe(0);
     for (const page of ["demos/fruit-shelf", "blog/a-note", "runs/fruit-shelf/sample"]) {
@@ -241,16 +247,20 @@ describe("a newly accepted demo in another checkout", () => {
     ]);
   });
 
-  test("publishes the accessibility report of --evidence, with its digest", () => {
-    const bytes = readFileSync(resolveInCopy("dist/evidence/accessibility.json"));
-    const { pages }: AccessibilityReport = JSON.parse(bytes.toString());
-    const variants = new Set(pages.map(({ page, colours }) => `${page.slice(0, 2)} ${colours}`));
-    expect([...variants].sort()).toEqual(["en dark", "en light", "ja dark", "ja light"]);
-    expect(pages.filter(({ passes, violations }) => passes === 0 || violations.length > 0)).toEqual(
-      [],
-    );
-    expect(readFileSync(resolveInCopy("dist/execution.json"), "utf8")).toContain(sha256(bytes));
-  });
+  // The report takes longer than the build. In CI, `accessibility-report.site.test.ts` creates it for one page.
+  test.for(nightly("--evidence"))(
+    "publishes the accessibility report of %s, with its digest",
+    () => {
+      const bytes = readFileSync(resolveInCopy("dist/evidence/accessibility.json"));
+      const { pages }: AccessibilityReport = JSON.parse(bytes.toString());
+      const variants = new Set(pages.map(({ page, colours }) => `${page.slice(0, 2)} ${colours}`));
+      expect([...variants].sort()).toEqual(["en dark", "en light", "ja dark", "ja light"]);
+      expect(
+        pages.filter(({ passes, violations }) => passes === 0 || violations.length > 0),
+      ).toEqual([]);
+      expect(readFileSync(resolveInCopy("dist/execution.json"), "utf8")).toContain(sha256(bytes));
+    },
+  );
 
   test("shows the Python scripts' numbers, tools, binary output and inexact comparison", () => {
     const readPage = (page: string) =>

@@ -35,10 +35,7 @@ async function checkPage(
   });
 }
 
-test.for([
-  ["Django", django],
-  ["Rails", rails],
-] as const)(
+test.for([["Django", django], ...nightly(["Rails", rails])] as const)(
   "the %s example works with the packed package, and the page shows its actual output",
   async ([section, program], { skip }) => {
     skip(!program.isInstalled(), `${program.name} is not installed`);

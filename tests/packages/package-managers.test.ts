@@ -11,8 +11,10 @@ import { runScript, userEnvironment } from "./pages-runner.ts";
 
 test.for([
   ["pnpm@12.31.0", "pnpm", "pnpm exec"],
-  ...nightly(["yarn@1.22.22", "yarn", "yarn run"]),
-  ["@yarnpkg/cli-dist@4.19.0", "yarn", "yarn run"],
+  ...nightly(
+    ["yarn@1.22.22", "yarn", "yarn run"],
+    ["@yarnpkg/cli-dist@4.19.0", "yarn", "yarn run"],
+  ),
 ] as const)(
   "after an install with %s, init --site writes a blog that its workflow installs, builds and audits",
   async ([release, manager, exec]) => {
