@@ -15,8 +15,17 @@ test.for([
   ["tests/site/a.test.ts", "e2e"],
   ["tests/release/a.test.ts", "e2e"],
   ["tests/site/a.nightly.test.ts", "nightly"],
+  ["tests/deploy/a.site.nightly.test.ts", "nightly"],
 ] as const)("%s is in the %s set", ([file, set]) => {
   expect(getTestSet(file)).toBe(set);
+});
+
+test.for([
+  ["tests/deploy/a.site.test.ts", true],
+  ["tests/deploy/a.site.nightly.test.ts", true],
+  ["tests/deploy/a.nightly.test.ts", false],
+] as const)("%s needs the built site: %s", ([file, expected]) => {
+  expect(needsBuiltSite(file)).toBe(expected);
 });
 
 test.for([
