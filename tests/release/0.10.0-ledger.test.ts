@@ -2,14 +2,14 @@ import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { gunzipSync } from "node:zlib";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
-import { copyOfFixture, fixturePath, fixtureText } from "./fixture-files.ts";
+import { copyOfFixture, fixturePath } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
 import {
   commandsOn,
+  expectStoredReports,
   importEvenly,
   type LedgerCommands,
   linkEvenly,
-  runLaterSteps,
 } from "./ledger-commands.ts";
 import { runScript, startPostgres } from "./support.ts";
 
@@ -19,9 +19,8 @@ const server = await startPostgres();
 afterAll(server.stop);
 
 /** Creates an empty database and a copy of the fixture. `shell` names the database only in `EVENLY_DATABASE`. */
-function createDatabase(name: string) {
-  server.psql(`create database ${name}`);
-  const url = server.url.replace(/\/postgres(?=$|\?)/, `/${name}`);
+function createDatabase() {
+  const { url, psql } = server.createDatabase();
   const directory = copyOfFixture(fixture);
   linkEvenly(installed, directory);
   const defineEvenly = 'evenly() { node node_modules/evenly/bin/evenly.mjs "$@"; }';
@@ -32,39 +31,29 @@ function createDatabase(name: string) {
     directory,
     evenly: commandsOn(installed, ["--database", url], directory),
     shell: (script: string) => runScript(directory, `${defineEvenly}\n${script}`, variables),
-    countRows: () =>
-      server.psql(`\\connect ${name}\nselect count(*) from journals; select count(*) from outbox`),
+    countRows: () => psql("select count(*) from journals; select count(*) from outbox"),
   };
 }
 
 /** Compares the balances, the log and the anchor with those that the release stored. */
 function expectStoredFacts(evenly: LedgerCommands): void {
-  const omitWording = (key: string, value: unknown) => (key === "text" ? undefined : value);
-  for (const command of ["balances", "log"]) {
-    expect(JSON.parse(evenly(`${command} --format json`))).toMatchObject(
-      JSON.parse(fixtureText(`${fixture}/expected/${command}.json`), omitWording),
-    );
-  }
+  expectStoredReports(evenly, "0.10.0", ["expected/balances.json", "expected/log.json"]);
   evenly("verify-ledger --anchor heads.json");
 }
 
 describe("a backup of release 0.10.0", () => {
-  test("restores from standard input, with its facts, its library call and the rows of each named sheet", async () => {
-    const { evenly, shell, countRows } = createDatabase("sheets");
+  test("restores from standard input, with its facts and its library call", async () => {
+    const { evenly, shell, countRows } = createDatabase();
     await shell("evenly restore - <sheets.backup");
     expectStoredFacts(evenly);
 
     const before = countRows();
     await shell("node retry.mjs");
     expect(countRows()).toBe(before);
-
-    // The dry run writes nothing. The other imports reverse the Rent and the Lamp, three rows of February, four
-    // rows of March, and the Soil.
-    expect(runLaterSteps(evenly, "0.10.0", ["--group", "Flat"])).toEqual([16, 18, 21, 25, 26]);
   });
 
   test("with lost balances restores, lists them, and gives a ledger that can be backed up to standard output", async () => {
-    const { evenly, shell } = createDatabase("lost");
+    const { evenly, shell } = createDatabase();
     const output = await shell(
       "gunzip lost-balances.backup.gz; evenly restore lost-balances.backup 2>&1",
     );
@@ -79,7 +68,7 @@ describe("a backup of release 0.10.0", () => {
 
 test("the library returns the rebuilt balances and the values of an entry, as in release 0.10.0", async () => {
   const { restore, open, log, orThrow } = await importEvenly(installed);
-  const { url, directory } = createDatabase("library");
+  const { url, directory } = createDatabase();
   const file = path.join(directory, "lost.backup");
   writeFileSync(file, gunzipSync(readFileSync(fixturePath(`${fixture}/lost-balances.backup.gz`))));
   expect(orThrow(await restore({ server: url }, { file })).rebuilt).toHaveLength(2);

@@ -6,11 +6,6 @@ import { openYichusFixture } from "./yichus-fixture.ts";
 
 const installed = installedPackages("yichus");
 
-test("a race that release 0.13.0 saved with a warning about transaction IDs matches its result", () => {
-  const { yichus } = openYichusFixture(installed, "0.13.0/race");
-  yichus("race hive.sql --expect hive.json --strict");
-});
-
 test("a state that states its separator is split there, although another one fits", () => {
   const { yichus } = openYichusFixture(installed, "0.13.0/tables");
   const { stdout } = yichus(

@@ -2,15 +2,12 @@ import { readdirSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { copyOfFixture, fixtureDump } from "./fixture-files.ts";
-import { compile, type Ended, installedPackages, runNode } from "./installed-packages.ts";
+import { compile, expectSuccess, installedPackages, runNode } from "./installed-packages.ts";
 import { linkEvenly } from "./ledger-commands.ts";
 import { startPostgres } from "./support.ts";
 
 const installed = installedPackages("evenly");
 const dump = `create role ledger_app;\n${fixtureDump("0.14.0/evenly/ledger.sql")}`;
-
-const expectSuccess = ({ status, stdout, stderr }: Ended) =>
-  expect(status, stdout + stderr).toBe(0);
 
 async function openFixture() {
   const { url, psql, stop } = await startPostgres();

@@ -1,37 +1,18 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import path from "node:path";
 import { describe, expect, test } from "vitest";
-import { fixturePath, readTree } from "./fixture-files.ts";
+import { readTree } from "./fixture-files.ts";
 import { compileAndRun, installedPackages } from "./installed-packages.ts";
-import { buildProject, forgePage } from "./project-site.ts";
 import { restoreProject } from "./restored-project.ts";
 
 const installed = installedPackages("receipts", "@receipts/astro");
 const openProject = () => restoreProject(installed, "0.14.0");
-const storedPath = (name: string) => fixturePath(`0.14.0/receipts/${name}`);
 const readJson = (file: string) => JSON.parse(readFileSync(file, "utf8"));
 const edit = (file: string, from: string, to: string) =>
   writeFileSync(file, readFileSync(file, "utf8").replace(from, to));
 
-test("a site published by release 0.14.0 passes --rerun, and fails with a forged figure", () => {
-  const { inProject, receipts } = openProject();
-  const report = JSON.parse(receipts("audit ../published --rerun --allow-partial --format json"));
-  expect(report).toMatchObject({ figures: 11, reproduced: 2, problems: [] });
-  forgePage(inProject("../published"), "posts/honey/index.html", ">446<", ">447<");
-  expect(receipts("audit ../published --format json", 1)).toContain("wrong figure");
-});
-
 describe("a project with corrections and retired runs, created by release 0.14.0", () => {
-  test("reruns, keeps its results and runs in accept, and fails if a retired cell changes", () => {
+  test("fails its rerun if a retired cell changes", () => {
     const { inProject, receipts } = openProject();
-    for (const command of ["status", "rerun", "accept"]) receipts(command);
-    for (const name of ["accepted", "src", "honey", "swarms", "wax"])
-      expect(readTree(inProject(name))).toEqual(readTree(storedPath(`project/${name}`)));
-    const listRuns = (file: string) =>
-      readJson(file).runs.map((run: { id: string; recorded?: object }) => [run.id, run.recorded]);
-    expect(listRuns(inProject("deploy-manifest.json"))).toEqual(
-      listRuns(storedPath("project/deploy-manifest.json")),
-    );
     edit(inProject("src/posts/wax.mdx"), "900 + 58", "900 + 59");
     receipts("rerun", 1);
   });
@@ -74,26 +55,5 @@ describe("a project with corrections and retired runs, created by release 0.14.0
   test("compiles a program that was written for the released types", () => {
     const { status, stdout } = compileAndRun(installed, openProject().inProject(".."), "api");
     expect(status, stdout).toBe(0);
-  });
-
-  test("builds the same files, outputs and notes, without the values that no note shows", async () => {
-    const site = await buildProject(openProject().inProject("."), "/blog/");
-    const files = readTree(site);
-    // The names in _astro/ contain digests.
-    const released = Object.keys(readTree(storedPath("published"))).filter(
-      (name) => !name.startsWith("_astro/"),
-    );
-    expect(Object.keys(files)).toEqual(expect.arrayContaining(released));
-    expect(readTree(path.join(site, "receipts/artifacts"))).toEqual(
-      readTree(storedPath("published/receipts/artifacts")),
-    );
-    const readPost = (name: string) => files[`posts/${name}/index.html`]?.replace(/<[^>]*>/g, "");
-    expect(readPost("honey")).toMatch(
-      /January 2, 2027 A shelf was missing\.431 → 446.*One hive was missing\.412 → 431.*173 → 195/,
-    );
-    expect(readPost("swarms")).toMatch(/June was missing\..*537.*→.*549/);
-    expect(readPost("honey")).not.toMatch(/\b(?:268|7,?351)\b/);
-    expect(Object.keys(files).join()).not.toContain(".corrections.json");
-    expect(files["record/index.html"]).not.toContain('data-record="diff.json"');
   });
 });

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, test } from "vitest";
 import { copyOfFixture, fixtureText } from "./fixture-files.ts";
@@ -51,15 +51,4 @@ test("a compact result from an earlier release is explained with the same amount
   expect(extractFacts(stdout)).toEqual(
     expect.arrayContaining(extractFacts(readText("expected-explain.txt"))),
   );
-});
-
-test("a race result from an earlier release passes --expect, and fails it when a count is changed", () => {
-  const { yichus, readText, resolvePath } = openFixture("race");
-  const race = "race withdraw.sql --expect result.json --format json";
-  const { status, stdout, stderr } = yichus(race);
-  expect(status, stderr).toBe(0);
-  // `orders` is the number of interleavings and `broken` is the number that fail.
-  expect(JSON.parse(stdout).levels).toMatchObject([{ orders: "14", broken: "12" }]);
-  writeFileSync(resolvePath("result.json"), readText("result.json").replaceAll('"12"', '"11"'));
-  expect(yichus(race).status).toBe(1);
 });

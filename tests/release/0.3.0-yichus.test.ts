@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { copyOfFixture, fixtureDump, fixtureText } from "./fixture-files.ts";
@@ -47,13 +47,6 @@ describe("a batch committed by release 0.3.0", () => {
     expect(JSON.parse(next.stdout).database.alreadyApplied).toEqual(["rent"]);
     expect(readBalances()).toEqual(["ann|49.75", "bo|190.15", "cy|32.10", "花子|0.50"]);
   });
-
-  test("has a result that verifies and explains the same shortfall", () => {
-    const { yichus } = openFixture("database");
-    expect(yichus("verify-certificate result-1.json").status).toBe(0);
-    const explained = yichus("explain result-1.json gift");
-    expect(explained).toMatchObject({ status: 0, stdout: expect.stringContaining("30.25") });
-  });
 });
 
 describe("a queue of deferred operations written by release 0.3.0", () => {
@@ -81,38 +74,6 @@ describe("a queue of deferred operations written by release 0.3.0", () => {
     expect(existsSync(resolvePath("state-3.csv"))).toBe(false);
   });
 });
-
-// In a race result, `orders` is the number of interleavings and `broken` is the number that fail.
-test.each([
-  {
-    name: "overlap",
-    race: "book-seat.sql",
-    level: { orders: "2", broken: "0", overlap: { orders: "6", broken: "4" } },
-    count: "4",
-  },
-  {
-    name: "application",
-    // Without the flag, the race needs a machine on which bubblewrap works.
-    race: "shop.json --no-sandbox",
-    level: { orders: "104", broken: "96" },
-    count: "96",
-  },
-])(
-  "the $name race result of release 0.3.0 passes --expect, and fails it when a count is changed",
-  (testCase) => {
-    const { yichus, readText, pathOf: resolvePath } = openFixture(testCase.name);
-    const race = `race ${testCase.race} --expect result.json --format json`;
-    const { status, stdout, stderr } = yichus(race);
-    expect(status, stderr).toBe(0);
-    expect(JSON.parse(stdout).levels).toMatchObject([testCase.level]);
-    const changed = readText("result.json").replace(
-      `"broken": "${testCase.count}"`,
-      '"broken": "3"',
-    );
-    writeFileSync(resolvePath("result.json"), changed);
-    expect(yichus(race).status).toBe(1);
-  },
-);
 
 test("the application settings of release 0.3.0 still find the race", () => {
   const { status, stdout, stderr } = openFixture("application").yichus(

@@ -1,5 +1,5 @@
 import { describe, expect, onTestFinished, test } from "vitest";
-import { fixtureDump, fixtureLines } from "./fixture-files.ts";
+import { fixtureDump } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
 import { startPostgres } from "./support.ts";
 import { openYichusFixture } from "./yichus-fixture.ts";
@@ -40,12 +40,6 @@ describe("batches committed by release 0.4.0 at two scales", () => {
     admit("batch-3.jsonl");
     expect(readRows()).toBe(readText("expected-rows-3.txt"));
   });
-
-  test("have a result that verifies and explains the same shortfall", () => {
-    const { yichus } = openFixture("database");
-    yichus("verify-certificate result-1.json");
-    expect(yichus("explain result-1.json too-much").stdout).toMatch(/(?<![\d.])0\.25\b/);
-  });
 });
 
 test("a queue written by release 0.4.0 is carried into the next batch, and gives the expected state and queue", () => {
@@ -58,27 +52,10 @@ test("a queue written by release 0.4.0 is carried into the next batch, and gives
 });
 
 describe("a race of release 0.4.0", () => {
-  test.each([
-    ["race", "deposit.sql --expect result.json"],
-    ["race", "deposit.sql --preemptions 0 --expect bounded.json"],
-    ["race", "deposit.sql --ignore-order ids --expect ignore-ids.json"],
-    // Without the flag, the race needs a machine on which bubblewrap works.
-    ["application", "shop.json --no-sandbox --expect result.json"],
-  ] as const)("gives its stored result: %s/%s", (name, args) => {
-    openFixture(name).yichus(`race ${args}`);
-  });
-
   test("has a diagnosis that names the same lines", () => {
     const { yichus, readText } = openFixture("race");
     const listLines = (report: string) => report.match(/(?<=deposit\.sql:)\d+/g);
     expect(listLines(readText("report.txt"))).toEqual(["9", "17", "10"]);
     expect(listLines(yichus("race deposit.sql", 1).stdout)).toEqual(["9", "17", "10"]);
-  });
-
-  const schedules = fixtureLines("0.4.0/yichus/race/schedules.txt");
-
-  // A schedule that no longer fits exits with code 2.
-  test.each(schedules)("still fails with its stored schedule: %s", (args) => {
-    openFixture("race").yichus(`race ${args}`, 1);
   });
 });

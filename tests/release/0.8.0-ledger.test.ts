@@ -3,9 +3,9 @@ import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from "node:f
 import path from "node:path";
 import pg from "pg";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { fixtureText } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
-import { commandsOn, importEvenly, runLaterSteps, unpackLedger } from "./ledger-commands.ts";
+import { commandsOn, importEvenly } from "./ledger-commands.ts";
+import { unpackLedger } from "./restored-ledger.ts";
 import { startPostgres } from "./support.ts";
 
 const installed = installedPackages("evenly");
@@ -18,19 +18,6 @@ describe("a data directory of release 0.8.0", () => {
       .map((entry) => path.join(entry.parentPath, entry.name));
     return Object.fromEntries(files.map((file) => [file, hash("sha256", readFileSync(file))]));
   }
-
-  test.each([
-    ["as it was stored", false],
-    ["without its empty directories", true],
-  ])("keeps its balances and verifies, %s", (_, dropsEmptyDirectories) => {
-    const { evenly, dropEmptyDirectories } = unpackLedger(installed, "0.8.0");
-    if (dropsEmptyDirectories) dropEmptyDirectories();
-    const balances = JSON.parse(fixtureText("0.8.0/ledger/expected/balances.json"));
-    expect(JSON.parse(evenly("balances --format json"))).toMatchObject(balances);
-    const report = JSON.parse(evenly("verify-ledger --format json"));
-    expect(report.scanned).toMatchObject({ journals: 8 });
-    expect(report.deep).not.toHaveProperty("mismatchedJournals");
-  });
 
   test("is refused by migrate if it lacks PG_VERSION, and loses no file", () => {
     const { folder, evenly } = unpackLedger(installed, "0.8.0");
@@ -53,14 +40,6 @@ describe("a data directory of release 0.8.0", () => {
     expect(JSON.parse(evenly("verify-ledger --format json")).scanned).toMatchObject({
       journals: 0,
     });
-  });
-
-  test("recognises its imports, and drops missing rows only from the sheet that had them", () => {
-    const { evenly } = unpackLedger(installed, "0.8.0");
-    evenly("migrate");
-    const flags = ["--group", "Flat", "--column", "Who ate=sharers"];
-    // The first import writes nothing, and the second reverses two rows.
-    expect(runLaterSteps(evenly, "0.8.0", flags)).toEqual([8, 10]);
   });
 });
 

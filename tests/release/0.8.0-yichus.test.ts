@@ -4,26 +4,8 @@ import { pathToFileURL } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 import { installedPackages } from "./installed-packages.ts";
 import { startPostgres } from "./support.ts";
-import { openYichusApplication } from "./yichus-fixture.ts";
 
 const installed = installedPackages("yichus");
-
-test("a scan of release 0.8.0 gives its stored result, with an extra pair that is broken", () => {
-  // The options of scan.sh. Without --no-sandbox, the races need a machine on which bubblewrap works.
-  const { stdout } = openYichusApplication(installed, "0.8.0/yichus/scan").yichus([
-    ..."race --no-sandbox --expect scan.json --format json".split(" "),
-    "--setup=psql -Xq -v ON_ERROR_STOP=1 -f schema.sql",
-    "--serve=node server.mjs",
-    "--scan=node client.mjs",
-  ]);
-  const scan: { races: { extra?: boolean }[] } = JSON.parse(stdout);
-  expect(scan.races.filter(({ extra }) => extra)).toMatchObject([
-    {
-      verdict: "broken",
-      requests: [{ route: "POST /wallets/:id/withdraw" }, { route: "POST /wallets/:id/close" }],
-    },
-  ]);
-});
 
 test("an admitter with the option details of release 0.8.0 reports balances and deferredBy", async () => {
   const { url, psql, stop } = await startPostgres();

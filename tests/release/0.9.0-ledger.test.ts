@@ -7,11 +7,11 @@ import { copyOfFixture, fixturePath, fixtureText, scratchDirectory } from "./fix
 import { checkTypes, installedPackages, runNode } from "./installed-packages.ts";
 import {
   commandsOn,
+  expectStoredReports,
   importEvenly,
   type LedgerCommands,
   linkEvenly,
-  runLaterSteps,
-  unpackLedger,
+  putEvenlyOnPath,
 } from "./ledger-commands.ts";
 import { startPostgres } from "./support.ts";
 
@@ -22,65 +22,24 @@ afterAll(server.stop);
 const localBackup = fixtureText("0.9.0/ledger/local.backup");
 const localContent = localBackup.slice(0, localBackup.lastIndexOf('{"sha256"'));
 
-let databaseCount = 0;
-
 /** Creates an empty database. Its commands run in `directory`. */
 function createDatabase(directory?: string, options = "") {
-  databaseCount += 1;
-  const name = `ledger_${databaseCount}`;
-  server.psql(`create database ${name} ${options}`);
-  const url = server.url.replace(/\/postgres(?=$|\?)/, `/${name}`);
-  return {
-    url,
-    evenly: commandsOn(installed, ["--database", url], directory),
-    psql: (script: string) => server.psql(`\\connect ${name}\n${script}`),
-  };
+  const { url, psql } = server.createDatabase(options);
+  return { url, psql, evenly: commandsOn(installed, ["--database", url], directory) };
 }
 
-/** Compares the balances, the log and the anchor with those that the release stored. */
-function expectStoredFacts(evenly: LedgerCommands, ledger: "local" | "server"): void {
-  const omitWording = (key: string, value: unknown) => (key === "text" ? undefined : value);
-  for (const command of ["balances", "log"]) {
-    const stored = fixtureText(`0.9.0/ledger/expected/${ledger}-${command}.json`);
-    expect(JSON.parse(evenly(`${command} --format json`))).toMatchObject(
-      JSON.parse(stored, omitWording),
-    );
-  }
-  // The server's ledger has one parked event, and no other finding.
-  const parkedCount = ledger === "server" ? 1 : 0;
-  const report = evenly(`verify-ledger --anchor ${ledger}-heads.json --format json`, parkedCount);
+/** Compares the balances, the log and the anchor with those of the server's ledger. */
+function expectStoredFacts(evenly: LedgerCommands): void {
+  const reports = ["expected/server-balances.json", "expected/server-log.json"];
+  expectStoredReports(evenly, "0.9.0", reports);
+  // That ledger has one parked event, and no other finding.
+  const report = evenly("verify-ledger --anchor server-heads.json --format json", 1);
   const { parkedEvents, anchor } = JSON.parse(report);
-  expect(parkedEvents).toHaveLength(parkedCount);
+  expect(parkedEvents).toHaveLength(1);
   expect(anchor).toMatchObject({ lost: [] });
 }
 
-function expectLaterBalances(evenly: LedgerCommands): void {
-  // The first import writes nothing. The next two reverse one row each, and `undo` restores the second.
-  expect(runLaterSteps(evenly, "0.9.0", ["--group", "Flat"])).toEqual([9, 10, 11, 12]);
-}
-
-describe("a data directory of release 0.9.0", () => {
-  test("keeps its facts, and drops missing rows only from the sheet that had them", () => {
-    const { evenly } = unpackLedger(installed, "0.9.0");
-    expectStoredFacts(evenly, "local");
-    expectLaterBalances(evenly);
-  });
-
-  test("keeps its facts without its empty directories", () => {
-    const { evenly, dropEmptyDirectories } = unpackLedger(installed, "0.9.0");
-    dropEmptyDirectories();
-    expectStoredFacts(evenly, "local");
-  });
-});
-
 describe("a backup of release 0.9.0", () => {
-  test("from a directory restores on a server, with its facts and the records of its imports", () => {
-    const { evenly } = createDatabase(copyOfFixture("0.9.0/ledger"));
-    evenly("restore local.backup");
-    expectStoredFacts(evenly, "local");
-    expectLaterBalances(evenly);
-  });
-
   test("restores with a byte order mark and CRLF, but not without its last line or into a ledger with data", () => {
     const directory = scratchDirectory();
     const { evenly } = createDatabase(directory);
@@ -95,22 +54,16 @@ describe("a backup of release 0.9.0", () => {
     const directory = copyOfFixture("0.9.0/ledger");
     const local = commandsOn(installed, ["--data", "copy"], directory);
     local("restore server.backup");
-    expectStoredFacts(local, "server");
+    expectStoredFacts(local);
     local("backup local.backup --overwrite");
     const { url, evenly, psql } = createDatabase(directory);
     evenly("restore local.backup");
-    expectStoredFacts(evenly, "server");
+    expectStoredFacts(evenly);
 
     const countJournals = () => Number(/\d+/.exec(psql("select count(*) from journals")));
     const before = countJournals();
     linkEvenly(installed, directory);
-    const { PATH } = process.env;
-    writeFileSync(
-      path.join(directory, "evenly"),
-      `#!/bin/sh\nexec "${process.execPath}" node_modules/evenly/bin/evenly.mjs "$@"\n`,
-      { mode: 0o755 },
-    );
-    const env = { DATABASE_URL: url, PATH: `${directory}${path.delimiter}${PATH}` };
+    const env = { DATABASE_URL: url, ...putEvenlyOnPath(directory) };
     expect(runNode(["continue.mjs"], directory, env)).toMatchObject({ status: 0 });
     expect(countJournals()).toBe(before + 1);
     expect(evenly("log --group Office")).toContain("Paper");

@@ -1,14 +1,14 @@
-import { execFileSync } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import path from "node:path";
-import { brotliDecompressSync } from "node:zlib";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { copyOfFixture, fixtureDump, scratchDirectory } from "./fixture-files.ts";
+import { listReleasesWith, scratchDirectory } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
-import { startPostgres } from "./support.ts";
+import { commandsOn } from "./ledger-commands.ts";
+import { restoreLedger, unpackLedger } from "./restored-ledger.ts";
+import { type Server, startPostgres } from "./support.ts";
 
-const { run } = installedPackages("evenly");
-let server: Awaited<ReturnType<typeof startPostgres>>;
+const installed = installedPackages("evenly");
+let server: Server;
 
 beforeAll(async () => {
   server = await startPostgres();
@@ -17,8 +17,8 @@ beforeAll(async () => {
 afterAll(() => server.stop());
 
 /** Runs a command, and expects exit code 0. */
-function evenly(args: readonly string[], cwd?: string, location = ["--database", server.url]) {
-  const ended = run("evenly", [...args, ...location], cwd);
+function evenly(args: readonly string[], cwd?: string) {
+  const ended = installed.run("evenly", [...args, "--database", server.url], cwd);
   expect(ended.status, `evenly ${args.join(" ")}: ${ended.stdout}${ended.stderr}`).toBe(0);
   return ended;
 }
@@ -108,50 +108,30 @@ test("a file with only corrected rows updates the sheet that --sheet names", () 
   expect(readAnnBalance()).toBe("26000");
 });
 
-/** Creates an empty database on the server, and returns the flags that name it. */
-function createDatabase(name: string) {
-  server.psql(`create database ${name}`);
-  return ["--database", server.url.replace(/\/postgres(?=$|\?)/, `/${name}`)];
-}
-
-function openStoredLedger(release: string, directory: string) {
-  if (release < "0.8.0") {
-    const name = `stored_${release.replaceAll(".", "_")}`;
-    const location = createDatabase(name);
-    server.psql(`\\connect ${name}\n${fixtureDump(`${release}/ledger/ledger.sql`)}`);
-    evenly(["relay", "rebase"], directory, location);
-    return location;
-  }
-  const input = brotliDecompressSync(readFileSync(path.join(directory, "folder.tar.br")));
-  execFileSync("tar", ["-xf", "-", "-C", directory], { input });
-  return ["--data", "folder"];
-}
-
 // Earlier releases could not import plain sheets.
 test.each([
-  { release: "0.6.0", file: "sheet-1.csv", flags: [] },
-  { release: "0.7.0", file: "sheet-2.csv", flags: [] },
-  { release: "0.8.0", file: "november-2.csv", flags: ["--column", "Who ate=sharers"] },
-  { release: "0.9.0", file: "february-1.csv", flags: [] },
+  { release: "0.6.0", journals: 7, file: "sheet-1.csv", flags: [] },
+  { release: "0.7.0", journals: 12, file: "sheet-2.csv", flags: [] },
+  { release: "0.8.0", journals: 8, file: "november-2.csv", flags: ["--column", "Who ate=sharers"] },
+  { release: "0.9.0", journals: 9, file: "february-1.csv", flags: [] },
 ])(
   "a sheet of release $release gets a name without a journal, and keeps it in a backup",
-  ({ release, file, flags }) => {
-    const directory = copyOfFixture(`${release}/ledger`);
-    const stored = openStoredLedger(release, directory);
-    const countJournals = (location: string[]) =>
-      JSON.parse(evenly(["verify-ledger", "--format", "json"], directory, location).stdout).scanned
-        .journals;
-    const importAsBills = (name: string, location: string[], ...more: readonly string[]) =>
-      evenly(["import", name, "--group", "Flat", "--sheet", "bills", ...more], directory, location);
-    const before = countJournals(stored);
-    importAsBills(file, stored, ...flags);
-    evenly(["backup", "named.backup"], directory, stored);
-    const restored = createDatabase(`restored_${release.replaceAll(".", "_")}`);
-    evenly(["restore", "named.backup"], directory, restored);
-    expect(countJournals(restored)).toBe(before);
+  ({ release, journals, file, flags }) => {
+    const { evenly: stored, directory } = listReleasesWith("ledger/ledger.sql").includes(release)
+      ? restoreLedger(installed, server, release)
+      : unpackLedger(installed, release);
+    const asBills = ["--group", "Flat", "--sheet", "bills"];
+    stored(["import", file, ...asBills, ...flags]);
+    stored("backup named.backup");
+
+    const restored = commandsOn(installed, ["--database", server.createDatabase().url], directory);
+    const countJournals = () =>
+      JSON.parse(restored("verify-ledger --format json")).scanned.journals;
+    restored("restore named.backup");
+    expect(countJournals()).toBe(journals);
     // Only the name connects an empty file with the sheet's entries.
     writeFileSync(path.join(directory, "empty.csv"), "Date,Description,Amount,Payer\n");
-    importAsBills("empty.csv", restored, "--drop-missing");
-    expect(countJournals(restored)).toBeGreaterThan(before);
+    restored(["import", "empty.csv", ...asBills, "--drop-missing"]);
+    expect(countJournals()).toBeGreaterThan(journals);
   },
 );

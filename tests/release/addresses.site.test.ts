@@ -1,38 +1,26 @@
 import { expect, test } from "vitest";
-import { fixtureLines } from "./fixture-files.ts";
+import { fixtureLines, listReleasesWith } from "./fixture-files.ts";
 import { base, listSiteFiles, readSiteFile } from "./support.ts";
 
 // Each fixture lists the files that the build of one release published, except those whose name contains their digest.
 // For each English page or social card in the list, the Japanese version is checked too. A page that moves must leave
 // a redirect file at its old URL.
 
-test.each([
-  "0.1.0",
-  "0.2.0",
-  "0.3.0",
-  "0.4.0",
-  "0.5.0",
-  "0.6.0",
-  "0.7.0",
-  "0.8.0",
-  "0.9.0",
-  "0.10.0",
-  "0.11.0",
-  "0.12.0",
-  "0.13.0",
-  "0.14.0",
-])("every page and file of release %s keeps its URL", (release) => {
-  const listed = fixtureLines(`${release}/routes.txt`).flatMap((name) => [
-    name,
-    // The Markdown version of a page exists in Japanese only if the page is translated.
-    name.endsWith(".md") ? name : name.replace(/^(cards\/)?en\//, "$1ja/"),
-  ]);
-  const released = [...new Set(listed)];
-  const builtFiles = new Set(listSiteFiles());
-  // Crawlers read robots.txt only at a host's root.
-  const expectedMissing = released.filter((name) => name === "robots.txt" && base !== "/");
-  expect(released.filter((name) => !builtFiles.has(name))).toEqual(expectedMissing);
-});
+test.each(listReleasesWith("routes.txt"))(
+  "every page and file of release %s keeps its URL",
+  (release) => {
+    const listed = fixtureLines(`${release}/routes.txt`).flatMap((name) => [
+      name,
+      // The Markdown version of a page exists in Japanese only if the page is translated.
+      name.endsWith(".md") ? name : name.replace(/^(cards\/)?en\//, "$1ja/"),
+    ]);
+    const released = [...new Set(listed)];
+    const builtFiles = new Set(listSiteFiles());
+    // Crawlers read robots.txt only at a host's root.
+    const expectedMissing = released.filter((name) => name === "robots.txt" && base !== "/");
+    expect(released.filter((name) => !builtFiles.has(name))).toEqual(expectedMissing);
+  },
+);
 
 const versionedArchives = ["0.1.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"].flatMap((version) => [
   ...["yichus", "evenly", "receipts", "receipts-astro"].map(

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { fixtureLines } from "./fixture-files.ts";
+import { fixtureLines, listReleasesWith } from "./fixture-files.ts";
 import { listManualAnchors } from "./support.ts";
 
 // Each line of a fixture has a manual page and the anchors that it had on the site. If you rename or move a heading,
@@ -8,20 +8,17 @@ import { listManualAnchors } from "./support.ts";
 /** Each page is rendered once for all releases. */
 const anchorsByFile = new Map<string, readonly string[]>();
 
-describe.each(["0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0", "0.12.0", "0.13.0", "0.14.0"])(
-  "the manual of release %s",
-  (release) => {
-    const pages = fixtureLines(`${release}/anchors.txt`).map((line) => {
-      const [file = "", ...released] = line.split(" ");
-      return [file, released] as const;
-    });
+describe.each(listReleasesWith("anchors.txt"))("the manual of release %s", (release) => {
+  const pages = fixtureLines(`${release}/anchors.txt`).map((line) => {
+    const [file = "", ...released] = line.split(" ");
+    return [file, released] as const;
+  });
 
-    test.each(pages)("%s has each released anchor exactly once", async (file, released) => {
-      const current = anchorsByFile.get(file) ?? (await listManualAnchors(file));
-      anchorsByFile.set(file, current);
-      expect(current.filter((anchor) => released.includes(anchor)).sort()).toEqual(
-        released.toSorted(),
-      );
-    });
-  },
-);
+  test.each(pages)("%s has each released anchor exactly once", async (file, released) => {
+    const current = anchorsByFile.get(file) ?? (await listManualAnchors(file));
+    anchorsByFile.set(file, current);
+    expect(current.filter((anchor) => released.includes(anchor)).sort()).toEqual(
+      released.toSorted(),
+    );
+  });
+});

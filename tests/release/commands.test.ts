@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { fixtureLines } from "./fixture-files.ts";
+import { fixtureLines, listReleasesWith } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
 import { getHelp, type ProgramName, usageError } from "./support.ts";
 
@@ -168,19 +168,7 @@ function readFlags(release: string) {
   });
 }
 
-const programCommands = [
-  "0.2.0",
-  "0.3.0",
-  "0.4.0",
-  "0.5.0",
-  "0.6.0",
-  "0.7.0",
-  "0.9.0",
-  "0.10.0",
-  "0.11.0",
-  "0.13.0",
-  "0.14.0",
-]
+const programCommands = listReleasesWith("flags.txt")
   .flatMap(readFlags)
   .filter(({ command }) => !command.startsWith("npm "));
 const commands = [

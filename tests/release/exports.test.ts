@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from "vitest";
-import { fixtureLines } from "./fixture-files.ts";
+import { fixtureLines, listReleasesWith } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
 import { exportsOf } from "./package-exports.ts";
 
@@ -11,19 +11,7 @@ beforeAll(() => {
   current = new Set(names.flatMap((name) => exportsOf(directoryOf(name))));
 });
 
-test.each([
-  "0.2.0",
-  "0.3.0",
-  "0.4.0",
-  "0.6.0",
-  "0.7.0",
-  "0.8.0",
-  "0.9.0",
-  "0.10.0",
-  "0.11.0",
-  "0.12.0",
-  "0.14.0",
-])(
+test.each(listReleasesWith("exports.txt"))(
   "the packed packages keep every command, entry point, value and type of release %s",
   (release) => {
     expect(fixtureLines(`${release}/exports.txt`).filter((line) => !current.has(line))).toEqual([]);

@@ -1,10 +1,27 @@
-import { cpSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from "node:fs";
+import {
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { onTestFinished } from "vitest";
 
 export function fixturePath(name: string): string {
   return path.join(import.meta.dirname, "fixtures", name);
+}
+
+/** Lists the releases that stored a file or directory of this name, oldest first. */
+export function listReleasesWith(name: string): readonly string[] {
+  const releases = readdirSync(fixturePath("."))
+    .filter((release) => existsSync(fixturePath(`${release}/${name}`)))
+    .sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
+  if (releases.length === 0) throw new Error(`no release has the fixture ${name}`);
+  return releases;
 }
 
 export function fixtureText(name: string): string {

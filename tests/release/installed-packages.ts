@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { beforeAll } from "vitest";
+import { beforeAll, expect } from "vitest";
 import { scratchDirectory } from "./fixture-files.ts";
 import {
   createTemporaryDirectory,
@@ -74,6 +74,10 @@ export function runNode(
   return { status, stdout, stderr };
 }
 
+export function expectSuccess({ status, stdout, stderr }: Ended): void {
+  expect(status, stdout + stderr).toBe(0);
+}
+
 /** Type-checks a program that imports an installed package. */
 export function checkTypes(installed: Installed, name: PackageName, program: string): Ended {
   const directory = scratchDirectory();
@@ -92,12 +96,15 @@ export function compileAndRun(installed: Installed, directory: string, name: str
   return compiled.status === 0 ? runNode([`${name}.mjs`], directory) : compiled;
 }
 
-/** Compiles `NAME.mts` against the packages in the directory's `node_modules`. */
-export function compile(directory: string, name: string): Ended {
+/** Compiles a program against the packages in the directory's `node_modules`. */
+export function compile(directory: string, name: string, extension = "mts"): Ended {
   const compiler = path.resolve("node_modules/typescript-native/bin/tsc");
   const options = "--strict --skipLibCheck --target es2022 --module nodenext --types node";
   const typeRoots = ["--typeRoots", path.resolve("node_modules/@types")];
-  return runNode([compiler, ...options.split(" "), ...typeRoots, `${name}.mts`], directory);
+  return runNode(
+    [compiler, ...options.split(" "), ...typeRoots, `${name}.${extension}`],
+    directory,
+  );
 }
 
 async function createProject(names: readonly PackageName[]): Promise<string> {

@@ -1,10 +1,8 @@
-import { execFileSync } from "node:child_process";
-import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
+import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import { brotliDecompressSync } from "node:zlib";
 import { expect } from "vitest";
-import { copyOfFixture, fixtureLines } from "./fixture-files.ts";
+import { fixtureText } from "./fixture-files.ts";
 import type { Installed } from "./installed-packages.ts";
 
 /** Runs a command on one ledger, checks its exit code, and returns its standard output. */
@@ -35,36 +33,27 @@ export function linkEvenly({ directoryOf }: Installed, directory: string): void 
   symlinkSync(directoryOf("evenly"), path.join(directory, "node_modules", "evenly"));
 }
 
-/** Copies a release's ledger fixture for the running test, and unpacks its data directory. */
-export function unpackLedger(installed: Installed, release: string) {
-  const directory = copyOfFixture(`${release}/ledger`);
-  const input = brotliDecompressSync(readFileSync(path.join(directory, "folder.tar.br")));
-  execFileSync("tar", ["-xf", "-", "-C", directory], { input });
-  const folder = path.join(directory, "folder");
-  return {
-    directory,
-    folder,
-    evenly: commandsOn(installed, ["--data", "folder"], directory),
-    dropEmptyDirectories: () => execFileSync("find", [folder, "-type", "d", "-empty", "-delete"]),
-  };
+/** Lets those programs start `evenly`, and returns their `PATH`. */
+export function putEvenlyOnPath(directory: string): NodeJS.ProcessEnv {
+  writeFileSync(
+    path.join(directory, "evenly"),
+    `#!/bin/sh\nexec "${process.execPath}" node_modules/evenly/bin/evenly.mjs "$@"\n`,
+    { mode: 0o755 },
+  );
+  return { PATH: `${directory}${path.delimiter}${process.env["PATH"]}` };
 }
 
-/**
- * Runs each line of a release's `expected/later.txt` with `flags`, and checks the balances after it. Returns the number
- * of journals after each.
- */
-export function runLaterSteps(
+/** Compares the output of `balances` or `log` with each of these files of a release, apart from the wording in `text`. */
+export function expectStoredReports(
   evenly: LedgerCommands,
   release: string,
-  flags: readonly string[],
-): readonly number[] {
-  return fixtureLines(`${release}/ledger/expected/later.txt`).map((step) => {
-    const [command = "", expected = ""] = step.split(" | ");
-    evenly([...command.split(" "), ...flags]);
-    const balances: Record<string, string>[] = JSON.parse(evenly("balances --format json"))
-      .groups[0].balances;
-    const actual = balances.map(({ name, minor, currency }) => `${name} ${minor} ${currency}`);
-    expect(actual.sort(), step).toEqual(expected.split(", ").sort());
-    return JSON.parse(evenly("verify-ledger --format json")).scanned.journals;
-  });
+  files: readonly string[],
+): void {
+  const omitWording = (key: string, value: unknown) => (key === "text" ? undefined : value);
+  for (const file of files) {
+    const command = file.endsWith("log.json") ? "log" : "balances";
+    expect(JSON.parse(evenly(`${command} --format json`))).toMatchObject(
+      JSON.parse(fixtureText(`${release}/ledger/${file}`), omitWording),
+    );
+  }
 }

@@ -1,53 +1,188 @@
-import { describe, expect, test } from "vitest";
-import { fixtureLines, fixtureText } from "./fixture-files.ts";
-import { installedPackages } from "./installed-packages.ts";
-import { restoreLedger } from "./restored-ledger.ts";
+import { execFileSync } from "node:child_process";
+import { afterAll, describe, expect, test } from "vitest";
+import { fixtureLines, fixtureText, listReleasesWith } from "./fixture-files.ts";
+import { installedPackages, runNode } from "./installed-packages.ts";
+import { expectStoredReports, importEvenly, linkEvenly } from "./ledger-commands.ts";
+import { restoreLedger, unpackLedger } from "./restored-ledger.ts";
+import { startPostgres } from "./support.ts";
+
+// The ledgers of release 0.1.0 are tested in the ledger's own stored.e2e.test.ts.
+
+type StoredLedger = {
+  readonly release: string;
+  readonly file: string;
+  /** The files with the stored output of `balances` and of `log`. */
+  readonly reports: readonly string[];
+  readonly anchor?: string;
+  readonly journals: number;
+  readonly later?: LaterSteps;
+};
+
+/** A line of `expected/later.txt` has a group, unless it is given here, a command, and the non-zero balances after it. */
+type LaterSteps = {
+  readonly group?: string;
+  readonly flags?: readonly string[];
+  /** The number of journals after a line, by line number. It includes the last line. */
+  readonly journals: Readonly<Record<number, number>>;
+};
+
+const [dump, folder] = ["ledger.sql", "folder.tar.br"];
+const listReports = (prefix: string) => [`${prefix}balances.json`, `${prefix}log.json`];
+const reports = ["expected/balances.json"];
+
+const ledger090 = {
+  release: "0.9.0",
+  reports: listReports("expected/local-"),
+  anchor: "local-heads.json",
+  journals: 9,
+  // The second and the third import reverse one row each, and `undo` restores the last.
+  later: { group: "Flat", journals: { 1: 9, 2: 10, 3: 11, 4: 12 } },
+};
+
+// The first lines import files whose rows are all in the ledger already, or are dry runs, so they add no journal.
+const storedLedgers: readonly StoredLedger[] = [
+  { release: "0.2.0", file: dump, reports: listReports("server-"), journals: 33 },
+  { release: "0.2.0", file: folder, reports: listReports("folder-"), journals: 33 },
+  { release: "0.3.0", file: dump, reports, journals: 30, later: { journals: { 3: 30, 19: 53 } } },
+  { release: "0.4.0", file: dump, reports, journals: 35, later: { journals: { 6: 35, 9: 42 } } },
+  { release: "0.5.0", file: dump, reports, journals: 18, later: { journals: { 2: 18, 3: 19 } } },
+  { release: "0.6.0", file: dump, reports, journals: 7, later: { journals: { 1: 7, 4: 13 } } },
+  { release: "0.7.0", file: dump, reports, journals: 12, later: { journals: { 2: 12, 5: 24 } } },
+  {
+    release: "0.8.0",
+    file: folder,
+    reports,
+    journals: 8,
+    later: { group: "Flat", flags: ["--column", "Who ate=sharers"], journals: { 1: 8, 2: 10 } },
+  },
+  { ...ledger090, file: folder },
+  { ...ledger090, file: "local.backup" },
+  {
+    release: "0.10.0",
+    file: "sheets.backup",
+    reports: listReports("expected/"),
+    anchor: "heads.json",
+    journals: 16,
+    // The imports reverse the Rent and the Lamp, three rows of February, four rows of March, and the Soil.
+    later: { group: "Flat", journals: { 1: 16, 2: 18, 3: 21, 4: 25, 5: 26 } },
+  },
+  {
+    release: "0.11.0",
+    file: "undated.backup",
+    reports: listReports("expected/"),
+    anchor: "heads.json",
+    journals: 5,
+    // Line 3 reverses the second Tram, replaces the Dinner and adds the Museum. Line 4 moves two entries to another day.
+    later: { group: "Trips", journals: { 1: 5, 2: 5, 3: 9, 4: 13 } },
+  },
+];
 
 const installed = installedPackages("evenly");
+const server = await startPostgres();
+afterAll(server.stop);
 
-// `later.txt` begins with `repeats` imports of files whose rows are all in the ledger already.
-describe.each([
-  { release: "0.4.0", journals: 35, repeats: 6, laterSteps: 3, laterJournals: 7 },
-  { release: "0.5.0", journals: 18, repeats: 2, laterSteps: 1, laterJournals: 1 },
-  { release: "0.6.0", journals: 7, repeats: 1, laterSteps: 3, laterJournals: 6 },
-  { release: "0.7.0", journals: 12, repeats: 2, laterSteps: 3, laterJournals: 12 },
-])("a ledger written by release $release", (stored) => {
-  const { release, journals, repeats } = stored;
+test("the table has every release that stored a ledger with its reports", () => {
+  const releases = new Set(storedLedgers.map(({ release }) => release));
+  expect([...releases]).toEqual(listReleasesWith("ledger"));
+});
 
-  test("keeps its balances and journals", async () => {
-    const { evenly, countJournals } = await restoreLedger(installed, release);
-    const balances = JSON.parse(fixtureText(`${release}/ledger/expected/balances.json`));
-    expect(JSON.parse(evenly("balances --format json"))).toMatchObject(balances);
-    expect(countJournals()).toBe(journals);
-  });
+describe.for(storedLedgers)("$file of release $release", (stored) => {
+  const { release, file } = stored;
 
-  test("recognises its imports, and gives the expected balances after later commands", async () => {
-    const { evenly, followSteps, countJournals } = await restoreLedger(installed, release);
+  test("keeps its balances and journals, and gives the expected ones after later commands", async () => {
+    const ledger =
+      file === folder
+        ? unpackLedger(installed, release)
+        : restoreLedger(installed, server, release, file);
+    const { evenly } = ledger;
+    expectStoredReports(evenly, release, stored.reports);
+    const anchor = stored.anchor === undefined ? [] : ["--anchor", stored.anchor];
+    const report = JSON.parse(evenly(["verify-ledger", "--format", "json", ...anchor]));
+    expect(report).toMatchObject({ scanned: { journals: stored.journals }, parkedEvents: [] });
+    expect(report.anchor?.lost).toEqual(stored.anchor && []);
+    expect(report.deep).not.toHaveProperty("mismatchedJournals");
+
     evenly("migrate");
-    const steps = fixtureLines(`${release}/ledger/expected/later.txt`);
-    expect(steps).toHaveLength(repeats + stored.laterSteps);
-    await followSteps(steps.slice(0, repeats));
-    expect(countJournals()).toBe(journals);
-    await followSteps(steps.slice(repeats));
-    expect(countJournals()).toBe(journals + stored.laterJournals);
+    const location = "url" in ledger ? { server: ledger.url } : { folder: ledger.folder };
+    const steps = stored.later ? readSteps(release, stored.later) : [getPayment(stored)];
+    for (const { group, args, balances, journals } of steps) {
+      evenly([...args, "--group", group]);
+      const actual = await readLedger(location, group);
+      expect(actual.balances, args.join(" ")).toEqual(balances.toSorted());
+      if (journals !== undefined) expect(actual.journals, args.join(" ")).toBe(journals);
+    }
   });
 });
 
-test.each(["0.4.0", "0.5.0", "0.6.0"])(
-  "retried library calls of release %s return their first results and write nothing",
-  async (release) => {
-    const { evenly, retryCalls } = await restoreLedger(installed, release);
-    evenly("migrate");
-    retryCalls();
+test.for(["0.8.0", "0.9.0"])(
+  "the data directory of release %s keeps its balances and verifies without its empty directories",
+  (release) => {
+    const ledger = unpackLedger(installed, release);
+    execFileSync("find", [ledger.folder, "-type", "d", "-empty", "-delete"]);
+    const stored = storedLedgers.find((each) => each.release === release) ?? expect.fail(release);
+    expectStoredReports(ledger.evenly, release, stored.reports);
+    expect(JSON.parse(ledger.evenly("verify-ledger --format json")).scanned).toMatchObject({
+      journals: stored.journals,
+    });
   },
 );
 
-// The events were recorded on the 29th in UTC, so only their `date` says that Cy and 花子 arrived on the 30th.
-test("a ledger written by release 0.6.0 warns about an expense from before two members arrived", async () => {
-  const { evenly, readMessages } = await restoreLedger(installed, "0.6.0");
-  evenly("migrate");
-  const add = (title: string, date: string) =>
-    readMessages(`add ${title} 8 EUR --paid Ann --date ${date} --group Flat --yes`);
-  expect(add("Soap", "2026-12-29")).toMatch(/^(?=.*Cy)(?=.*花子)/s);
-  expect(add("Bread", "2026-12-30")).not.toMatch(/Cy|花子/);
-});
+test.for(listReleasesWith("ledger/calls.mjs"))(
+  "retried library calls of release %s return their first results and write nothing",
+  (release) => {
+    const { evenly, url, psql, directory } = restoreLedger(installed, server, release);
+    evenly("migrate");
+    const countRows = () => psql("select count(*) from journals; select count(*) from outbox");
+    const before = countRows();
+    linkEvenly(installed, directory);
+    const outcome = { status: 0, stderr: "" };
+    expect(runNode(["calls.mjs", "retry", url], directory)).toMatchObject(outcome);
+    expect(countRows()).toBe(before);
+  },
+);
+
+function readSteps(release: string, { group, flags = [], journals }: LaterSteps) {
+  const lines = fixtureLines(`${release}/ledger/expected/later.txt`);
+  expect(journals).toHaveProperty([lines.length]);
+  return lines.map((line, index) => {
+    const cells = line.split("|").map((cell) => cell.trim());
+    const [command = "", balances = ""] = cells.slice(-2);
+    return {
+      group: group ?? cells[0] ?? "",
+      args: [...command.split(" "), ...flags],
+      balances: balances.split(", ").filter(Boolean),
+      journals: journals[index + 1],
+    };
+  });
+}
+
+/** Returns a step for a release without `expected/later.txt`: Bea pays Ann 100 EUR. */
+function getPayment({ release, reports: [balancesFile], journals }: StoredLedger) {
+  const groups: { name: string; balances: Record<"name" | "minor" | "currency", string>[] }[] =
+    JSON.parse(fixtureText(`${release}/ledger/${balancesFile}`)).groups;
+  const changes: Record<string, number> = { "Ann EUR": -10_000, "Bea EUR": 10_000 };
+  const balances = groups
+    .flatMap(({ name, balances }) => (name === "Flat" ? balances : []))
+    .flatMap(({ name, minor, currency }) => {
+      const amount = Number(minor) + (changes[`${name} ${currency}`] ?? 0);
+      return amount === 0 ? [] : [`${name} ${amount} ${currency}`];
+    });
+  const args = "pay Bea Ann 100 EUR --date 2026-12-01 --yes".split(" ");
+  return { group: "Flat", args, balances, journals: journals + 1 };
+}
+
+/** Reads a group's non-zero balances and verifies the ledger. The library opens it once, and two commands would twice. */
+async function readLedger(location: { server: string } | { folder: string }, group: string) {
+  const { open, balances, verify, orThrow } = await importEvenly(installed);
+  const ledger = orThrow(await open(location));
+  try {
+    const { findings, journals } = orThrow(await verify(ledger));
+    expect(findings).toEqual([]);
+    const lines = orThrow(await balances(ledger, { group }))
+      .filter(({ minor }) => minor !== 0n)
+      .map(({ name, minor, currency }) => `${name} ${minor} ${currency}`);
+    return { balances: lines.sort(), journals };
+  } finally {
+    await ledger.close();
+  }
+}

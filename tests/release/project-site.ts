@@ -28,14 +28,10 @@ export async function buildProject(project: string, base: string): Promise<strin
 
 /**
  * Upgrades a release's project to the current packages, runs its workflows, and returns the deployed directory.
- * Astro comes from the registry, as it does for a user. From 0.8.0 on, the archives' names have no version.
+ * Astro comes from the registry, as it does for a user.
  */
-export async function deployProject(
-  project: string,
-  archiveVersion: string | undefined,
-  base: string,
-): Promise<string> {
-  await writeArchives(project, archiveVersion);
+export async function deployProject(project: string, base: string): Promise<string> {
+  await writeArchives(project);
   await installSite(project);
   shareInstall(project);
   await runScript(project, commitAll);
@@ -55,7 +51,7 @@ export async function deployProject(
 }
 
 /** Lists the text of each figure, table cell and listing of a post that uses components. */
-export function listResults(site: string, post = "components"): readonly string[] {
+export function listResults(site: string, post: string): readonly string[] {
   const page = readFileSync(path.join(site, "posts", post, "index.html"), "utf8");
   const marked = page.matchAll(/<(\w+)\b[^>]* data-receipts-mark="[^"]*"[^>]*>(.*?)<\/\1>/gs);
   return [...marked].map(([, , html = ""]) =>
@@ -70,11 +66,12 @@ export function forgePage(site: string, page: string, from: string, to: string):
 }
 
 /** Replaces the archives that a release's project depends on with the current packages. */
-async function writeArchives(project: string, archiveVersion?: string): Promise<void> {
-  const suffix = archiveVersion === undefined ? "" : `-${archiveVersion}`;
-  const getArchive = (name: string) => path.join(project, `${name}${suffix}.tgz`);
-  writeFileSync(getArchive("receipts"), (await getPackage("receipts")).bytes);
-  writeFileSync(getArchive("receipts-astro"), (await getPackage("@receipts/astro")).bytes);
+async function writeArchives(project: string): Promise<void> {
+  const { dependencies } = JSON.parse(readFileSync(path.join(project, "package.json"), "utf8"));
+  for (const name of ["receipts", "@receipts/astro"] as const) {
+    const archive = path.join(project, dependencies[name].replace(/^file:/, ""));
+    writeFileSync(archive, (await getPackage(name)).bytes);
+  }
 }
 
 /** Replaces text in a file, and returns the file's digests before and after. */

@@ -1,10 +1,16 @@
 import { expect, test } from "vitest";
-import { fixtureLines } from "./fixture-files.ts";
+import { fixtureLines, listReleasesWith } from "./fixture-files.ts";
 import { readRaceRevision } from "./support.ts";
 
-test.for(fixtureLines("0.14.0/race/all-revisions.txt").map((line) => line.split(" ")))(
-  "share links of release 0.14.0 into %s still have its revision",
-  ([run = "", revision = ""]) => {
+const revisions = ["race/revisions.txt", "race/all-revisions.txt"].flatMap((name) =>
+  listReleasesWith(name).flatMap((release) =>
+    fixtureLines(`${release}/${name}`).map((line) => [release, ...line.split(" ")]),
+  ),
+);
+
+test.for(revisions)(
+  "share links of release %s into %s still have its revision",
+  ([, run = "", revision = ""]) => {
     expect(readRaceRevision(run)).toBe(revision);
   },
 );

@@ -1,52 +1,50 @@
-import { expect, onTestFinished } from "vitest";
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { brotliDecompressSync } from "node:zlib";
 import { copyOfFixture, fixtureDump } from "./fixture-files.ts";
-import { type Installed, runNode } from "./installed-packages.ts";
-import { importEvenly, linkEvenly } from "./ledger-commands.ts";
-import { startPostgres } from "./support.ts";
+import type { Installed } from "./installed-packages.ts";
+import { commandsOn, type LedgerCommands } from "./ledger-commands.ts";
+import type { Database, Server } from "./support.ts";
 
-/** Restores a release's ledger on a new server, for the running test. `evenly` runs a command and expects exit code 0. */
-export async function restoreLedger(installed: Installed, release: string) {
-  const { url, psql, stop } = await startPostgres();
-  onTestFinished(stop);
-  psql(`create role ledger_app;\n${fixtureDump(`${release}/ledger/ledger.sql`)}`);
+export type RestoredLedger = {
+  /** The copy of the release's `ledger/`, in which the commands run. */
+  readonly directory: string;
+  readonly evenly: LedgerCommands;
+};
+
+/** Loads a release's `ledger.sql`, or a backup, into a new database. */
+export function restoreLedger(
+  installed: Installed,
+  server: Server,
+  release: string,
+  file = "ledger.sql",
+): RestoredLedger & Database {
+  const database = server.createDatabase();
   const directory = copyOfFixture(`${release}/ledger`);
-  const runEvenly = (line: string) => {
-    const args = [...line.split(" "), "--database", url];
-    const { status, stdout, stderr } = installed.run("evenly", args, directory);
-    expect(status, `evenly ${line}: ${stdout}${stderr}`).toBe(0);
-    return { stdout, stderr };
-  };
-  const evenly = (line: string) => runEvenly(line).stdout;
-  const readMessages = (line: string) => runEvenly(line).stderr;
-  // A restored dump has the transaction ids of another cluster.
-  evenly("relay rebase");
+  const evenly = commandsOn(installed, ["--database", database.url], directory);
+  if (file.endsWith(".backup")) {
+    evenly(["restore", file]);
+  } else {
+    database.psql(`do $$ begin create role ledger_app; exception when duplicate_object then end $$;
+      ${fixtureDump(`${release}/ledger/${file}`)}`);
+    // A restored dump has the transaction ids of another cluster.
+    evenly("relay rebase");
+  }
+  return { ...database, directory, evenly };
+}
 
-  /** Runs lines of `expected/later.txt`, and checks the group's balances after each, through the packed library. */
-  const followSteps = async (steps: readonly string[]) => {
-    const { open, orThrow, balances } = await importEvenly(installed);
-    const ledger = orThrow(await open({ server: url }));
-    onTestFinished(() => ledger.close());
-    for (const step of steps) {
-      const [group, command, expected = ""] = step.split("|").map((cell) => cell.trim());
-      evenly(`${command} --group ${group}`);
-      const actual = orThrow(await balances(ledger))
-        .filter(({ groupName, minor }) => groupName === group && minor !== 0n)
-        .map(({ name, minor, currency }) => `${name} ${minor} ${currency}`);
-      expect(actual.sort(), step).toEqual(expected.split(", ").filter(Boolean).sort());
-    }
+/** Unpacks a release's data directory. */
+export function unpackLedger(
+  installed: Installed,
+  release: string,
+): RestoredLedger & { readonly folder: string } {
+  const directory = copyOfFixture(`${release}/ledger`);
+  const input = brotliDecompressSync(readFileSync(path.join(directory, "folder.tar.br")));
+  execFileSync("tar", ["-xf", "-", "-C", directory], { input });
+  return {
+    directory,
+    folder: path.join(directory, "folder"),
+    evenly: commandsOn(installed, ["--data", "folder"], directory),
   };
-  /** Repeats the library calls of `calls.mjs`, and expects their stored results and no new rows. */
-  const retryCalls = () => {
-    const countRows = () => psql("select count(*) from journals; select count(*) from outbox");
-    const before = countRows();
-    linkEvenly(installed, directory);
-    expect(runNode(["calls.mjs", "retry", url], directory)).toMatchObject({
-      status: 0,
-      stderr: "",
-    });
-    expect(countRows()).toBe(before);
-  };
-  const countJournals = (): number =>
-    JSON.parse(evenly("verify-ledger --format json")).scanned.journals;
-  return { evenly, readMessages, followSteps, retryCalls, countJournals };
 }

@@ -57,17 +57,32 @@ export function readRaceRevision(run: string): string {
   return getRaceRevision(run, decodeRace(readFileSync(`accepted/${run}/race.json`, "utf8")));
 }
 
-/** Starts an empty PostgreSQL server. Returns its superuser URL and a function that runs a psql script on it. */
-export async function startPostgres(): Promise<{
-  readonly url: string;
-  readonly psql: (script: string) => string;
+/** A superuser's URL of a database, and a function that runs a psql script in it. */
+export type Database = { readonly url: string; readonly psql: (script: string) => string };
+
+export type Server = Database & {
+  /** Creates another empty database, with these options of `create database`. */
+  readonly createDatabase: (options?: string) => Database;
   readonly stop: () => Promise<void>;
-}> {
+};
+
+/** Starts an empty PostgreSQL server. */
+export async function startPostgres(): Promise<Server> {
   const programs = await findClientPrograms();
   if (programs === undefined) throw new Error("this machine has no PostgreSQL with psql");
   const server = await startServer(programs.installation);
-  const url = server.url("postgres", "postgres");
-  return { url, psql: (script) => programs.psql(url, script), stop: server.stop };
+  const getDatabase = (name: string): Database => {
+    const url = server.url("postgres", name);
+    return { url, psql: (script) => programs.psql(url, script) };
+  };
+  const first = getDatabase("postgres");
+  let count = 0;
+  const createDatabase = (options = "") => {
+    count += 1;
+    first.psql(`create database ledger_${count} ${options}`);
+    return getDatabase(`ledger_${count}`);
+  };
+  return { ...first, createDatabase, stop: server.stop };
 }
 
 function parse([name, ...args]: readonly string[]) {
