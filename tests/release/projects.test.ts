@@ -60,10 +60,10 @@ test.for(storedProjects.filter(({ secrets }) => secrets !== undefined))(
     // `publish` replaces its own earlier copy, but not a site that Astro has built.
     const copy = "execution.json" in stored ? "../published" : "../new-copy";
     receipts(`publish ${copy}`);
-    receipts(`audit ${copy}`);
     const files = readTree(inProject(copy));
     expect(files["execution.json"]).not.toBe(stored["execution.json"]);
     expect(listLeaks(release, files)).toEqual([]);
+    receipts(`audit ${copy}`);
   },
 );
 
