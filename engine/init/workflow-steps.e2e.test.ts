@@ -3,6 +3,7 @@ import fs from "node:fs";
 import { expect, test } from "vitest";
 import { runReceipts } from "../command-line.testing.ts";
 import { root } from "../project.ts";
+import { installProgram } from "../runs/discovery/machines.testing.ts";
 import { addOutput, newProject, read, write } from "../runs/discovery/project.testing.ts";
 
 const workflows = ["pages", "check"].map((name) => `.github/workflows/receipts-${name}.yml`);
@@ -49,6 +50,8 @@ test("the workflows fetch Git LFS files and submodules, and create the project's
   runStep("Find the Python");
   expect(read("output.txt")).toBe("version=3.12\n");
   fs.rmSync("my env", { recursive: true });
+  // Installing pip takes seconds, and nothing here has requirements.
+  installProgram("python3", 'exec /usr/bin/python3 "$@" --without-pip');
   expect(runStep("Install the Python")).toMatchObject({ status: 0 });
   expect(read("path.txt")).toBe(`${fs.realpathSync("my env/bin")}\n`);
   expect(fs.existsSync("my env/bin/python")).toBe(true);
