@@ -6,7 +6,14 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { refreshPreview } from "./index.ts";
 import { manifestPath } from "./project.ts";
 import { machines, newProjectOn } from "./runs/discovery/machines.testing.ts";
-import { acceptAll, added, newProject, read, write } from "./runs/discovery/project.testing.ts";
+import {
+  acceptAll,
+  added,
+  newProject,
+  read,
+  shareProject,
+  write,
+} from "./runs/discovery/project.testing.ts";
 import { createRunGraph } from "./runs/inputs/run-graph.ts";
 import { emptyProvider } from "./runs/programs/provider.ts";
 import { createInputTracker } from "./watch/replaced-inputs.ts";
@@ -156,15 +163,19 @@ test("deleting the endless cell of an accepted notebook ends the preview, which 
   expect((await preview).outdated.get("oak")).toContain("no post has its cells");
 });
 
+const addChain = shareProject(async () => {
+  newProject({ "source.txt": "echo 1" });
+  await added("make", "cat source.txt >made.sh");
+  await added("use", ". ./made.sh >used.txt");
+  await added("show", "cat used.txt");
+});
+
 test.for([
   ["the input of the run that it reads", () => write("source.txt", "echo 42")],
   ["its command", () => write(manifestPath, read(manifestPath).replace(". ./made.sh", "echo 42"))],
 ] as const)("a run and its reader start again after a change to %s", async ([, save]) => {
   const stall = createStall();
-  newProject({ "source.txt": "echo 1" });
-  await added("make", "cat source.txt >made.sh");
-  await added("use", ". ./made.sh >used.txt");
-  await added("show", "cat used.txt");
+  await addChain();
   write("source.txt", stall.command);
   const { preview } = startPreview();
   await stall.started();

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { artifactsDirectory } from "../project.ts";
-import { read, write } from "../runs/discovery/project.testing.ts";
+import { read, shareProject, write } from "../runs/discovery/project.testing.ts";
 import { editScripts, newPipeline, readResult, receipts, untraced } from "./pipeline.testing.ts";
 
 const pay = "echo $((4000 + 711)) >data/pay.csv";
@@ -23,13 +23,17 @@ test("a recorded run with ** reports a new output of its producer", async () => 
 
 const report = "cat data/*.csv >report.txt";
 
-/** Adds a run after a recording with `**`, and gives that a new script. Returns the command that adds the recording. */
-async function editRecordingBefore(later: string, bench: string, flags = "", variables = untraced) {
-  const words = `bench --recorded --reads **${flags}`;
+const addAfter = shareProject(async (words: string, later: string, variables: typeof untraced) => {
   await newPipeline({ [words]: "echo 0" }, variables);
   editScripts({ later });
   await receipts("add later -- sh later.sh");
   await receipts("accept later");
+});
+
+/** Adds a run after a recording with `**`, and gives that a new script. Returns the command that adds the recording. */
+async function editRecordingBefore(later: string, bench: string, flags = "", variables = untraced) {
+  const words = `bench --recorded --reads **${flags}`;
+  await addAfter(words, later, variables);
   editScripts({ bench });
   return `add ${words} -- sh bench.sh`;
 }

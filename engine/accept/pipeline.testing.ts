@@ -2,7 +2,7 @@ import { expect } from "vitest";
 import { runReceipts } from "../command-line.testing.ts";
 import { commit, git, newRepository } from "../git/repository.testing.ts";
 import { root } from "../project.ts";
-import { read, write } from "../runs/discovery/project.testing.ts";
+import { read, shareProject, write } from "../runs/discovery/project.testing.ts";
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -16,16 +16,24 @@ export async function receipts(command: string, expected = 0): Promise<string> {
 }
 
 /** Creates a project with `data/a.csv`, and an accepted run of `ID.sh` for each script. Flags of `add` may follow an ID. */
-export async function newPipeline(scripts: Texts, variables: Texts = {}): Promise<void> {
-  newRepository({ "data/a.csv": "1\n", ".gitignore": "pay*.csv\n" }, variables);
-  for (const [words, script] of Object.entries(scripts)) {
+export const newPipeline = shareProject(async (scripts: Texts, variables: Texts = {}) => {
+  await addRuns(Object.entries(scripts), variables);
+  await receipts("accept");
+  commit();
+});
+
+/** Adds the runs in turn to a new repository. Pipelines that start with the same runs share those steps. */
+const addRuns: (runs: readonly (readonly [string, string])[], variables: Texts) => Promise<void> =
+  shareProject(async (runs, variables) => {
+    const last = runs.at(-1);
+    if (last === undefined)
+      return newRepository({ "data/a.csv": "1\n", ".gitignore": "pay*.csv\n" }, variables);
+    await addRuns(runs.slice(0, -1), variables);
+    const [words, script] = last;
     const [id = ""] = words.split(" ");
     editScripts({ [id]: script });
     await receipts(`add ${words} -- sh ${id}.sh`);
-  }
-  await receipts("accept");
-  commit();
-}
+  });
 
 export function editScripts(scripts: Texts): void {
   for (const [id, script] of Object.entries(scripts)) write(`${id}.sh`, script);

@@ -2,14 +2,12 @@ import { rmSync } from "node:fs";
 import { expect, test } from "vitest";
 import { machines, readAllBelow } from "../git/repository.testing.ts";
 import { artifactsDirectory, inRoot, reportsDirectory } from "../project.ts";
-import { read, shareProject, write } from "../runs/discovery/project.testing.ts";
+import { read, write } from "../runs/discovery/project.testing.ts";
 import { editScripts, newPipeline, readResult, receipts } from "./pipeline.testing.ts";
 
 const pay = "echo $((4000 + 711)) >data/pay.csv";
 const isDisclosed = () => readAllBelow(inRoot("accepted")).includes("4711");
-const newPayroll = shareProject(() =>
-  newPipeline({ "pay --withhold data/pay.csv": pay, show: "echo 0" }),
-);
+const newPayroll = () => newPipeline({ "pay --withhold data/pay.csv": pay, show: "echo 0" });
 
 test.for(machines)(
   "a wildcard's new withheld output stops its run and their readers until the author consents, %s",

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { runReceipts } from "../command-line.testing.ts";
 import { newRepository, readAllBelow } from "../git/repository.testing.ts";
 import { inRoot, root } from "../project.ts";
-import { write } from "../runs/discovery/project.testing.ts";
+import { shareProject, write } from "../runs/discovery/project.testing.ts";
 
 async function receipts(line: string, status = 0): Promise<string> {
   const result = await runReceipts(root, line.split(" "));
@@ -52,15 +52,19 @@ test("a withheld file that is renamed and edited after its run was removed stays
   expect(text).not.toContain("PRIVATE");
 });
 
+const acceptCopy = shareProject(async () => {
+  newRepository({
+    "in/a.csv": "n\nOPEN-1\n",
+    "copy.sh": "mkdir -p out; sed s/n/m/ in/a.csv > out/b.csv",
+  });
+  await receipts("add copy -- sh copy.sh");
+  await receipts("accept");
+});
+
 test.for(["in", "out"])(
   "changed lines are printed until the directory %s is withheld",
   async (directory) => {
-    newRepository({
-      "in/a.csv": "n\nOPEN-1\n",
-      "copy.sh": "mkdir -p out; sed s/n/m/ in/a.csv > out/b.csv",
-    });
-    await receipts("add copy -- sh copy.sh");
-    await receipts("accept");
+    await acceptCopy();
     write("in/a.csv", "n\nOPEN-2\n");
     expect(await receipts("rerun", 1)).toContain("- 2: OPEN-1\n    + 2: OPEN-2\n");
     write("in/a.csv", "n\nPRIVATE-1\n");

@@ -1,6 +1,7 @@
 import fs from "node:fs";
 import os from "node:os";
 import path from "node:path";
+import { inspect } from "node:util";
 import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import { decodeManifest, encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { onTestFinished, vi } from "vitest";
@@ -36,20 +37,39 @@ export function newProject(files: Readonly<Record<string, string>>): void {
 }
 
 /**
- * Returns a function that does what `prepare` does to a new project. It calls `prepare` only once, and later copies the
- * files that this left.
+ * Returns a function that does what `prepare` does to a new project. It calls `prepare` only once for equal arguments,
+ * which must be plain data. Later it copies the files that this left in and beside the project, and sets the same
+ * environment variables. The copies have new modification times.
  */
-export function shareProject(prepare: () => Promise<void>): () => Promise<void> {
-  let prepared: string | undefined;
-  return async () => {
-    if (prepared !== undefined) {
-      newProject({});
-      fs.cpSync(prepared, root, { recursive: true });
-      return;
-    }
-    await prepare();
-    prepared = createTemporaryDirectory(path.join(os.tmpdir(), "receipts-prepared-"));
-    fs.cpSync(root, prepared, { recursive: true });
+export function shareProject<Args extends readonly unknown[]>(
+  prepare: (...args: Args) => Promise<void>,
+): (...args: Args) => Promise<void> {
+  const restorers = new Map<string, () => void>();
+  return async (...args) => {
+    // JSON would omit a property whose value is undefined.
+    const key = inspect(args, { depth: null, maxArrayLength: null, maxStringLength: null });
+    const restore = restorers.get(key);
+    if (restore !== undefined) return restore();
+    const environment = { ...process.env };
+    await prepare(...args);
+    restorers.set(key, saveProject(environment));
+  };
+}
+
+/** Saves the current project and the variables that differ from `environment`. Returns a function that opens a copy. */
+function saveProject(environment: NodeJS.ProcessEnv): () => void {
+  const top = path.dirname(root);
+  const saved = createTemporaryDirectory(path.join(os.tmpdir(), "receipts-prepared-"));
+  const options = { recursive: true, verbatimSymlinks: true };
+  fs.cpSync(top, saved, options);
+  const variables = Object.keys({ ...environment, ...process.env })
+    .map((name) => [name, process.env[name]] as const)
+    .filter(([name, value]) => value !== environment[name]);
+  return () => {
+    newProject({});
+    const copy = path.dirname(root);
+    fs.cpSync(saved, copy, options);
+    for (const [name, value] of variables) vi.stubEnv(name, value?.replaceAll(top, copy));
   };
 }
 

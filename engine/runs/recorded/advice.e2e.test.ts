@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
 import fs from "node:fs";
 import { expect, test, vi } from "vitest";
+import type { AddOptions } from "../../add/requested-run.ts";
 import { runReceipts } from "../../command-line.testing.ts";
 import { acceptWith, commit, git, newRepository } from "../../git/repository.testing.ts";
 import { findWithheldInputs } from "../../privacy/withheld-inputs.ts";
@@ -11,6 +12,7 @@ import {
   read,
   rerunReport,
   runNamed,
+  shareProject,
   write,
 } from "../discovery/project.testing.ts";
 
@@ -32,12 +34,16 @@ async function addAgain(report: string, ...flags: readonly string[]): Promise<vo
 
 const reports = [["rerun"], ["accept", "job", "--record"]];
 
-test.for(reports)("after a move, %s ends with a repair that keeps every input", async (args) => {
+const acceptInOldDirectory = shareProject(async () => {
   newRepository({ "old/job.sh": "date +%N > t.txt", "old/source.c": "1" });
   const command = ["--recorded", "--reads", "source.c", "--", "sh", "job.sh"];
   await runReceipts(inRoot("old"), ["add", "job", ...command]);
   await acceptWith();
   commit();
+});
+
+test.for(reports)("after a move, %s ends with a repair that keeps every input", async (args) => {
+  await acceptInOldDirectory();
   git("mv", "old", "new");
   const { output } = await receipts(...args);
   expect(output).not.toMatch(/job --record\n|--exit/);
@@ -65,10 +71,14 @@ test("after a move, the repair keeps what was public and what was withheld", asy
   expect([...withheld.keys()].sort()).toEqual(["new/a.csv", "new/b.csv", "new/d.csv"]);
 });
 
-test.for(reports)("after a private file is deleted, %s keeps the other private", async (args) => {
+const acceptPrivateMonths = shareProject(async () => {
   newRepository({ "data/june.csv": "1\n", "data/july.csv": "2\n" });
   await added("job", "cat data/*.csv | wc -l", { ...recorded, withhold: ["data"] });
   await acceptWith();
+});
+
+test.for(reports)("after a private file is deleted, %s keeps the other private", async (args) => {
+  await acceptPrivateMonths();
   fs.rmSync(inRoot("data/june.csv"));
   const { output } = await receipts(...args);
   expect(output).not.toMatch(/--publish|job --record\n/);
@@ -88,23 +98,25 @@ test("if --record names a flag of add, it gives the command that takes the flag"
   expect(read("accepted/job/stdout.txt")).toBe("b c\n");
 });
 
-test.for([
-  ["keeps one recording", false],
-  ["records again if an input has changed", true],
-] as const)("the advice for two branches that recorded a run %s", async ([, isEdited]) => {
+const recordOnTwoBranches = shareProject(async () => {
   newRepository({ "job.sh": "date +%N > t.txt" });
   await added("job", ["sh", "job.sh"], recorded);
   await acceptWith();
   commit();
   git("branch", "other");
-  const record = async () => {
-    await receipts("accept", "job", "--record");
-    commit();
-    return read("t.txt");
-  };
-  const theirs = await record();
+  await receipts("accept", "job", "--record");
+  commit();
   git("checkout", "other");
-  const ours = await record();
+  await receipts("accept", "job", "--record");
+  commit();
+});
+
+test.for([
+  ["keeps one recording", false],
+  ["records again if an input has changed", true],
+] as const)("the advice for two branches that recorded a run %s", async ([, isEdited]) => {
+  await recordOnTwoBranches();
+  const [theirs, ours] = ["@{-1}", "HEAD"].map((branch) => git("show", `${branch}:t.txt`));
   expect(() => git("merge", "-")).toThrow();
   if (isEdited) write("job.sh", "date +1%N > t.txt");
   fs.rmSync(inRoot("t.txt"));
@@ -175,6 +187,13 @@ test("add says that a clone lacks an ignored input, unless the run is recorded",
   );
 });
 
+const acceptTiming = shareProject(async (options: Partial<AddOptions>) => {
+  newRepository({ "job.sh": "cat package.json; date +%N > t.txt", "package.json": "{}" });
+  await added("job", ["sh", "job.sh"], options);
+  await acceptWith();
+  commit();
+});
+
 test.for([
   ["package.json", recorded, true],
   ["job.sh", { ...recorded, historical: true }, true],
@@ -182,10 +201,7 @@ test.for([
 ] as const)(
   "after an edit of %s (%j), rerun advises restoring an overwritten output: %s",
   async ([name, options, isEnough]) => {
-    newRepository({ "job.sh": "cat package.json; date +%N > t.txt", "package.json": "{}" });
-    await added("job", ["sh", "job.sh"], options);
-    await acceptWith();
-    commit();
+    await acceptTiming(options);
     write(name, `${read(name)}\n`);
     write("t.txt", "by hand");
     const report = await rerunReport();

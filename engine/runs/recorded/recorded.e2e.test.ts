@@ -26,6 +26,7 @@ import {
   read,
   rerunReport,
   runNamed,
+  shareProject,
   write,
 } from "../discovery/project.testing.ts";
 import { emptyProvider } from "../programs/provider.ts";
@@ -36,14 +37,20 @@ const recorded = { recorded: true };
 const timing = "cat work.txt > /dev/null; date +%s%N > time.txt";
 
 /** Creates a repository with a recorded timing, and a run that is derived from it. */
-async function createBenchmark(options: { historical?: boolean } = {}): Promise<void> {
+const createBenchmark = shareProject(async (options: { historical?: boolean } = {}) => {
   newProject({ "work.txt": "one\n", ".gitignore": ".receipts\nsite\n" });
   git("init", "-q");
   commit();
   await added("bench", timing, { ...recorded, ...options });
   await added("digits", "wc -c < time.txt");
   await acceptAll();
-}
+});
+
+/** Creates a project with a recorded timing that is not accepted yet. */
+const addTiming = shareProject(async () => {
+  newProject({ "work.txt": "one\n" });
+  await added("bench", timing, recorded);
+});
 
 function commit(): string {
   git("add", "-A");
@@ -74,8 +81,7 @@ function remove(...names: string[]): void {
 }
 
 test("accept reports the exit code of a new recording, and then that the results are unchanged", async () => {
-  newProject({ "work.txt": "one\n" });
-  await added("bench", timing, recorded);
+  await addTiming();
   const report = async () => (await acceptWith(["bench"], {})).output;
   expect(await report()).toMatch(/new +bench exit 0.*1 of 1 results accepted/s);
   expect(await report()).toMatch(/recorded bench not run.*results are unchanged/s);
@@ -97,8 +103,7 @@ test("a recorded run keeps an execution without tracer or sandbox, on disk, with
 });
 
 test("accept keeps the reviewed recording, and executes it again only for a named run with --record", async () => {
-  newProject({ "work.txt": "one\n" });
-  await added("bench", timing, recorded);
+  await addTiming();
   const reviewed = read(".receipts/artifacts/bench/time.txt");
   expect(await rerunReport({ reuse: false })).toMatch(/^unknown bench/);
   await acceptAll();
@@ -114,8 +119,7 @@ test("accept keeps the reviewed recording, and executes it again only for a name
 });
 
 test("accept refuses a recording whose input has changed since", async () => {
-  newProject({ "work.txt": "one\n" });
-  await added("bench", timing, recorded);
+  await addTiming();
   write("work.txt", "two\n");
   await expect(acceptAll()).rejects.toThrow(
     /work.txt has changed since[\s\S]*accept bench --record/,

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { runReceipts } from "../../command-line.testing.ts";
 import { commit, newRepository } from "../../git/repository.testing.ts";
 import { root } from "../../project.ts";
-import { read, write } from "../discovery/project.testing.ts";
+import { read, shareProject, write } from "../discovery/project.testing.ts";
 import { findProgram } from "../programs/program.ts";
 import { emptyProvider } from "../programs/provider.ts";
 import { rerunAll } from "../rerun-all.ts";
@@ -29,7 +29,7 @@ function installLibrary(version: string, text: string): void {
   write("package.json", `{"dependencies": {"rates": "${version}"}}`);
 }
 
-async function createRun(kind: keyof typeof sources): Promise<void> {
+const createRun = shareProject(async (kind: keyof typeof sources) => {
   const [file, text] = sources[kind];
   const config = 'export const codeBlocks = ["posts"];';
   newRepository({ "receipts.config.mjs": config, ".gitignore": "node_modules/", [file]: text });
@@ -37,7 +37,7 @@ async function createRun(kind: keyof typeof sources): Promise<void> {
   if (kind === "script") await receipts("add tax -- node tax.mjs");
   await receipts("accept");
   commit();
-}
+});
 
 test.for([
   ["notebook", "breaks", "export const other = 1;"],
