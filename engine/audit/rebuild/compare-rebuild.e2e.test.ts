@@ -5,9 +5,19 @@ import { describe, expect, test } from "vitest";
 import { runReceipts } from "../../command-line.testing.ts";
 import { git } from "../../git/repository.testing.ts";
 import { inRoot } from "../../project.ts";
-import { read, write } from "../../runs/discovery/project.testing.ts";
+import { read, shareProject, write } from "../../runs/discovery/project.testing.ts";
 
-import { compare, editRecord, publishBoth, serve, sources } from "./compare-rebuild.testing.ts";
+import {
+  compare,
+  editRecord,
+  expectFinding,
+  publishBoth,
+  serve,
+  sources,
+  tamperings,
+} from "./compare-rebuild.testing.ts";
+
+const publishShared = shareProject(publishBoth);
 
 describe.for([{}, { path: "receipts" }])("a site published with %j", (options) => {
   test("passes as a directory and at a URL, and the report names the records", async () => {
@@ -38,28 +48,31 @@ describe.for([{}, { path: "receipts" }])("a site published with %j", (options) =
       "extra receipts-download.txt",
     ]);
   });
+});
 
-  test.for([
-    ["changed", "post/index.html", "<h1>Eight</h1>"],
-    ["changed", "404.html", "<p>Eight"],
-    ["changed", "_astro/page.1.js", "draw(8)"],
-    ["changed", "chart.png", "\u0000eight"],
-    ["changed", "data/history.json", "[8]"],
-    ["missing", "post/index.html", undefined],
-    ["extra", "news.html", "<p>Eight"],
-    ["extra", "attestations/index.html", "<p>Eight"],
-    ["extra", ".vite/index.html", "<p>Eight"],
-    ["extra", "_astro/more.1.js", "draw(8)"],
-    ["extra", "_redirects", "/post/ /news"],
-  ] as const)(
-    'fails with the finding "%s" for %s, although its digests agree',
-    async ([kind, name, text]) => {
-      await publishBoth({ [name]: text }, options);
-      expect(await compare()).toMatchObject({ status: 1, found: [`${kind} ${name}`] });
-      const served = await compare(await serve());
-      expect([served.status, served.found.join()]).toEqual([1, expect.stringContaining(name)]);
-    },
+test.for(tamperings)(
+  'a site fails with the finding "%s" for %s, although its digests agree',
+  (row) => expectFinding(row, {}),
+);
+
+test("a site with its copy in a subdirectory fails with each of those findings", async () => {
+  // The page can be either changed or missing.
+  const rows = tamperings.filter(([kind]) => kind !== "missing");
+  const changes = Object.fromEntries(rows.map(([, name, text]) => [name, text]));
+  await publishBoth(
+    { ...changes, "gone.html": undefined },
+    { path: "receipts" },
+    { "gone.html": "<p>Five" },
   );
+  const findings = [...rows, ["missing", "gone.html"] as const];
+  const { status, found } = await compare();
+  expect([status, found.sort()]).toEqual([
+    1,
+    findings.map(([kind, name]) => `${kind} ${name}`).sort(),
+  ]);
+  const served = await compare(await serve());
+  expect(served.status).toBe(1);
+  for (const [, name] of findings) expect(served.found.join()).toContain(name);
 });
 
 test.for([
@@ -112,7 +125,7 @@ test.for([
 ] as const)(
   "a host with intact files that answers %j does not pass",
   async ([overrides, status, found]) => {
-    await publishBoth();
+    await publishShared();
     expect(await compare(await serve(overrides))).toMatchObject({ status, found: [found] });
   },
 );
@@ -133,7 +146,7 @@ describe("two builds with other facts", () => {
     ["--base=/blog/", { settings: { ...settings, basePath: "/blog/" } }],
     ["nvm install 26.0.0", { settings: { ...settings, node: "26.0.0" } }],
   ] as const)("fail only if files differ, with the hint %s", async ([hint, facts]) => {
-    await publishBoth();
+    await publishShared();
     editRecord("rebuilt", (record) => Object.assign(record, { commit, settings }));
     editRecord("live", (record) => Object.assign(record, { commit, settings }, facts));
     expect(await compare()).toMatchObject({
@@ -156,7 +169,7 @@ describe("two builds with other facts", () => {
   ] as const)(
     "with a changed page, of which one names %s, exit with %i",
     async ([, status, claim]) => {
-      await publishBoth({ "post/index.html": "<h1>Eight</h1>" });
+      await publishShared({ "post/index.html": "<h1>Eight</h1>" });
       git("init", "--quiet");
       for (const message of ["One", "Two"]) git("commit", "--allow-empty", "--message", message);
       git("tag", "--force", "--message", "Release", "v1");
@@ -180,7 +193,7 @@ describe("two builds with other facts", () => {
   ] as const)(
     "with a changed page and a run that %s lacks exit with %i, and the reruns are %s",
     async ([directory, status, reruns]) => {
-      await publishBoth({ "post/index.html": "<h1>Eight</h1>" });
+      await publishShared({ "post/index.html": "<h1>Eight</h1>" });
       editRecord(directory, (record) =>
         Object.assign(record, { runs: [], notRun: [{ id: "a/b", reason: "no sh" }] }),
       );
@@ -194,7 +207,7 @@ describe("two builds with other facts", () => {
   test.for(["live", "rebuilt"])(
     "are incomplete if a run was unavailable in %s",
     async (directory) => {
-      await publishBoth();
+      await publishShared();
       editRecord(directory, (record) =>
         Object.assign(record, { runs: [], notRun: [{ id: "a/b", reason: "no sh" }] }),
       );
@@ -209,7 +222,7 @@ describe("two builds with other facts", () => {
 test.for(["deploy-manifest.json", "artifacts/a/b/stdout.txt"])(
   "a rebuild with another %s does not count as a rerun",
   async (name) => {
-    await publishBoth();
+    await publishShared();
     write(`rebuilt/${name}`, `${read(`rebuilt/${name}`)}\n`);
     expect((await compare()).text).toMatch(/reruns +not done/);
   },
@@ -226,14 +239,8 @@ test.for(["evidence/accessibility.json", "attestations/a.sigstore.json"])(
   },
 );
 
+// links.test.ts has the other places in which a file can have a URL.
 test.for([
-  ['<img srcset="chart.png, a,b.svg 2x,c.svg 3x">', "/a,b.svg", "extra a,b.svg"],
-  ['<link imagesrcset="chart.png 1x,c.svg 3x">', "/c.svg", "extra c.svg"],
-  ['<video src="chart.png" poster="p.png">', "/p.png", "extra p.png"],
-  ['<object data="o.svg">', "/o.svg", "extra o.svg"],
-  ['<form action="find">', "/find", "extra find"],
-  ['<meta http-equiv="Refresh" content="0; URL=next">', "/next", "extra next"],
-  ['<base href="/post/"><a href="next">', "/post/next", "extra post/next"],
   ['<a href="post/?ref=a&amp;b">', "/post/?ref=a&b", "changed post/index.html"],
   ['<a href="?page=2">', "/?page=2", "changed index.html"],
   [
@@ -250,19 +257,12 @@ test.for([
   });
 });
 
-test.for([
-  ["a/s.css", '@import "b.css";', "a/b.css"],
-  ["a/s.css", "p { background: URL( ../b.png ) } /* url(c.png) */", "b.png"],
-  ["a/s.css", "@font-face { src: url(data:,a), url('b (1).woff2') }", "a/b (1).woff2"],
-  ["a/p.svg", '<svg><image xlink:href="b.png"/></svg>', "a/b.png"],
-  ["a/p.svg", "<svg><style>@import url(b.css);</style></svg>", "a/b.css"],
-  ["index.html", '<p style="background: url(&quot;b.png&quot;)">url(c.png)', "b.png"],
-] as const)("the URL that %s has in %s is requested", async ([name, text, extra]) => {
-  await publishBoth({}, {}, { [name]: text });
-  expect((await compare(await serve({ "/c.png": "Eight", "/a/c.png": "Eight" }))).status).toBe(0);
-  expect(await compare(await serve({ [encodeURI(`/${extra}`)]: "Eight" }))).toMatchObject({
+test("a URL in a stylesheet is requested with its spaces encoded", async () => {
+  await publishBoth({}, {}, { "a/s.css": "@font-face { src: url('b (1).woff2') }" });
+  expect((await compare(await serve())).status).toBe(0);
+  expect(await compare(await serve({ "/a/b%20(1).woff2": "Eight" }))).toMatchObject({
     status: 1,
-    found: [`extra ${extra}`],
+    found: ["extra a/b (1).woff2"],
   });
 });
 
@@ -296,7 +296,7 @@ test.for([
 );
 
 test("the report advises no option that was passed, and each command points to the other", async () => {
-  await publishBoth();
+  await publishShared();
   expect((await compare(inRoot("accepted"))).text).not.toContain("--against");
   expect((await runReceipts(".", ["audit", "live", "--save", "saved"])).output).toContain(
     "node audit.mjs URL --save",

@@ -8,7 +8,7 @@ import { type BuildRecord, listUnavailable } from "./build-record.ts";
 
 import { compare, editRecord, publishBoth, rerun, serve } from "./compare-rebuild.testing.ts";
 
-// compare-rebuild.e2e.test.ts has the full case tables.
+// compare-rebuild.e2e.test.ts and links.test.ts have the full case tables.
 
 test("a site with its copy in a subdirectory passes as a directory and at a URL", async () => {
   await publishBoth({}, { path: "receipts" });

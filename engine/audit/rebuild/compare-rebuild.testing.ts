@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import fs from "node:fs";
 import { createServer } from "node:http";
-import { onTestFinished } from "vitest";
+import { expect, onTestFinished } from "vitest";
 import { publishInto, type Rerun, refresh } from "../../index.ts";
 import { inRoot } from "../../project.ts";
 import {
@@ -36,6 +36,32 @@ export const sources: Files = {
   "data/history.json": "[5]",
   _headers: "/*\n  X-A: b\n",
 };
+
+/** A finding, the file that causes it, and the text of that file in `live`. */
+export const tamperings = [
+  ["changed", "post/index.html", "<h1>Eight</h1>"],
+  ["changed", "404.html", "<p>Eight"],
+  ["changed", "_astro/page.1.js", "draw(8)"],
+  ["changed", "chart.png", "\u0000eight"],
+  ["changed", "data/history.json", "[8]"],
+  ["missing", "post/index.html", undefined],
+  ["extra", "news.html", "<p>Eight"],
+  ["extra", "attestations/index.html", "<p>Eight"],
+  ["extra", ".vite/index.html", "<p>Eight"],
+  ["extra", "_astro/more.1.js", "draw(8)"],
+  ["extra", "_redirects", "/post/ /news"],
+] as const;
+
+/** Checks that a changed file gives its finding in a directory and at a URL. */
+export async function expectFinding(
+  [kind, name, text]: (typeof tamperings)[number],
+  options: { path?: string },
+): Promise<void> {
+  await publishBoth({ [name]: text }, options);
+  expect(await compare()).toMatchObject({ status: 1, found: [`${kind} ${name}`] });
+  const served = await compare(await serve());
+  expect([served.status, served.found.join()]).toEqual([1, expect.stringContaining(name)]);
+}
 
 /** Publishes `rebuilt`, and `live` with some changes. Every digest in `live` agrees with its files. */
 export async function publishBoth(
