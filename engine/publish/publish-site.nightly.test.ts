@@ -4,6 +4,8 @@ import { expect, test } from "vitest";
 import { publishInto, refresh } from "../index.ts";
 import { acceptAll, added, newProject, write } from "../runs/discovery/project.testing.ts";
 
+// In CI, packed-files.test.ts checks the limit for these files, and publish-site.test.ts the warning.
+
 test.for([
   ["large.gz", () => gzipSync(Buffer.alloc(2 ** 28 + 1), { level: 1 })],
   ["large.txt", () => Buffer.alloc(2 ** 28 + 1, " ")],
