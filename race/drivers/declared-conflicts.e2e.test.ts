@@ -5,6 +5,8 @@ import { step } from "../expect-no-race.ts";
 import type { RaceOptions } from "../front-ends/functions/types.ts";
 import { type Call, createJudge, readPastedOption } from "./judge.testing.ts";
 
+// `declared-conflicts.test.ts` has the further forms of results and errors.
+
 const judge = await createJudge();
 
 const fails = /^fails.*BROKEN/s;
@@ -28,38 +30,24 @@ const raise = (message: string, fields?: object) =>
 
 const log = (pool: pg.Pool, id: string) => pool.query("insert into log values ($1)", [id]);
 
-test.for<[string, Call, string]>([
-  [
-    "a reason beside data",
-    async (_, name) => ({ by: name, ok: false, reason: "stale", request: randomUUID() }),
-    '{ reason: "stale" }',
-  ],
-  ["null", async () => null, "null"],
-  [
-    "a nested sentence with an id",
-    async () => ({ body: { error: `The page has changed (${randomUUID()})` } }),
-    "{ body: { error: /The page has changed/ } }",
-  ],
-  ["an error with a status", () => raise("Request failed", { status: 409 }), "{ status: 409 }"],
-  [
-    "an error that starts with a line break",
-    () => raise('\nInvalid `prisma.page.update()` invocation:\n\n\nNo "page" was found.'),
-    '"No \\"page\\" was found."',
-  ],
-])(
-  "the line that is printed for a loser with %s makes its race pass, and a trace still fails",
-  async ([, onLost, item]) => {
-    const warning = await judge(pages, edit(onLost));
-    expect(warning).toMatch(/^passes.*WARNING.*With conflicts: \[\], this fails/s);
-    const failure = await judge(pages, edit(onLost), { conflicts: [] });
-    expect(failure).toMatch(fails);
-    for (const report of [warning, failure]) expect(report).toContain(`\n  conflicts: [${item}]\n`);
-    const pasted = readPastedOption(warning);
-    expect(await judge(pages, edit(onLost), { ...pasted, strict: true })).toMatch(quiet);
-    const leaveTrace: Call = (pool, name) => log(pool, name).then(() => onLost(pool, name));
-    expect(await judge(pages, edit(leaveTrace), pasted)).toMatch(/^fails.*must leave no trace/s);
-  },
-);
+test("the line that is printed for a loser makes its race pass, and a trace still fails", async () => {
+  const onLost: Call = async (_, name) => ({
+    by: name,
+    ok: false,
+    reason: "stale",
+    request: randomUUID(),
+  });
+  const warning = await judge(pages, edit(onLost));
+  expect(warning).toMatch(/^passes.*WARNING.*With conflicts: \[\], this fails/s);
+  const failure = await judge(pages, edit(onLost), { conflicts: [] });
+  expect(failure).toMatch(fails);
+  for (const report of [warning, failure])
+    expect(report).toContain('\n  conflicts: [{ reason: "stale" }]\n');
+  const pasted = readPastedOption(warning);
+  expect(await judge(pages, edit(onLost), { ...pasted, strict: true })).toMatch(quiet);
+  const leaveTrace: Call = (pool, name) => log(pool, name).then(() => onLost(pool, name));
+  expect(await judge(pages, edit(leaveTrace), pasted)).toMatch(/^fails.*must leave no trace/s);
+});
 
 const sayStale: Call = async () => "stale";
 const returnNothing: Call = async () => undefined;
@@ -224,26 +212,14 @@ const signUp =
   };
 
 const answer = (status: number) => () => raise(`The server answered ${status}`);
-const withFields = (fields: object) => () => raise("Request failed", fields);
 const similar = /^passes.*WARNING.*differs from that of a serial order.*\n {2}conflicts: \[.+\]\n/s;
 const rule = () => true;
 
 test.for<[string, Call, RegExp, Partial<RaceOptions>?]>([
   ["a 5xx status in its message", signUp(answer(409), answer(500)), fails],
   ["a 5xx status under a rule", signUp(answer(409), answer(500)), fails, { rule }],
-  [
-    "a 5xx statusCode",
-    signUp(withFields({ statusCode: 409 }), withFields({ statusCode: 503 })),
-    fails,
-  ],
   ["another 4xx status", signUp(answer(409), answer(422)), similar, { strict: true }],
   ["another 4xx status under a rule", signUp(answer(409), answer(422)), similar, { rule }],
-  [
-    "another code, with declared conflicts",
-    signUp(withFields({ code: "TAKEN" }), withFields({ code: "UNKNOWN" })),
-    /^fails.*conflicts: \[\{ code: "UNKNOWN" \}\]/s,
-    { conflicts: [] },
-  ],
 ])("an error with %s is told from the usual one", async ([, call, expected, options]) => {
   expect(await judge(users, call, options)).toMatch(expected);
 });

@@ -8,6 +8,8 @@ import type { RaceOptions } from "../front-ends/functions/types.ts";
 import { renderRaceText } from "../result/text/text.ts";
 import { isPassingRace } from "../result/verdict.ts";
 
+// `default-rule.test.ts` has the further forms of return values and times.
+
 const server = await startServer();
 afterAll(() => server.stop());
 
@@ -35,10 +37,6 @@ async function redeem(pool: pg.Pool): Promise<boolean> {
   return rowCount === 1;
 }
 
-class Sealed {
-  readonly kind = "result";
-}
-
 function refuse(cause?: unknown): never {
   throw new Error("taken", { cause });
 }
@@ -47,22 +45,7 @@ const byReads = /^fails.*gets another query result/s;
 
 test.for<[string, (isGranted: boolean) => unknown, RegExp]>([
   ["its decision", (ok) => ok, /^fails.*returns true instead of false/s],
-  [
-    "its decision beside a token",
-    (ok) => ({ ok, token: randomUUID() }),
-    /^fails.*returns ok: true instead of ok: false/s,
-  ],
-  ["a map with a bigint", (ok) => new Map([["n", BigInt(ok)]]), /^fails.*returns 0.1: 1 instead/s],
-  ["a token or null", (ok) => (ok ? randomUUID() : null), /^fails.*instead of null/s],
-  [
-    "nothing or throws",
-    (ok) => (ok ? undefined : refuse()),
-    /^fails.*success instead of Error: taken/s,
-  ],
   ["nothing", () => undefined, byReads],
-  ["only a token", () => ({ token: randomUUID() }), byReads],
-  ["an object with random keys", () => ({ [randomUUID()]: 1 }), byReads],
-  ["an instance of a class", () => [1, new Sealed()], byReads],
   ["a constant", () => "done", /^warns.*returns the same value in every serial order/s],
 ])(
   "a code that is redeemed twice is reported if the call returns %s",
@@ -256,32 +239,26 @@ test("a pass names a masked expiry time that the calls update, but not the time 
 
 const day = 86_400_000;
 
-test.for<[string, string, (until: number) => unknown, (stored: never) => number]>([
-  ["a timestamp", "timestamptz", (until) => new Date(until), Number],
-  ["a Unix time", "bigint", (until) => until, Number],
-  ["JSON", "jsonb", (until) => ({ until }), (stored?: { until: number }) => stored?.until ?? 0],
-])(
-  "a lost extension of an expiry in %s fails, and a locked one passes",
-  async ([, type, write, read]) => {
-    const schema = `create table plans (id int primary key, until ${type}); insert into plans values (1)`;
-    const extend =
-      (lock: string): Call =>
-      async (pool) => {
-        const client = await pool.connect();
-        await client.query("begin");
-        const { until } = (await client.query(`select until from plans ${lock}`)).rows[0];
-        const extended = Math.max(read(until as never), Date.now()) + 30 * day;
-        await client.query("update plans set until = $1", [write(extended)]);
-        await client.query("commit");
-        client.release();
-        return "extended";
-      };
-    expect(await judge(schema, extend(""))).toMatch(
-      /^fails.*plans.until is about 30 days too early/s,
-    );
-    expect(await judge(schema, extend("for update"), { strict: true })).not.toMatch(/^fails/);
-  },
-);
+test("a lost extension of an expiry fails, and a locked one passes", async () => {
+  const schema =
+    "create table plans (id int primary key, until timestamptz); insert into plans values (1)";
+  const extend =
+    (lock: string): Call =>
+    async (pool) => {
+      const client = await pool.connect();
+      await client.query("begin");
+      const { until } = (await client.query(`select until from plans ${lock}`)).rows[0];
+      const extended = Math.max(Number(until), Date.now()) + 30 * day;
+      await client.query("update plans set until = $1", [new Date(extended)]);
+      await client.query("commit");
+      client.release();
+      return "extended";
+    };
+  expect(await judge(schema, extend(""))).toMatch(
+    /^fails.*plans.until is about 30 days too early/s,
+  );
+  expect(await judge(schema, extend("for update"), { strict: true })).not.toMatch(/^fails/);
+});
 
 /** Returns a clock that advances by `tickMs` at every `period`-th reading, so that two calls only sometimes read one time. */
 function createCoarseClock(period: number, tickMs: number): () => number {
@@ -297,8 +274,8 @@ const timeFormats: [string, string, (time: number) => unknown][] = [
 ];
 
 test.for(
-  timeFormats.flatMap((format) =>
-    [3, ...nightly(5, 7)].map((period) => [period, ...format] as const),
+  timeFormats.flatMap((format, index) =>
+    [...(index === 0 ? [3] : []), ...nightly(5, 7)].map((period) => [period, ...format] as const),
   ),
 )(
   "a clock that ticks once in %i readings, stored in %s, does not leave a race undecided",

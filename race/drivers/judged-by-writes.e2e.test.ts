@@ -137,56 +137,24 @@ const tag =
 const readPage = async (pool: pg.Pool) => (await pool.query("table pages")).rows[0];
 const sayConflict: Answer = (saved) => (saved ? "saved" : "conflict");
 
-function raise(error: unknown): never {
-  throw error;
-}
+// `undeclared-losers.test.ts` has the further forms of the answers.
 
-test.for<[string, Answer]>([
-  ["a word", sayConflict],
-  ["false", (saved) => saved !== undefined],
-  ["null instead of the row", (saved) => saved ?? null],
-  ["a status", (saved) => ({ status: saved ? 200 : 409 })],
-  ["an exception", (saved) => saved ?? raise(new Error("stale page"))],
-  [
-    "a flag beside the current row",
-    async (saved, pool) => ({ ok: saved !== undefined, page: saved ?? (await readPage(pool)) }),
-  ],
-])("a loser that reports its conflict with %s passes with a note", async ([, answer]) => {
-  expect(await judge(pages, tag(answer))).toMatch(backsOut);
+test("a loser that reports its conflict passes with a note", async () => {
+  expect(await judge(pages, tag(sayConflict))).toMatch(backsOut);
 });
 
-test.for<[string, Answer]>([
-  ["returns undefined", (saved) => saved],
-  ["returns { charge: 'captured' }", (saved) => saved ?? { charge: "captured" }],
-  ["returns 'Saved undefined'", (saved) => `Saved ${saved?.tags}`],
-  ["returns { ok: true, rows: 0 }", (saved) => ({ ok: true, rows: saved ? 1 : 0 })],
-  ["throws Error: no such page", (saved) => saved ?? raise(new Error("no such page"))],
-])(
-  "a loser that %s is shown in a warning, and fails once conflicts are declared",
-  async ([result, answer]) => {
-    const report = await judge(pages, tag(answer));
-    expect(report).toMatch(/^passes.*WARNING.*\n {2}conflicts: \[.+\]\n/s);
-    expect(report).toContain(`not saved: ana ${result}; ben ${result}. `);
-    expect(await judge(pages, tag(answer), { conflicts: ["stale"] })).toMatch(fails);
-  },
-);
+test("a loser that returns undefined is shown in a warning, and fails once conflicts are declared", async () => {
+  const call = tag((saved) => saved);
+  const report = await judge(pages, call);
+  expect(report).toMatch(/^passes.*WARNING.*\n {2}conflicts: \[.+\]\n/s);
+  expect(report).toContain("not saved: ana returns undefined; ben returns undefined. ");
+  expect(await judge(pages, call, { conflicts: ["stale"] })).toMatch(fails);
+});
 
 test.for<[string, Answer, Partial<RaceOptions>?]>([
   ["reports it in a strict race", sayConflict, { strict: true }],
   ["answers as the winner does", () => "saved"],
-  ["returns nothing, as the winner does", () => undefined],
-  ["answers without the row", (saved) => ({ status: "saved", page: saved })],
-  ["answers with a token", () => randomUUID()],
   ["returns the winner's row", (saved, pool) => saved ?? readPage(pool)],
-  [
-    "returns a sentence about the winner's row",
-    async (saved, pool, name) => `${name} saved ${(saved ?? (await readPage(pool))).tags}`,
-  ],
-  ["throws a TypeError", (saved) => (saved as { tags: string }).tags],
-  [
-    "wraps a TypeError",
-    (saved) => saved ?? raise(new Error("failed", { cause: new TypeError("no row") })),
-  ],
   ["ends in a database error", (saved, pool) => saved ?? pool.query("select 1 / 0")],
   [
     "keeps another write",

@@ -1,6 +1,8 @@
-import { randomBytes, randomInt, randomUUID } from "node:crypto";
+import { randomBytes, randomUUID } from "node:crypto";
 import { expect, test } from "vitest";
 import { type Call, createJudge } from "./judge.testing.ts";
+
+// `restored-values.test.ts` has the further forms of the value.
 
 const judge = await createJudge();
 
@@ -22,20 +24,13 @@ const createCall =
     return "saved";
   };
 
-test.for<[string, string, () => string, string?]>([
+test.for<[string, string, () => string]>([
   ["a salted hash", "text", hash],
-  ["a placeholder", "text", hash, "x"],
   ["a UUID", "uuid", randomUUID],
-  ["a key that contains a time", "text", () => `${Date.now()}.${hash()}`],
-  ["a six-digit code", "int", () => `${randomInt(100_000, 1_000_000)}`],
-  ["a member of JSON", "jsonb", () => JSON.stringify({ api: { key: hash() }, at: new Date() })],
-  ["null in JSON", "jsonb", () => JSON.stringify({ key: hash() }), '{"key": null}'],
-  ["a key of JSON", "jsonb", () => JSON.stringify({ [hash()]: true })],
-  ["an array element", "text[]", () => `{${hash()},${hash()}}`],
 ])(
   "a stale save that restores %s fails and names the column, and its fix passes",
-  async ([, type, create, old = create()]) => {
-    const schema = toSchema(type, old);
+  async ([, type, create]) => {
+    const schema = toSchema(type, create());
     expect(await judge(schema, createCall(create), { first: false })).toMatch(
       /^fails.*BROKEN in 2 of 6.*members.secret gets a replaced value back/s,
     );

@@ -1,9 +1,10 @@
-import { randomUUID } from "node:crypto";
 import type pg from "pg";
 import { expect, test } from "vitest";
 import { step } from "../expect-no-race.ts";
 import type { RaceOptions } from "../front-ends/functions/types.ts";
 import { type Call, createJudge } from "./judge.testing.ts";
+
+// `undeclared-losers.test.ts` has the further forms of the answers.
 
 const judge = await createJudge();
 
@@ -44,15 +45,7 @@ const conflictError = new Error("someone was faster");
 
 test.for<[string, Answers]>([
   ["another reason", [ok, used, conflict]],
-  ["no reason", [ok, used, { ok: false }]],
-  ["another word", ["redeemed", "used", "conflict"]],
-  ["another status", [{ status: 200 }, { status: 410 }, { status: 409 }]],
-  ["null", [ok, usedError, null]],
-  ["an exception instead of a value", [ok, used, conflictError]],
   ["another exception", [undefined, usedError, conflictError]],
-  ["a value instead of an exception", [ok, usedError, conflict]],
-  ["no token", [() => ({ ...ok, token: randomUUID() }), used, conflict]],
-  ["less data", [{ ...ok, left: 0 }, { ...used, left: 0 }, conflict]],
 ])("after a check, a loser that refuses with %s passes with a warning", async ([, answers]) => {
   expect(await judge(vouchers, redeem(answers))).toMatch(backsOut);
 });
@@ -62,29 +55,6 @@ const payAnyway = (pool: pg.Pool) =>
 
 test.for<[string, Answers, Partial<RaceOptions>?]>([
   ["answers as the winner does", [ok, used, ok]],
-  ["reports success with a remark", [ok, used, { ...ok, remark: "nothing changed" }]],
-  ["reports success where the check throws", [{ ...ok, rows: 1 }, usedError, { ...ok, rows: 0 }]],
-  ["reports success with a flag", [{ ...ok, paid: true }, used, { ...ok, paid: false }]],
-  [
-    "hands out a token",
-    [() => ({ token: randomUUID() }), used, () => ({ token: randomUUID(), remark: "late" })],
-  ],
-  [
-    "has another status of success",
-    [{ status: 201 }, { status: 410 }, { status: 200, text: "done" }],
-  ],
-  [
-    "has the status of a server error",
-    [{ status: 200 }, { status: 410 }, { status: 500, text: "oops" }],
-  ],
-  ["returns another amount", [5, 0, 10]],
-  ["returns undefined for the row", [{ id: 1 }, usedError, undefined]],
-  ["returns no rows", [[{ id: 1 }], usedError, []]],
-  ["puts the missing row into a sentence", ["paid 5", "used", "paid undefined"]],
-  ["returns the winner's row", [readVoucher, usedError, readVoucher]],
-  ["refuses with stale data", [ok, { ok: false, left: 0 }, { ok: false, left: 1 }]],
-  ["throws, although a repeat succeeds", ["done", "done", conflictError]],
-  ["throws a TypeError", [ok, used, new TypeError("no row")]],
   ["throws an undeclared error", [ok, usedError, conflictError], { expectedErrors: ["used"] }],
   ["ends in a database error", [ok, used, (pool: pg.Pool) => pool.query("select 1 / 0")]],
   ["keeps another write", [ok, used, payAnyway]],
