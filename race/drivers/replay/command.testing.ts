@@ -8,6 +8,8 @@ import { runRaceCommand } from "../../race-task.ts";
 
 type CommandRun = { readonly status: number; readonly out: string; readonly error: string };
 
+export type CommandRunner = Awaited<ReturnType<typeof createCommandRunner>>;
+
 /** Starts a server for the tests of a file, and returns a function that runs `yichus race` on it. */
 export async function createCommandRunner() {
   const server = await startServer();
