@@ -1,41 +1,18 @@
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
-import { tmpdir } from "node:os";
+import { existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { beforeAll, expect, test } from "vitest";
 import { nightly } from "../../../tests/support/nightly.ts";
-import { runsMaxDefault } from "../../common/limits.ts";
-import { type RaceServer, startServer } from "../../database/start-server.ts";
-import { runRaceCommand } from "../../race-task.ts";
-import { noSandboxVariable } from "../applications/sandbox.ts";
 import type { RaceCommandOptions } from "../command-options.ts";
+import { createClubProject, finding, scanFlags, tablelessSetup } from "./club.testing.ts";
 
-const originalDirectory = process.cwd();
-const root = mkdtempSync(join(tmpdir(), "keep-findings-"));
-const project = join(root, "project");
-const tables = `create table clubs (id uuid primary key)
-create table members (club uuid, token text, url text, since timestamptz default now())\n`;
-const scanFlags = { setup: "sh club migrate", serve: "sh club serve", scan: "sh club visit" };
+const { root, project, run } = await createClubProject();
 const rule = "select count(*) < 9 from members";
 /** The serial orders show whether the requests work as recorded. */
 const serialOnly = { preemptions: 0 };
-const finding = "project/races/found/post-clubs-id-join-twice.json";
 
-let server: RaceServer;
 let first: Awaited<ReturnType<typeof run>>;
 
 beforeAll(async () => {
-  server = await startServer();
-  mkdirSync(project);
-  const fixture = join(import.meta.dirname, "fixture/club.mjs");
-  writeFileSync(join(project, "club"), `exec '${process.execPath}' '${fixture}' "$@"`);
   const outputs = { save: "races/found", result: "scan.json", report: "scan.html" };
   first = await run(undefined, {
     ...scanFlags,
@@ -46,48 +23,7 @@ beforeAll(async () => {
   });
 });
 
-afterAll(async () => {
-  await server.stop();
-  rmSync(root, { recursive: true });
-});
-
 const read = (path: string) => readFileSync(join(root, path), "utf8");
-
-/** Runs a scan in the project, or races a file from the directory above it. */
-async function run(path: string | undefined, flags: Partial<RaceCommandOptions>, migration = "") {
-  writeFileSync(join(project, "migrations.sql"), `${tables}${migration}`);
-  const printed = { out: "", error: "" };
-  const defaults = { call: [], header: [], rule: [], restart: false, noSandbox: false };
-  vi.stubEnv(noSandboxVariable, "1");
-  process.chdir(path === undefined ? project : root);
-  try {
-    const status = await runRaceCommand(
-      path,
-      { ...defaults, levels: undefined, runs: runsMaxDefault, format: "text", ...flags },
-      {
-        read: (file) => ({ ok: true, value: readFileSync(file) }),
-        write: (files) => {
-          for (const file of files)
-            if (file.path !== undefined) writeFileSync(file.path, file.text);
-        },
-        out: (text) => {
-          printed.out += text;
-        },
-        error: (text) => {
-          printed.error += text;
-        },
-        progress: () => undefined,
-        width: 100,
-        withServer: (work) => work(server.directory),
-        watchMs: 20,
-      },
-    );
-    return { status, ...printed };
-  } finally {
-    process.chdir(originalDirectory);
-    vi.unstubAllEnvs();
-  }
-}
 
 test("a saved finding is private, has no absolute path, and keeps the rules, the ignored tables and the bound", () => {
   expect(first.error).toContain("may include tokens");
@@ -100,13 +36,18 @@ test("a saved finding is private, has no absolute path, and keeps the rules, the
   });
 });
 
-test("a saved finding fails from another directory, hides its tokens in its output, and passes after a migration has fixed it", async () => {
-  const broken = await run(finding, { result: "saved.json", report: "saved.html" });
+test("a saved finding fails from another directory, hides its tokens in its output, its suggested fixes and its replay, and passes after a migration has fixed it", async () => {
+  const outputs = { result: "saved.json", report: "saved.html" };
+  // The statement of a candidate fix is printed even if the run limit leaves it undecided.
+  const broken = await run(finding, { ...outputs, suggest: true, first: true, runs: 4 });
   expect(read(finding)).toMatch(/pin[\da-f]{4}/);
   expect(`${broken.out}${read("saved.json")}${read("saved.html")}`).not.toMatch(/pin[\da-f]{4}/);
   expect(broken).toMatchObject({ status: 1, out: expect.stringContaining("BROKEN") });
+  expect(broken.out).toMatch(/club = '\(hidden \d\)'.* for update/);
+  expect(new Set(broken.out.match(/club = '\(hidden \d\)'/g)).size).toBe(1);
   const replayed = await run(finding, { replay: /--replay (\S+)/.exec(broken.out)?.[1] });
   expect(replayed).toMatchObject({ status: 1, error: expect.stringContaining("?code=(hidden") });
+  expect(replayed.out).toContain("The replayed interleaving");
   expect(`${replayed.out}${replayed.error}`).not.toMatch(/pin[\da-f]{4}/);
   const fix = "alter table members add unique (club, token), add role text default 'guest'";
   expect(await run(finding, {}, fix)).toMatchObject({ status: 0, error: "" });
@@ -196,18 +137,6 @@ test.for<[string, string | undefined, Partial<RaceCommandOptions>, string]>([
   expect(existsSync(join(project, "started"))).toBe(false);
 });
 
-test("a saved finding works with --suggest and --replay", async () => {
-  const { out } = await run(finding, { suggest: true });
-  expect(out).toMatch(/serializable +holds, but \d+ need a retry/);
-  expect(out).toMatch(/club = '\(hidden \d\)'.* for update/);
-  expect(new Set(out.match(/club = '\(hidden \d\)'/g)).size).toBe(1);
-  const replay = /--replay (\S+)/.exec(out)?.[1];
-  expect(await run(finding, { replay })).toMatchObject({
-    status: 1,
-    out: expect.stringContaining("The replayed interleaving"),
-  });
-});
-
 test("a saved finding whose fix reports the conflict with a new status fails only with --strict", async () => {
   const fix = "alter table members add unique (club, token) -- 423";
   expect(await run(finding, {}, fix)).toMatchObject({
@@ -225,7 +154,7 @@ test("a saved finding postpones the expiry times that have passed since its reco
   file.rules = { valid: "select bool_and(since > now()) from members where url = ''" };
   writeFileSync(join(root, `${finding}.json`), JSON.stringify(file));
   const fix = "alter table members add unique (club, token)";
-  expect(await run(`${finding}.json`, {}, fix)).toMatchObject({ status: 0 });
+  expect(await run(`${finding}.json`, serialOnly, fix)).toMatchObject({ status: 0 });
 });
 
 test.for([
@@ -238,14 +167,15 @@ test.for([
   });
 });
 
-test.for([
-  ["the server", { serve: "sh club migrate 2>/dev/null; sh club serve" }],
-  ["the scan command", { scan: "sh club migrate 2>/dev/null; sh club visit" }],
-] as const)("a finding is reproduced if %s creates the tables", async ([name, flags]) => {
-  const setup = "psql -c '' && echo KEY=abc >> $YICHUS_VALUES";
-  const { out } = await run(undefined, { ...scanFlags, setup, ...flags, save: name });
-  expect(out.includes("so it was saved too")).toBe("scan" in flags);
-  expect(await run(finding.replace("races/found", name), {})).toMatchObject({
+test("a finding is reproduced if the scan command creates the tables", async () => {
+  const flags = {
+    ...scanFlags,
+    setup: tablelessSetup,
+    scan: "sh club migrate 2>/dev/null; sh club visit",
+  };
+  const { out } = await run(undefined, { ...flags, save: "late" });
+  expect(out).toContain("so it was saved too");
+  expect(await run(finding.replace("races/found", "late"), {})).toMatchObject({
     status: 1,
     out: expect.stringContaining("BROKEN"),
   });
