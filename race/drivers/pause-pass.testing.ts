@@ -1,4 +1,13 @@
-// Programs for the tests of the pause pass.
+// Programs, settings and expected texts for the tests of the pause pass.
+
+export const settings = {
+  source: { path: "race.sql", sha256: "0".repeat(64) },
+  levels: ["read committed"],
+  runsMax: 200,
+} as const;
+
+export const failure = "read committed   with a pause inside a statement: BROKEN";
+export const fix = "Sort the keys of each batch.";
 
 /** The statements of ana and ben, and further calls. */
 export type Program = readonly (string | readonly string[])[];

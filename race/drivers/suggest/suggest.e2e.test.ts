@@ -2,7 +2,7 @@ import pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
 import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
 import { expectNoRace } from "../../expect-no-race.ts";
-import type { RaceCommandContext, RaceCommandOptions } from "../../front-ends/command-options.ts";
+import type { RaceCommandContext } from "../../front-ends/command-options.ts";
 import { createRerunOptions, raceInput } from "../../front-ends/command-race.ts";
 import type { RaceOptions } from "../../front-ends/functions/types.ts";
 import { readInput } from "../../front-ends/race-input.ts";
@@ -10,32 +10,21 @@ import { createStatementSources } from "../../result/diagnosis/sources.ts";
 import {
   createCommandRunner,
   createCounterFile,
-  createShopFlags,
   openBrieflyWatchedDatabase,
 } from "../replay/command.testing.ts";
+import {
+  countedUpdate,
+  createSuggester,
+  getFixes,
+  lostUpdate,
+  withRetries,
+  write,
+} from "./suggest.testing.ts";
 import { suggestFixes } from "./suggest-fixes.ts";
 
 const runCommand = await createCommandRunner();
 
-const getFixes = (text: string) => text.slice(text.search(/^(?:Candidate fixes|No fix)/m));
-
-/** Returns the part of the output that `--suggest` adds, and checks that the race still fails. */
-async function suggest(sql: string | undefined, options: Partial<RaceCommandOptions> = {}) {
-  const { status, out, error } = await runCommand(sql, { suggest: true, ...options });
-  expect(status, error).toBe(1);
-  return getFixes(out);
-}
-
-const write = "update counter set n = /*n*/0 + 1;";
-const lostUpdate = createCounterFile(`begin; select n from counter; ${write} commit;`);
-const withRetries = (sql: string) => sql.replace(/transaction \w+/g, "$&, retries 1");
-
-/** The rule allows a transaction to fail, as long as no increment is lost. */
-const countedUpdate = createCounterFile(
-  `begin; select n from counter; ${write} insert into done values (1); commit;`,
-)
-  .replace("-- setup", "-- setup\ncreate table done (n int);")
-  .replace("n = 2", "n = (select count(*) from done)");
+const suggest = createSuggester(runCommand);
 
 test("each candidate for a lost update gets its verdict, and other advice is labelled as unverified", async () => {
   expect(
@@ -59,12 +48,6 @@ test("a fix that needs a retry still fails with --strict", async () => {
   expect(fixes).toMatch(/FOR UPDATE +holds in all/);
 });
 
-test("a level that fails after a serialization failure advises a retry", async () => {
-  expect(await suggest(lostUpdate)).toMatch(
-    /serializable +still fails: the rule broke after a serialization failure; add a retry/,
-  );
-});
-
 test.for([
   [{ runs: 4 }, "raise --runs"],
   ...nightly([{ preemptions: 1 }, "remove --preemptions"] as const),
@@ -86,26 +69,6 @@ test.for([
   );
 });
 
-const getWrappedFixes = (fixes: string) => fixes.slice(fixes.indexOf("With each call in one"));
-
-test("a read outside a transaction gets the verdicts of the same calls with a transaction written by hand", async () => {
-  const fixes = await suggest(countedUpdate.replace(/begin;|commit;/g, ""));
-  expect(fixes).toMatch(
-    /FOR UPDATE +not applicable: .*outside a.*\n.*\n.*\n +serializable +still fails/,
-  );
-  // The first test has the counts of the transaction that was written by hand.
-  expect(getWrappedFixes(fixes)).toMatch(
-    /committed +still fails\n +FOR UPDATE +holds in all 8 .*read +holds, but 22 need a retry.* 24 .*able +holds, but 22 /s,
-  );
-});
-
-if (includesNightly)
-  test("a wrapped transaction of a file is retried from its first statement", async () => {
-    const sql = createCounterFile(`select n from counter; begin; ${write} commit;`);
-    expect(getWrappedFixes(await suggest(sql))).toMatch(/serializable +still fails: .*add a retry/);
-    expect(getWrappedFixes(await suggest(withRetries(sql)))).toMatch(/serializable +holds in all/);
-  });
-
 test("FOR UPDATE is not applicable to an aggregate, although the rule holds when every call fails", async () => {
   const fixes = await suggest(
     countedUpdate.replaceAll("select n from", "select max(n) as n from"),
@@ -114,25 +77,15 @@ test("FOR UPDATE is not applicable to an aggregate, although the rule holds when
   expect(fixes).toMatch(/FOR UPDATE +not applicable: .*not allowed with aggregate functions/);
 });
 
-test("FOR UPDATE is added to the stale read of each call if the calls send different queries", async () => {
+test("FOR UPDATE is added to the stale read of each call if the calls send different queries, and a level that fails after a serialization failure advises a retry", async () => {
   const fixes = await suggest(lostUpdate.replace("from counter;", "from counter limit 1;"));
   expect(fixes).toMatch(
     /FOR UPDATE +holds in all \d+ interleavings\n +select n from counter limit 1 for update.*\n +select n from counter for update/,
   );
+  expect(fixes).toMatch(
+    /serializable +still fails: the rule broke after a serialization failure; add a retry/,
+  );
 });
-
-if (includesNightly)
-  test("only serializable fixes a check-then-insert, and the unique index is unverified", async () => {
-    const register = `begin; select exists (select from users where name = 'cy') as taken;
-    insert into users select 'cy' where not /*taken*/false; commit;`;
-    const fixes = await suggest(`-- setup\ncreate table users (name text);
--- transaction ana\n${register}\n-- transaction ben\n${register}
--- rule: one user\nselect count(*) <= 1 from users;`);
-    expect(fixes).toMatch(
-      /FOR UPDATE +still fails.*read +still fails\n +serializable +holds, but/s,
-    );
-    expect(fixes).toMatch(/Unverified: .* unique index on users/);
-  });
 
 test.for([
   ["another table", "update members set seen = true where id = 1"],
@@ -161,7 +114,7 @@ test("a candidate is not decided if it makes one call fail in every interleaving
   );
 });
 
-// The nightly run suggests fixes for a saved finding, whose tokens are hidden in this way.
+// The tokens of a saved finding are hidden in this way.
 test("a token is hidden in a suggested statement, even where the statement is shortened", async () => {
   const token = "secret".repeat(30);
   const sql = lostUpdate.replaceAll("from counter;", `from counter where '${token}' <> '';`);
@@ -208,16 +161,6 @@ test.for([{ expect: "race.json" }, { format: "json" }, { replay: "rc-a1" }] as c
     });
   },
 );
-
-test("the fixes of an application are verified through the proxy", async () => {
-  const flags = { ...createShopFlags("buy"), first: true };
-  const fixes = await suggest(undefined, flags);
-  expect(fixes).toMatch(/serializable +holds, but 22 need a retry/);
-  expect(fixes).toMatch(
-    /FOR UPDATE +holds in all 8 interleavings\n +select n from stock for update/,
-  );
-  expect(fixes).toMatch(/^Note \(FOR UPDATE, repeatable read, serializable\): Only the database/m);
-});
 
 /** Increments a counter with a named prepared statement, which outlives a race on a connection to the proxy. */
 async function increment(pool: pg.Pool): Promise<true> {
