@@ -3,7 +3,7 @@
 
 import { listPermutations } from "../common/permutations.ts";
 import type { Violation } from "../common/violation.ts";
-import type { QueryResponse } from "../database/session.ts";
+import type { SuccessResponse } from "../database/session.ts";
 import { readConflictOptions } from "../front-ends/functions/conflict-options.ts";
 import type { RaceOptions } from "../front-ends/functions/types.ts";
 import { serialRule } from "../result/race-result.ts";
@@ -30,6 +30,8 @@ export type Slot = {
 export type SimulatedCall = (slot: Slot, name: string) => unknown;
 
 export type SimulationOptions = Partial<SerialOptions> & { readonly initial?: string };
+
+type Response = Partial<SuccessResponse> & { readonly done: string };
 
 const names = ["ana", "ben"];
 const table = { name: "slots", oid: 1, columns: ["holder"], numbers: [1], primaryKey: [] };
@@ -122,14 +124,14 @@ function createTable(initial: string) {
   let holder = initial;
   const steps: ExecutedStep[] = [];
   const committed: string[][][][] = [];
-  const send = (index: number, text: string, response: object, value = holder) => {
+  const send = (index: number, text: string, response: Response, value = holder) => {
     const [before, after] = [[[[holder]]], [[[value]]]];
     holder = value;
     committed.push(after);
     steps.push({
       participantIndex: index,
       statement: { begin: undefined, text, parameters: [] },
-      responses: [[index, { rows: [], ...response } as QueryResponse]],
+      responses: [[index, { columns: undefined, rows: [], ...response }]],
       enabled: [],
       observation: { committed: { before, after } } as unknown as ExecutedStep["observation"],
     });
