@@ -1,36 +1,18 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import {
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, expect, test } from "vitest";
-import { runEvenly } from "../../testing/evenly.ts";
+import { expect, test } from "vitest";
+import {
+  createGroup,
+  expectIntact,
+  run,
+  useLocalLedgers,
+} from "../../testing/local-ledgers.testing.ts";
+import { essentialEntries } from "./layout.ts";
 import { openPgliteDirectory } from "./open-directory.ts";
 
-const parent = mkdtempSync(join(tmpdir(), "evenly-local-"));
-afterAll(() => rmSync(parent, { recursive: true, force: true }));
-
-const newDirectory = () => mkdtempSync(join(parent, "ledger-"));
-const run = (line: string, directory: string) => runEvenly(...line.split(" "), "--data", directory);
-const createGroup = "group add Flat Ann Bea --yes";
-
-const original = newDirectory();
-await run(createGroup, original);
-await run("add Tea 9 EUR --paid Ann --yes", original);
-
-function copyLedger(directory = newDirectory()): string {
-  cpSync(original, directory, { recursive: true });
-  return directory;
-}
+const { original, optionalEntries, newDirectory, copyLedger } = await useLocalLedgers();
 
 /** Digests the names and contents of a directory's entries, except the lock file. */
 function digestDirectory(directory: string): string {
@@ -41,13 +23,6 @@ function digestDirectory(directory: string): string {
     hash.update(path).update(entry.isFile() ? readFileSync(path) : "");
   }
   return hash.digest("hex");
-}
-
-async function expectIntact(directory: string): Promise<void> {
-  expect(await run("balances", directory)).toMatchObject({
-    err: "",
-    out: expect.stringContaining("-4.50"),
-  });
 }
 
 /** Returns Node's arguments for a script that has `fs`, `evenly` and `folder`. */
@@ -77,22 +52,27 @@ function interruptCreation(name: string, count: number): string {
   return directory;
 }
 
-test.each(readdirSync(original))(
-  "a ledger without %s opens whole, or is refused and left unchanged",
-  async (name) => {
-    const directory = copyLedger();
-    rmSync(join(directory, name), { recursive: true });
-    const before = digestDirectory(directory);
-    if ((await run("migrate", directory)).status === 0) return expectIntact(directory);
-    for (const line of ["migrate", createGroup, "relay", "rebuild-balances", "balances"]) {
-      expect(await run(line, directory)).toMatchObject({
-        status: 2,
-        err: expect.stringContaining(`lacks ${name}. Restore`),
-      });
-    }
-    expect(digestDirectory(directory)).toBe(before);
-  },
-);
+test.each(essentialEntries)("a ledger without %s is refused and left unchanged", async (name) => {
+  const directory = copyLedger();
+  rmSync(join(directory, name), { recursive: true });
+  const before = digestDirectory(directory);
+  for (const line of ["migrate", createGroup, "relay", "rebuild-balances", "balances"]) {
+    expect(await run(line, directory)).toMatchObject({
+      status: 2,
+      err: expect.stringContaining(`lacks ${name}. Restore`),
+    });
+  }
+  expect(digestDirectory(directory)).toBe(before);
+});
+
+// `open-directory.nightly.test.ts` removes the other entries one at a time.
+test("a ledger that has only its essential entries opens whole", async () => {
+  const directory = copyLedger();
+  expect(optionalEntries).toContain("pg_logical");
+  for (const name of optionalEntries) rmSync(join(directory, name), { recursive: true });
+  expect((await run("migrate", directory)).status).toBe(0);
+  await expectIntact(directory);
+});
 
 test("a ledger is not created over a file that has the name of one of its entries", async () => {
   const names = readdirSync(original).filter((name) => name !== "evenly.lock");
@@ -142,7 +122,7 @@ test("a backup that is restored over an unfinished creation is kept", async () =
 });
 
 test("a commit flushes the log before it returns, and closing flushes the tables", () => {
-  const trace = join(parent, "trace");
+  const trace = join(newDirectory(), "trace");
   const script = `
     const ledger = evenly.orThrow(await evenly.open({ folder }));
     fs.mkdirSync(folder + "/boundary-1");
