@@ -7,6 +7,8 @@ import { migrationSources } from "../migrations/sources.ts";
 import { migrate as applyMigrations } from "../store/migrate.ts";
 import { openPostgres } from "../store/postgres.ts";
 
+type Server = { readonly url: (user?: string, database?: string) => string };
+
 export const now = () => ({ at: "2026-10-03T09:00:00.000Z", seed: randomUUID() });
 export const tea = { group: "Flat", title: "Tea", amount: "10 EUR", paid: "Ann" };
 export const getCode = (result: Result<unknown>) => (result.ok ? "ok" : result.problem.code);
@@ -19,10 +21,10 @@ export async function useServerLedgers() {
   const server = await startServer(installation, { settings: { autovacuum: "off" } });
   afterAll(server.stop);
   const setUp = async () => {
-    const name = randomUUID();
-    await (await connect(server.url())).query(`create database "${name}"`);
+    const name = await copyTemplate(server, "newest", async (url) => {
+      orThrow(await migrate({ server: url }));
+    });
     const url = server.url("postgres", name);
-    orThrow(await migrate({ server: url }));
     const ledger = orThrow(await open({ server: url, exactNames: true }));
     onTestFinished(ledger.close);
     orThrow(await addPeople(ledger, { group: "Flat", members: ["Ann", "Bea"] }, now()));
@@ -35,21 +37,16 @@ export async function useServerLedgers() {
  * Creates a database whose ledger has the migrations up to a number, such as "0017", and returns its name. The login
  * `shop` has the application's role.
  */
-export async function createLedgerAt(
-  server: { readonly url: (user?: string, database?: string) => string },
-  schema: string,
-): Promise<string> {
-  const name = `ledger_${randomUUID().slice(0, 8)}`;
-  const client = await connect(server.url());
-  await client.query(`create database ${name}`);
-  const database = await openPostgres(server.url("postgres", name));
-  const migrations = migrationSources.filter((migration) => migration.name.slice(0, 4) <= schema);
-  expect(await applyMigrations(database, migrations)).toMatchObject({ ok: true });
-  await database.close();
-  await client.query(
-    "do $$ begin create role shop login in role ledger_app; exception when duplicate_object then null; end $$",
-  );
-  return name;
+export function createLedgerAt(server: Server, schema: string): Promise<string> {
+  return copyTemplate(server, schema, async (url) => {
+    const database = await openPostgres(url);
+    const migrations = migrationSources.filter((migration) => migration.name.slice(0, 4) <= schema);
+    expect(await applyMigrations(database, migrations)).toMatchObject({ ok: true });
+    await database.close();
+    await (await connect(server.url())).query(
+      "do $$ begin create role shop login in role ledger_app; exception when duplicate_object then null; end $$",
+    );
+  });
 }
 
 /** Opens a connection that ends with the test. */
@@ -65,4 +62,33 @@ export async function waitForBlockedCalls(client: pg.Client, count = 1): Promise
   const countBlocked = async () =>
     (await client.query("select from pg_locks where not granted")).rowCount;
   await expect.poll(countBlocked).toBe(count);
+}
+
+/** The names of each server's template databases, by schema. */
+const templatesByServer = new WeakMap<Server, Map<string, Promise<string>>>();
+
+/**
+ * Creates a database from the server's template for a schema, and returns its name. `prepare` fills the template on
+ * first use. A copy takes a fifth of the time of a migration.
+ */
+async function copyTemplate(
+  server: Server,
+  schema: string,
+  prepare: (url: string) => Promise<void>,
+): Promise<string> {
+  const client = await connect(server.url());
+  const createDatabase = async (template: string) => {
+    const name = `ledger_${randomUUID().slice(0, 8)}`;
+    await client.query(`create database ${name} template ${template}`);
+    return name;
+  };
+  const createTemplate = async () => {
+    const name = await createDatabase("template1");
+    await prepare(server.url("postgres", name));
+    return name;
+  };
+  const templates = templatesByServer.get(server) ?? new Map<string, Promise<string>>();
+  const template = templates.get(schema) ?? createTemplate();
+  templatesByServer.set(server, templates.set(schema, template));
+  return createDatabase(await template);
 }
