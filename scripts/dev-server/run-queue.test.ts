@@ -21,7 +21,7 @@ import { runtimeProvider } from "../programs/provider.ts";
 import { createLivePages } from "./live-pages.ts";
 import { openRunQueue } from "./run-queue.ts";
 
-// The nightly tests/deploy/first-dev.test.ts follows the same steps with the whole site and its server.
+// tests/deploy/first-dev.nightly.test.ts follows the same steps with the whole site and its server.
 
 const readVerdicts = () =>
   Object.fromEntries(readLastReport().map(({ id, verdict }) => [id, verdict]));

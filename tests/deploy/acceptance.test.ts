@@ -20,14 +20,18 @@ const checks: readonly (readonly [string, Readonly<Record<string, readonly strin
   [
     "D2: leftovers from an earlier build or a poisoned cache are not used",
     {
-      "tests/deploy/author.site.test.ts": ["ignores stale artifacts and caches"],
+      "tests/deploy/rerun.test.ts": ["ignores a stale program and stale artifacts"],
+      "tests/site/authoring-errors.test.ts": ["ignores a stale cache and keeps no earlier output"],
+      "tests/deploy/author.site.nightly.test.ts": ["ignores stale artifacts and caches"],
       "scripts/pages/check-site.test.ts": ["checkSite reports %s, and names the file"],
     },
   ],
   [
     "D3: a build with a different directory, time zone, locale and directory listing order gives the same bytes",
     {
-      "tests/deploy/author.site.test.ts": ["leaves every other artifact identical"],
+      "tests/deploy/author.test.ts": ["identical to that of the original checkout"],
+      "tests/site/files.test.ts": ["no published file names the directory"],
+      "tests/deploy/author.site.nightly.test.ts": ["leaves every other artifact identical"],
       "engine/audit/audit.test.ts": ["timestamps in only one file"],
     },
   ],

@@ -1,10 +1,10 @@
 import { execFileSync } from "node:child_process";
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { decodeManifest, encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { includesNightly, nightly } from "../support/nightly.ts";
 import { copyRepository, readFileTree, root } from "../support/repository-copy.ts";
+import { keepOnlyRuns } from "./author-steps.ts";
 
 const batchPath = "content/demos/admission/batch-sample.json";
 
@@ -32,14 +32,6 @@ function commitDemos(directory: string): void {
   git("init", "--quiet");
   git("add", "deploy-manifest.json", "content/demos/admission", "accepted/admission");
   git("commit", "--quiet", "--message", "Add the demos");
-}
-
-/** Removes all other runs from a manifest, so that a full rerun is quick. */
-function keepOnlyRuns(directory: string, ...ids: readonly string[]): void {
-  const file = path.join(directory, "deploy-manifest.json");
-  const { runs, ...rest } = decodeManifest(readFileSync(file, "utf8"));
-  const keptRuns = runs.filter(({ id }) => ids.includes(id));
-  writeFileSync(file, encodeManifest({ ...rest, runs: keptRuns }));
 }
 
 // A run's verdict is `good` if its outputs match the accepted (recorded) outputs, and `bad` if they differ.
@@ -132,7 +124,7 @@ describe("a changed amount in the sample batch", () => {
   const before = /"amount": "?(\d+)"?/.exec(original)?.[1] ?? "";
   const after = String(Number(before) + 1);
   beforeAll(() => {
-    keepOnlyRuns(copy.directory, "admission/escrow", "admission/parity");
+    keepOnlyRuns(copy, "admission/escrow", "admission/parity");
     commitDemos(copy.directory);
     const changed = original.replace(/("amount": "?)\d+/, `$1${after}`);
     writeFileSync(path.join(copy.directory, batchPath), changed);
@@ -148,6 +140,16 @@ describe("a changed amount in the sample batch", () => {
     expect(output).toMatch(
       /accepted\/admission\/escrow\/admission\.json:\d+: output admission\.json changed/,
     );
+    expect(existsSync(path.join(copy.directory, "dist"))).toBe(false);
+  });
+
+  test("fails a build that joins saved shards, which compares their outputs again and replaces stale artifacts", () => {
+    expect(copy.run("rerun.ts", "--save", "build/shards/0").status).toBe(1);
+    const artifact = path.join(copy.directory, "artifacts/admission/escrow/admission.json");
+    writeFileSync(artifact, "{}");
+    const { status, output } = copy.run("build.ts", "--joined", "build/shards");
+    expect([status, output]).toEqual([1, expect.stringContaining("bad: admission/escrow")]);
+    expect(readFileSync(artifact, "utf8")).toContain(`"amount": "${after}"`);
     expect(existsSync(path.join(copy.directory, "dist"))).toBe(false);
   });
 

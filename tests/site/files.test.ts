@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { beforeAll, describe, expect, test } from "vitest";
+import { inRoot, root } from "../../scripts/common/paths.ts";
 import type { BuiltPage } from "../../scripts/pages/built-pages.ts";
 import { samplePagePaths } from "../../scripts/pages/page-kinds.ts";
 import { findExceededBudgets, measurePageSizes } from "../../scripts/pages/page-sizes.ts";
@@ -184,6 +185,18 @@ describe("the files published beside the pages", () => {
       expect(sha256(name), name).toBe(digest);
     }
   });
+});
+
+// Such a file would differ in every other checkout. `author.site.nightly.test.ts` compares with a second build.
+test("no published file names the directory in which the site was built", () => {
+  const paths = ["site", "content", "artifacts", "build", "node_modules"].map((name) =>
+    inRoot(name),
+  );
+  const namesDirectory = (name: string) => {
+    const bytes = readSiteFile(name);
+    return bytes.includes(root) && paths.some((each) => bytes.includes(each));
+  };
+  expect([...files].filter(namesDirectory)).toEqual([]);
 });
 
 function isSample({ url }: BuiltPage): boolean {

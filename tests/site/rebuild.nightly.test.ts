@@ -11,8 +11,7 @@ import { copyRepository } from "../support/repository-copy.ts";
 import { serveSite } from "./support/static-server.ts";
 
 // A reviewer types the audit page's commands in an empty directory, with another time zone and locale, without caches
-// and without the site's settings. In CI, `init-site.test.ts` does this for the starter, and `author.site.test.ts` compares
-// this site's pages with those of another checkout.
+// and without the site's settings. In CI, `init-site.test.ts` does this for the starter.
 
 const copy = copyRepository("repository");
 const published = path.join(copy.directory, "build/published");

@@ -227,30 +227,41 @@ test("rerunning a downloaded archive reports the first line at which an output d
 test.for([
   ["an output", "expected/conversion.json", "116000", "116001"],
   ["an input", "inputs/content/demos/ledger/conversion/exchange.json", "0.58", "0.59"],
-] as const)(
-  "the archive of an observed run fails when %s was changed",
-  async ([, name, from, to]) => {
-    const modules = mkdtempSync(path.join(scratch, "modules-"));
-    const receiptsPackage = /programs\/receipts\.tgz/.exec(readRerunCommand("ledger/conversion"));
-    for (const [directory, file] of [
-      ["run", getArchivePath({ id: "ledger/conversion" })],
-      ["receipts", receiptsPackage?.[0] ?? ""],
-      ["site-audit", siteAuditFile],
-    ] as const) {
-      mkdirSync(path.join(modules, directory));
-      const args = ["-xzf", path.join(dist, file), "--strip-components=1"];
-      execFileSync("tar", args, { cwd: path.join(modules, directory) });
-    }
-    const changedFile = path.join(modules, "run", name);
-    writeFileSync(changedFile, readFileSync(changedFile, "utf8").replace(from, to));
-    const { stdout, status } = spawnSync(process.execPath, [`${modules}/run/rerun.mjs`], {
-      encoding: "utf8",
-      env: { PATH: process.env["PATH"], TMPDIR: scratch },
-    });
-    expect([status, stdout]).toEqual([1, expect.stringContaining(path.basename(name))]);
-    expect(stdout).not.toMatch(/^reproduced/m);
-  },
-);
+] as const)("the archive of an observed run fails when %s was changed", ([, name, from, to]) => {
+  const { stdout, status } = rerunEditedArchive(name, from, to);
+  expect([status, stdout]).toEqual([1, expect.stringContaining(path.basename(name))]);
+  expect(stdout).not.toMatch(/^reproduced/m);
+});
+
+test("the archive of an observed run with a tolerance does not claim an exact reproduction", () => {
+  const id = '"id": "ledger/conversion",';
+  const { stdout, status } = rerunEditedArchive("run.json", id, `${id} "tolerance": "1e-9",`);
+  expect([status, stdout.trimEnd().split("\n").at(-1)], stdout).toEqual([
+    0,
+    "reproduced, not compared byte for byte",
+  ]);
+});
+
+/** Unpacks the archive of an observed run beside its programs, replaces a text in one of its files, and reruns it. */
+function rerunEditedArchive(name: string, from: string, to: string) {
+  const modules = mkdtempSync(path.join(scratch, "modules-"));
+  const receiptsPackage = /programs\/receipts\.tgz/.exec(readRerunCommand("ledger/conversion"));
+  for (const [directory, file] of [
+    ["run", getArchivePath({ id: "ledger/conversion" })],
+    ["receipts", receiptsPackage?.[0] ?? ""],
+    ["site-audit", siteAuditFile],
+  ] as const) {
+    mkdirSync(path.join(modules, directory));
+    const args = ["-xzf", path.join(dist, file), "--strip-components=1"];
+    execFileSync("tar", args, { cwd: path.join(modules, directory) });
+  }
+  const changedFile = path.join(modules, "run", name);
+  writeFileSync(changedFile, readFileSync(changedFile, "utf8").replace(from, to));
+  return spawnSync(process.execPath, [`${modules}/run/rerun.mjs`], {
+    encoding: "utf8",
+    env: { PATH: process.env["PATH"], TMPDIR: scratch },
+  });
+}
 
 test.for([
   ["ledger/conversion", "convert-money, Node 20 or newer"],

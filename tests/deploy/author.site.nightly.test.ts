@@ -1,133 +1,48 @@
-import { type ChildProcess, spawn, spawnSync } from "node:child_process";
-import {
-  appendFileSync,
-  cpSync,
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  writeFileSync,
-} from "node:fs";
+import { spawnSync } from "node:child_process";
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { decodeEnvironments, sandboxesFileName } from "@receipts/formats/engine/sandboxes.ts";
 import { getProgramPath } from "@receipts/formats/site/downloads.ts";
 import type { Execution } from "receipts/runs/index.ts";
 import { saveShard, sha256 } from "receipts/runs/index.ts";
-import { afterAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { findOrInstallBrowser } from "../../scripts/install/browser.ts";
 import type { AccessibilityReport } from "../../scripts/pages/accessibility-report.ts";
-import { writeBundle } from "../../scripts/programs/bundle-cache.ts";
-import { findFreePort } from "../../scripts/servers/free-port.ts";
 import { loadAcceptedExecution } from "../support/accepted-execution.ts";
 import { base, listSiteFiles, readSiteFile } from "../support/built-site.ts";
 import { nightly } from "../support/nightly.ts";
 import { copyRepository, getInheritedEnv, readFileTree, root } from "../support/repository-copy.ts";
+import {
+  authorSettings,
+  createDemoAndPost,
+  createPythonPost,
+  expectOriginalBundles,
+} from "./author-steps.ts";
 
 // Simulates an author who adds a demo, Python scripts and posts and then builds the site, in a checkout with a different directory,
-// time zone and locale.
+// time zone and locale. In CI, `author.test.ts` follows these steps as far as the development server.
 
 const { RECEIPTS_REPOSITORY } = process.env;
 const copy = copyRepository("an author 著者", {
-  TZ: "Pacific/Chatham",
-  LC_ALL: "ja_JP.UTF-8",
+  ...authorSettings,
   RECEIPTS_BASE: base,
   CHROME_PATH: await findOrInstallBrowser(),
   ...(RECEIPTS_REPOSITORY === undefined ? {} : { RECEIPTS_REPOSITORY }),
 });
-let port = 0;
-const serverOutput: string[] = [];
-let server: ChildProcess | undefined;
-afterAll(() => {
-  server?.kill();
-  copy.remove();
-});
+afterAll(copy.remove);
 
 const resolveInCopy = (name: string) => path.join(copy.directory, name);
-
-function replaceInFile(name: string, from: string, to: string): void {
-  const text = readFileSync(resolveInCopy(name), "utf8");
-  if (!text.includes(from)) throw new Error(`${name} has no ${from}`);
-  writeFileSync(resolveInCopy(name), text.replace(from, to));
-}
-
-/** Waits until the new demo's page matches all these patterns, and returns it. */
-async function waitForPage(...patterns: readonly (string | RegExp)[]): Promise<string> {
-  let page = "";
-  for (let tries = 0; tries < 600; tries += 1) {
-    page = await fetch(`http://127.0.0.1:${port}/en/demos/fruit-shelf/`).then(
-      (response) => response.text(),
-      () => "",
-    );
-    if (patterns.every((pattern) => page.match(pattern) !== null)) return page;
-    await new Promise((resolve) => setTimeout(resolve, 500));
-  }
-  throw new Error(
-    `the page never matched ${patterns.join(", ")}; server output:\n${serverOutput.join("")}`,
-  );
-}
 
 function writeInCopy(name: string, text: string): void {
   mkdirSync(path.dirname(resolveInCopy(name)), { recursive: true });
   writeFileSync(resolveInCopy(name), text);
 }
 
-const verdictPattern = (verdict: string) => new RegExp(`class="receipts-verdict ${verdict}"`);
-const admittedPattern = (count: number) =>
-  new RegExp(`class="receipts-figure"[^>]*/admitted[ "][^>]*>${count}<`);
-
-test("npm run new creates a demo and a post, and rejects existing names and invalid arguments", () => {
-  expect(copy.run("new.ts", "demo", "fruit-shelf").status).toBe(0);
-  expect(copy.run("new.ts", "post", "a-note", "--run", "fruit-shelf/sample").status).toBe(0);
-  for (const language of ["en", "ja"]) {
-    expect(existsSync(resolveInCopy(`content/notes/${language}/fruit-shelf.mdx`))).toBe(true);
-    expect(readFileSync(resolveInCopy(`content/posts/${language}/a-note.mdx`), "utf8")).toContain(
-      '<Receipt run="fruit-shelf/sample" />',
-    );
-  }
-  const manifest = readFileSync(resolveInCopy("deploy-manifest.json"), "utf8");
-  for (const [args, message] of [
-    [["demo", "fruit-shelf"], "already has runs under fruit-shelf"],
-    [["post", "a-note"], "already exists"],
-    [["post", "A note"], "lowercase words"],
-    [["post", "b", "--run", "no/run"], "unknown run no/run"],
-    [["page", "b"], "npm run new -- post NAME"],
-  ] as const) {
-    const { status, output } = copy.run("new.ts", ...args);
-    expect([status, output]).toEqual([2, expect.stringContaining(message)]);
-  }
-  expect(readFileSync(resolveInCopy("deploy-manifest.json"), "utf8")).toBe(manifest);
-});
-
-test("the dev server shows each new result of an edited demo, and keeps the last successful result after an error", async () => {
+beforeAll(() => {
   cpSync(path.join(root, "artifacts"), resolveInCopy("artifacts"), { recursive: true });
-  port = await findFreePort();
-  server = spawn(process.execPath, ["scripts/dev.ts", "--port", String(port)], {
-    cwd: copy.directory,
-    env: getInheritedEnv(),
-  });
-  server.stdout?.on("data", (chunk) => serverOutput.push(String(chunk)));
-  server.stderr?.on("data", (chunk) => serverOutput.push(String(chunk)));
-  await waitForPage(verdictPattern("unknown"), admittedPattern(2));
-  await expect.poll(() => serverOutput.join("")).toContain("1 of");
-
-  // Accepting a result from another terminal changes the manifest.
+  createDemoAndPost(copy);
   expect(copy.run("accept.ts", "fruit-shelf/sample").status).toBe(0);
-  await waitForPage(verdictPattern("good"), admittedPattern(2));
-
-  const batch = "content/demos/fruit-shelf/batch.json";
-  replaceInFile(batch, '"count": "5"', '"count": "4"');
-  await waitForPage(verdictPattern("edited"), admittedPattern(3));
-
-  const model = "content/demos/fruit-shelf/model.bosatsu";
-  replaceInFile(model, "room = 12", "room = twelve");
-  await waitForPage(verdictPattern("fail"), admittedPattern(3));
-  await expect.poll(() => serverOutput.join("")).toMatch(/model\.bosatsu:\d+:\d+/);
-
-  replaceInFile(model, "room = twelve", "room = 12");
-  await waitForPage(verdictPattern("edited"), admittedPattern(3));
-  replaceInFile(batch, '"count": "4"', '"count": "5"');
-  await waitForPage(verdictPattern("good"), admittedPattern(2));
-  server.kill();
 });
 
 /** Two Python scripts. The first writes a table and a binary file, and the second reads that table. */
@@ -148,32 +63,8 @@ json.dump({"unit": "g", "mean": sum(grams) / len(grams)}, open("mean.json", "w")
 };
 
 test("receipts add and npm run new -- post create a post for each of two Python scripts", () => {
-  for (const [name, { flags, script }] of Object.entries(pythonRuns)) {
-    writeInCopy(`content/demos/fruit-shelf/${name}.py`, script);
-    const args = ["add", `fruit-shelf/${name}`, ...flags, "--", "python3", `${name}.py`];
-    const added = spawnSync(process.execPath, [resolveInCopy("engine/receipts.mjs"), ...args], {
-      cwd: resolveInCopy("content/demos/fruit-shelf"),
-      encoding: "utf8",
-      env: getInheritedEnv(),
-    });
-    expect(added.status, added.stderr).toBe(0);
-    const { status, output } = copy.run("new.ts", "post", name);
-    expect(status, output).toBe(0);
-  }
+  for (const [name, run] of Object.entries(pythonRuns)) createPythonPost(copy, name, run);
 });
-
-/** Returns the digests of the bundled programs, ignoring package paths and the chunk names that change with them. */
-function hashBundles(directory: string): readonly string[] {
-  return [...readFileTree(resolveInCopy(directory))]
-    .filter(([name]) => /^(?:evenly|yichus)\b.*\.[cm]js$/.test(name))
-    .map(([, text]) =>
-      text
-        .replaceAll(/(^\/\/ |")[^"\n]{0,300}node_modules\//gm, "$1")
-        .replaceAll(/\b(evenly|yichus)-[A-Z0-9]{8}\b/g, "$1"),
-    )
-    .map((text) => sha256(Buffer.from(text)))
-    .sort();
-}
 
 describe("a newly accepted demo in another checkout", () => {
   test("is rerun by bundled programs that are identical to those of the original checkout", async () => {
@@ -196,10 +87,7 @@ describe("a newly accepted demo in another checkout", () => {
       expect(output).toContain("1 run, 1 good");
       expect(status).toBe(0);
     }
-    for (const program of ["yichus", "evenly"] as const) {
-      await writeBundle(program, resolveInCopy("build/programs-of-there"));
-    }
-    expect(hashBundles("build/programs")).toEqual(hashBundles("build/programs-of-there"));
+    await expectOriginalBundles(copy, ["yichus", "evenly"]);
 
     const before = decodeManifest(readFileSync(resolveInCopy("deploy-manifest.json"), "utf8"));
     const executions = new Map<string, Execution>();
@@ -218,11 +106,6 @@ describe("a newly accepted demo in another checkout", () => {
     writeInCopy("artifacts/admission/escrow/admission.json", "{}");
     writeInCopy("dist/artifacts/admission/yesterday/admission.json", "{}");
     writeInCopy(".astro/data-store.json", "[]");
-    // No page of this site uses the component, but a fork's posts may.
-    appendFileSync(
-      resolveInCopy("content/posts/en/a-note.mdx"),
-      '\n<OutputExcerpt run="admission/escrow" from="t4" to="t5" />\n',
-    );
     const { status, output } = copy.run(
       "build.ts",
       "--joined",
@@ -236,15 +119,6 @@ describe("a newly accepted demo in another checkout", () => {
         expect(existsSync(resolveInCopy(`dist/${language}/${page}/index.html`))).toBe(true);
       }
     }
-  });
-
-  test("shows only the selected lines of an output in OutputExcerpt, with their alignment", () => {
-    const page = readFileSync(resolveInCopy("dist/en/blog/a-note/index.html"), "utf8");
-    const excerpt = /class="wide transcript aligned".*?<samp>(.*?)<\/samp>/s.exec(page)?.[1];
-    expect(excerpt?.trim().split("\n")).toEqual([
-      "t4  transfer   deferred  non-negative on A, 10 short",
-      "t5  transfer   admitted  in any order",
-    ]);
   });
 
   // The report takes longer than the build. In CI, `accessibility-report.site.test.ts` creates it for one page.
