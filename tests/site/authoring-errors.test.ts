@@ -1,5 +1,14 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { cpSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { once } from "node:events";
+import {
+  cpSync,
+  existsSync,
+  globSync,
+  mkdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { copyRepository, getInheritedEnv, root } from "../support/repository-copy.ts";
@@ -88,55 +97,78 @@ const buildCases = ["a pointer that matches nothing", "a number typed by hand"].
   (kind) => mistakes.find(([name]) => name === kind) ?? expect.fail(`No case is called "${kind}".`),
 );
 
-/** Appends a mistake to the post, and returns the location that the error must report. */
-function writeMistake(mistake: string): string {
-  writeFileSync(resolveInCopy(post), `${text}\n${mistake}\n`);
-  return `${post}:${text.split("\n").length + 1}: `;
+/** Writes the post with a mistake at its end to a file, and returns the location that the error must report. */
+function writeMistake(file: string, mistake: string): string {
+  writeFileSync(resolveInCopy(file), `${text}\n${mistake}\n`);
+  return `${file}:${text.split("\n").length + 1}: `;
 }
 
 describe("the development server", () => {
-  const serverOutput: string[] = [];
-  let server: ChildProcess;
-  let url = "";
+  // Each mistake has its own post, because the server evaluates all components again after an edit.
+  const toSlug = (name: string) => name.replaceAll(" ", "-");
+  const toFile = (name: string) => `content/posts/en/${toSlug(name)}.mdx`;
+  const locations = new Map<string, string>();
+  let serverOutput = "";
+  let origin = "";
 
   beforeAll(async () => {
-    server = spawnAstro("dev", "--port", "0");
-    server.stdout?.on("data", (chunk) => serverOutput.push(String(chunk)));
-    server.stderr?.on("data", (chunk) => serverOutput.push(String(chunk)));
-    await waitUntil(() => /http:\/\/localhost:\d+/.test(serverOutput.join("")));
-    const [origin] = /http:\/\/localhost:\d+/.exec(serverOutput.join("")) ?? [];
-    url = `${origin}/en/blog/${slug}/`;
-    expect(await fetchStatus()).toBe(200);
+    writeFileSync(resolveInCopy(post), text);
+    for (const [name, mistake] of mistakes)
+      locations.set(name, writeMistake(toFile(name), mistake));
+    const server = spawnAstro("dev", "--port", "0");
+    const closed = once(server, "close");
+    origin = await new Promise((resolve, reject) => {
+      void closed.then(() => reject(new Error(`the server ended: ${serverOutput}`)));
+      for (const stream of [server.stdout, server.stderr]) {
+        stream?.on("data", (chunk) => {
+          serverOutput += chunk;
+          const [url] = /http:\/\/localhost:\d+(?=\/)/.exec(serverOutput) ?? [];
+          if (url !== undefined) resolve(url);
+        });
+      }
+    });
+    return async () => {
+      server.kill();
+      await closed;
+      for (const [name] of mistakes) rmSync(resolveInCopy(toFile(name)));
+    };
   });
-  afterAll(() => server.kill());
 
-  const fetchStatus = async () => (await fetch(url)).status;
-
-  async function waitUntil(condition: () => boolean | Promise<boolean>): Promise<void> {
-    while (!(await condition())) {
-      if (server.exitCode !== null) throw new Error(`the server ended: ${serverOutput.join("")}`);
-      await new Promise((resolve) => setTimeout(resolve, 100));
-    }
+  /** Requests a post, and returns the status. An error during rendering can cut the response short. */
+  async function requestPost(name: string): Promise<number> {
+    const response = await fetch(`${origin}/en/blog/${name}/`);
+    await response.arrayBuffer().catch(() => undefined);
+    return response.status;
   }
 
-  test.each(mistakes)("reports %s with its line", async (_, mistake, message) => {
-    serverOutput.length = 0;
-    const location = writeMistake(mistake);
-    await waitUntil(async () => {
-      await fetchStatus();
-      return serverOutput.join("").includes(message);
-    });
-    await expect.poll(() => serverOutput.join("")).toContain(location);
+  test("serves the post without a mistake", async () => {
+    expect(await requestPost(slug), serverOutput).toBe(200);
+  });
+
+  test.each(mistakes)("reports %s with its line", async (name, _, message) => {
+    serverOutput = "";
+    await requestPost(toSlug(name));
+    await expect.poll(() => serverOutput).toContain(message);
+    await expect.poll(() => serverOutput).toContain(locations.get(name));
   });
 });
 
-test.each(buildCases)("%s stops the build at its line", async (_, mistake, message) => {
-  const location = writeMistake(mistake);
-  const { status, output } = await build();
-  expect(status).not.toBe(0);
-  expect(output).toContain(location);
-  expect(output).toContain(message);
-});
+test.each(buildCases)(
+  "%s stops the build at its line, and the build ignores a stale cache and keeps no earlier output",
+  async (_, mistake, message) => {
+    const location = writeMistake(post, mistake);
+    const leftover = "build/site/artifacts/admission/yesterday/admission.json";
+    for (const name of [leftover, ".astro/data-store.json"]) {
+      mkdirSync(path.dirname(resolveInCopy(name)), { recursive: true });
+      writeFileSync(resolveInCopy(name), "[]");
+    }
+    const { status, output } = await build();
+    expect(status).not.toBe(0);
+    expect(output).toContain(location);
+    expect(output).toContain(message);
+    expect(existsSync(resolveInCopy(leftover))).toBe(false);
+  },
+);
 
 /** Starts Astro without the test runner's environment variables, because Astro would serve nothing if they were set. */
 function spawnAstro(...args: readonly string[]): ChildProcess {
