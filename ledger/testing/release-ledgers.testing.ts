@@ -14,8 +14,8 @@ import { runEvenlyWith } from "./evenly.ts";
 
 const releases = "tests/release/fixtures";
 export const fixtureDirectories = readdirSync(releases)
-  // These releases stored no ledger, or a backup, which tests/release restores.
-  .filter((release) => !["0.10.0", "0.11.0", "0.12.0", "0.13.0", "0.14.0"].includes(release))
+  // Later releases stored a backup or a program, which tests/release restores.
+  .filter((release) => release.localeCompare("0.10.0", "en", { numeric: true }) < 0)
   .sort()
   .map((release) =>
     release === "0.1.0" ? "ledger/testing/stored" : `${releases}/${release}/ledger`,
