@@ -23,7 +23,7 @@ import { refreshExamples } from "./refresh-examples.ts";
 const shouldUpdate = process.env["UPDATE_CASES"] === "1" && process.env["CI"] === undefined;
 /** The reader's Node, whose directory also has npm. The `e2e` workflow passes the oldest and the newest version. */
 const readerNode = process.env["QUICK_START_NODE"] ?? process.execPath;
-const refreshHint = "To refresh it: UPDATE_CASES=1 npx vitest run quick-starts.test.ts";
+const refreshHint = "To refresh it: UPDATE_CASES=1 npx vitest run quick-starts";
 
 export type QuickStartOptions = {
   readonly variables?: NodeJS.ProcessEnv;

@@ -56,7 +56,7 @@ async function submitGroups(
   return outcomes.join(" ");
 }
 
-/** Follows the quick start to its end. tests/packages/quick-starts.test.ts does so with psql and the packed package. */
+/** Follows the quick start to its end. tests/packages/more-quick-starts.nightly.test.ts does so with psql and the packed package. */
 async function followQuickStart() {
   const cwd = createProject();
   const db = await createDatabase(readCodeBlock("quick-start", "sql"));

@@ -5,7 +5,6 @@ import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import { test } from "vitest";
 import { django, psql, rails } from "../../scripts/install/test-programs.ts";
 import { canSandbox } from "../support/can-sandbox.ts";
-import { nightly } from "../support/nightly.ts";
 import { checkQuickStart } from "./check-quick-start.ts";
 import { type CodeBlock, parseCodeBlocks } from "./code-blocks.ts";
 import { getPackage } from "./packed.ts";
@@ -35,7 +34,10 @@ async function checkPage(
   });
 }
 
-test.for([["Django", django], ...nightly(["Rails", rails])] as const)(
+test.for([
+  ["Django", django],
+  ["Rails", rails],
+] as const)(
   "the %s example works with the packed package, and the page shows its actual output",
   async ([section, program], { skip }) => {
     skip(!program.isInstalled(), `${program.name} is not installed`);
@@ -68,7 +70,7 @@ test.for([
   await checkPage(page, (blocks) => [...install, ...raceFile, ...inSections(blocks, ...sections)]);
 });
 
-test.for(nightly("verdicts", "limitations", "scans"))(
+test.for(["verdicts", "limitations", "scans"])(
   "docs/race/%s.md shows the actual output of its examples",
   async (page, { skip }) => {
     skip(!psql.isInstalled(), "psql is not installed");
