@@ -5,9 +5,6 @@ import { root } from "../common/paths.ts";
 /** The test files that start first after `earlyDirectories`. Take them from the "Slowest files" that a full run prints. */
 export const slowFiles: readonly string[] = [
   "tests/packages/init-site.test.ts",
-  "tests/packages/package-managers.test.ts",
-  "tests/packages/astro-versions.test.ts",
-  "tests/packages/application-quick-starts.test.ts",
   "tests/packages/quick-starts.test.ts",
   "tests/clients/mirror-adapters.test.ts",
   "tests/clients/node-adapter.test.ts",

@@ -7,6 +7,7 @@ import { openBrowser } from "../site/support/browser.ts";
 import { serveSite } from "../site/support/static-server.ts";
 import { forgeFile } from "../support/forge-site.ts";
 import { createAstroProject } from "./astro-project.ts";
+import { blockFiles, checkBlockPage } from "./block-page.ts";
 import { parseCodeBlocks } from "./code-blocks.ts";
 import { runScript } from "./pages-runner.ts";
 
@@ -96,6 +97,7 @@ beforeAll(async () => {
     "src/pages/ferries.mdx": ferries,
     "ferries/trips.csv": ferryExamples[0]?.text ?? "",
     "tea.qmd": quartoPost,
+    ...blockFiles,
   });
   buildLog = await run(`mkdir bin; ln -s /usr/bin/python3 bin/; echo bin >>.gitignore
     git init --quiet; receipts init; receipts convert tea.qmd; receipts accept; astro build`);
@@ -126,6 +128,9 @@ test("a converted Quarto post is accepted and built without an edit", () => {
   expect(read("tea")).toMatch(/\{20, 40\} bags.*<blockquote.*>1098<.*Of &lt;3 g/s);
   expect(read("tea")).not.toContain("Unseen");
 });
+
+test("a page shows its code blocks except a hidden one, and an audit checks their code", () =>
+  checkBlockPage(project, buildLog));
 
 test("a page hides and folds what the options say, names its output once, and reruns without announcements", async () => {
   const [browser, server] = [await openBrowser(), await serveSite(site, "/")];
@@ -172,10 +177,12 @@ test("an audit checks a notebook's code, output, table and value", async () => {
     [">5100.0<", ">5200.0<"],
     [">4,300<", ">4,400<"],
   ] as const;
-  const before = read("birds");
+  for (const name of ["birds/index.html", "receipts/execution.json"]) {
+    const before = fs.readFileSync(path.join(site, name));
+    onTestFinished(() => fs.writeFileSync(path.join(site, name), before));
+  }
   for (const [from, to] of changes)
     forgeFile(site, ["number", "birds/index.html", from, to], "receipts");
-  onTestFinished(() => fs.writeFileSync(path.join(site, "birds/index.html"), before));
   const report = await audit();
   for (const [, to] of changes) expect(report).toContain(to.replaceAll(/[<>]/g, ""));
 });

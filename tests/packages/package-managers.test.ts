@@ -1,54 +1,64 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import path from "node:path";
-import { getPackageFileName } from "@receipts/formats/site/downloads.ts";
-import { expect, onTestFinished, test } from "vitest";
-import { nightly } from "../support/nightly.ts";
-import { getPackage } from "./packed.ts";
-import { runScript, userEnvironment } from "./pages-runner.ts";
+import { rmSync } from "node:fs";
+import { expect, test } from "vitest";
+import { runReceipts } from "../../engine/command-line.testing.ts";
+import { root } from "../../engine/project.ts";
+import { newProject, read } from "../../engine/runs/discovery/project.testing.ts";
 
-// The package managers come from the registry, as Astro does.
+// `package-managers.nightly.test.ts` runs these commands with the real package managers.
 
-test.for([
-  ["pnpm@12.31.0", "pnpm", "pnpm exec"],
-  ...nightly(
-    ["yarn@1.22.22", "yarn", "yarn run"],
-    ["@yarnpkg/cli-dist@4.19.0", "yarn", "yarn run"],
-  ),
-] as const)(
-  "after an install with %s, init --site writes a blog that its workflow installs, builds and audits",
-  async ([release, manager, exec]) => {
-    const scratch = mkdtempSync(path.join(tmpdir(), "package-manager-"));
-    onTestFinished(() => rmSync(scratch, { recursive: true, force: true }));
-    await runScript(scratch, `npm install --prefix tools ${release}`);
-    const site = path.join(scratch, "site");
-    mkdirSync(site);
-    for (const name of ["receipts", "@receipts/astro"] as const)
-      writeFileSync(path.join(site, getPackageFileName(name)), (await getPackage(name)).bytes);
-    const variables = {
-      PATH: `${scratch}/tools/node_modules/.bin:${userEnvironment.PATH}`,
-      // Yarn 1 would install an earlier archive of the same name from its cache.
-      YARN_CACHE_FOLDER: path.join(scratch, "cache"),
-    };
-    const run = (script: string) => runScript(site, script, variables);
+type Case = {
+  readonly agent: string;
+  readonly files: Readonly<Record<string, string>>;
+  readonly instructions: RegExp;
+  readonly steps: readonly string[];
+  readonly exec: string;
+};
 
-    await run(`echo {} > package.json; ${manager} add ./*.tgz`);
-    const output = await run(`${exec} receipts init --site`);
-    const [, steps = ""] = /terminal:\n(.*\n).* run preview\n/s.exec(output) ?? [];
-    expect(steps, output).toContain(`  ${manager} install\n`);
-    await run(steps);
-
-    const workflow = readFileSync(path.join(site, ".github/workflows/receipts-pages.yml"), "utf8");
-    const [job = ""] = workflow.split("\n  deploy:");
-    const [setup, ...commands] = job.match(/(?<=- run: ).*/g) ?? [];
-    expect(setup).toBe(`npm install --global ${release}`);
-    await run(
-      `rm -r node_modules; ORIGIN=https://example.org; BASE_PATH=/blog; ${commands.join(" && ")}`,
-    );
-    expect(readFileSync(path.join(site, "dist/index.html"), "utf8")).toContain('href="/blog/');
-    await run(`SITE_DIRECTORY=dist; ${/.* --format json/.exec(job)} > audit.json`);
-    expect(JSON.parse(readFileSync(path.join(site, "audit.json"), "utf8"))).toMatchObject({
-      problems: [],
-    });
+test.for<Case>([
+  {
+    agent: "pnpm/12.31.0",
+    files: { "pnpm-lock.yaml": "" },
+    instructions: / {2}pnpm install\n/,
+    steps: [
+      "npm install --global pnpm@12.31.0",
+      "pnpm install --frozen-lockfile",
+      "pnpm run build",
+    ],
+    exec: "pnpm exec",
+  },
+  {
+    agent: "yarn/1.22.22",
+    files: { "yarn.lock": "# yarn lockfile v1\n" },
+    instructions: / {2}yarn install\n/,
+    steps: [
+      "npm install --global yarn@1.22.22",
+      "yarn install --frozen-lockfile",
+      "yarn run build",
+    ],
+    exec: "yarn run --silent",
+  },
+  {
+    agent: "yarn/4.19.0",
+    files: { "yarn.lock": "__metadata:\n", ".pnp.cjs": "" },
+    instructions: / {2}yarn config set nodeLinker node-modules\n +yarn install\n/,
+    steps: [
+      "npm install --global @yarnpkg/cli-dist@4.19.0",
+      "yarn install --immutable",
+      "yarn run build",
+    ],
+    exec: "yarn run --silent",
+  },
+])(
+  "under $agent, init --site writes instructions and a workflow with that package manager's commands",
+  async ({ agent, files, instructions, steps, exec }) => {
+    newProject({ "package.json": "{}", ...files });
+    rmSync("deploy-manifest.json");
+    const variables = { npm_config_user_agent: `${agent} npm/? node/v24.1.0` };
+    const { status, output } = await runReceipts(root, ["init", "--site"], variables);
+    expect(status, output).toBe(0);
+    expect(output).toMatch(instructions);
+    const [job = ""] = read(".github/workflows/receipts-pages.yml").split("\n  deploy:");
+    expect(job.match(/(?<=- run: ).*?(?= --site |$)/gm)).toEqual(steps);
+    expect(job).toContain(`  ${exec} receipts audit "$SITE_DIRECTORY"`);
   },
 );

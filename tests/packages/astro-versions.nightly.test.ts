@@ -5,7 +5,7 @@ import path from "node:path";
 import semver from "semver";
 import { expect, onTestFinished, test } from "vitest";
 import { inRoot } from "../../scripts/common/paths.ts";
-import { nightly } from "../support/nightly.ts";
+import { blockFiles, checkBlockPage } from "./block-page.ts";
 import { getPackage } from "./packed.ts";
 import { runScript, userEnvironment } from "./pages-runner.ts";
 
@@ -14,7 +14,8 @@ import { runScript, userEnvironment } from "./pages-runner.ts";
 /** The first is the oldest version that the package allows. */
 const versions = [
   { astro: "5.0.0", mdx: "4.0.0" },
-  ...nightly({ astro: "5", mdx: "4" }, { astro: "6", mdx: "5" }),
+  { astro: "5", mdx: "4" },
+  { astro: "6", mdx: "5" },
 ];
 
 const componentIndex = fs.readFileSync(inRoot("integrations/astro/components/index.ts"), "utf8");
@@ -32,19 +33,7 @@ echo '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"/>' >trees.svg
 echo Counted
 `,
   "receipts.config.mjs": 'export const codeBlocks = ["src/pages"];',
-  "src/notes.mdx": "~~~sh receipt=unlisted\necho 1\n~~~\n",
-  "src/pages/block.mdx": `import Notes from "../notes.mdx";
-
-~~~js receipt=rows/total hide=code
-const hiddenRows = 6, rows = hiddenRows;
-~~~
-
-> ~~~js receipt=rows/total
-> console.log(rows * 707);
-> ~~~
-
-<Notes />
-`,
+  ...blockFiles,
   "src/pages/cells.mdx":
     "---\nreceipt: cells\n---\n\n~~~{sh}\nn=6; echo $((n * 101))\n~~~\n\nIt is `{sh} echo $((n * 7))`.\n",
   "sum.mjs": "console.log(31 + 94);\n",
@@ -95,14 +84,7 @@ test.for(versions)(
 
     expect(read("dist/cells/index.html")).toMatch(/>606<\/samp>.*It is <a[^>]*>42<\/a>\./s);
 
-    const post = read("dist/block/index.html");
-    expect(post).toMatch(/<blockquote>.*707<\/span>.*>4242<\/samp>.*<\/blockquote>/s);
-    expect(post).not.toContain("hiddenRows");
-    expect(log).toContain("src/notes.mdx:1: the block unlisted is shown as plain code");
-    fs.writeFileSync(path.join(project, "dist/block/index.html"), post.replace(/\b707\b/, "708"));
-    expect(await runScript(project, "! node_modules/.bin/receipts audit dist")).toMatch(
-      /wrong figure.*707/,
-    );
+    await checkBlockPage(project, log);
 
     const url = await startServer(project);
     const readCells = async () => (await fetch(`${url}cells/`)).text();
