@@ -1,7 +1,6 @@
 import { execFile, execFileSync, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
-  appendFileSync,
   cpSync,
   existsSync,
   globSync,
@@ -24,6 +23,7 @@ import { openBrowser } from "../site/support/browser.ts";
 import { serveSite } from "../site/support/static-server.ts";
 import { listCommandBlocks } from "../support/page-commands.ts";
 import { getPackage } from "./packed.ts";
+import { createRefusalPage, findRefusal } from "./refusal-page.ts";
 
 // Builds the Astro example outside the repository, with the engine and the integration installed from their packages.
 
@@ -100,18 +100,6 @@ const hooks = {
 };
 export default { ...example, base: "/docs", build: { format: "preserve" }, adapter: { name: "adapter", hooks } };`;
 
-test("the Vercel adapter's copy passes its audit, although a minifier follows the integration", () => {
-  const minifier = `example.integrations.push({ name: "minifier", hooks: { "astro:build:done": ({ dir }) => appendFileSync(new URL("index.html", dir), " ") } });`;
-  const config = adapterConfig
-    .replace("cpSync", "appendFileSync, cpSync")
-    .replace('"copy"', '"astro:copy-vercel-output"')
-    .replace("./deployed", "./.vercel");
-  writeFileSync(path.join(directory, "vercel.config.mjs"), `${config}\n${minifier}`);
-  const { status, output } = build(directory, "--config", "vercel.config.mjs");
-  expect(status, output).toBe(0);
-  runReceipts("audit", ".vercel");
-});
-
 const captionsPage = `---
 layout: ../layouts/page.astro
 ---
@@ -138,13 +126,16 @@ Half is {/* receipts steps/second stdout.txt /0 */}{/* /receipts */}, and \`{/* 
 
 describe('a site built with --root, an adapter that copies it, a base path and build.format "preserve"', () => {
   const deployedPath = (name: string) => path.join(directory, "deployed", name);
-  let withheldBuild: ReturnType<typeof build> | undefined;
+  const withheldTable = ["Table", { run: "steps/private" }] as const;
+  let log = "";
   beforeAll(() => {
     writeFileSync(path.join(directory, "varied.config.mjs"), adapterConfig);
     const page = path.join(directory, "src/pages/captions.mdx");
     writeFileSync(page, captionsPage);
     const markers = path.join(directory, "src/pages/markers.mdx");
     writeFileSync(markers, markersPage);
+    const refusals = path.join(directory, "src/pages/refusals.astro");
+    writeFileSync(refusals, createRefusalPage([withheldTable]));
     // The test server needs these two files.
     mkdirSync(path.join(directory, "public"), { recursive: true });
     for (const name of ["404.html", "_headers"])
@@ -161,10 +152,8 @@ describe('a site built with --root, an adapter that copies it, a base path and b
       "--config",
       "varied.config.mjs",
     );
-    writeFileSync(page, `${captionsPage}\n<Table run="steps/private" />\n`);
-    withheldBuild = build();
-    rmSync(page);
-    rmSync(markers);
+    log = output;
+    for (const file of [page, markers, refusals]) rmSync(file);
     runReceipts("remove", "steps/private", "steps/first", "steps/second");
     expect(status, output).toBe(0);
   });
@@ -201,14 +190,13 @@ describe('a site built with --root, an adapter that copies it, a base path and b
     expect(readRunPage("second")).not.toContain("not compared");
   });
 
-  test("names a withheld output without its content, and fails to build a page that shows it", () => {
+  test("names a withheld output without its content, and refuses a component that shows it", () => {
     const runPage = readFileSync(deployedPath("receipts/runs/steps/private.html"), "utf8");
     expect(runPage).toMatch(/rows\.csv\s*<span[^>]*>withheld/);
     expect(spawnSync("grep", ["-r", "PRIVATE-ROW", deployedPath(".")]).status).toBe(1);
-    expect(withheldBuild).toMatchObject({
-      status: 1,
-      output: expect.stringContaining("artifacts/steps/private/rows.csv is withheld"),
-    });
+    expect(findRefusal(log, withheldTable)).toContain(
+      "artifacts/steps/private/rows.csv is withheld",
+    );
   });
 
   test("shows the sandbox with a script on the build record, to which the run's page links", async () => {
@@ -279,68 +267,90 @@ describe('a site built with --root, an adapter that copies it, a base path and b
   });
 });
 
-test("the audit of the site's own directory covers a file from an integration that another one adds, and compares the figures", () => {
-  const config = `import { writeFileSync } from "node:fs";
-import example from "./astro.config.mjs";
+/** Has the Vercel adapter's copy step, a minifier after the integration, and an integration that another one adds. */
+const lateStepsConfig = `${adapterConfig
+  .replace("cpSync", "appendFileSync, cpSync, writeFileSync")
+  .replace('"copy"', '"astro:copy-vercel-output"')
+  .replace("./deployed", "./.vercel")
+  .replace('base: "/docs", build: { format: "preserve" }, ', "")}
+const minifier = { name: "minifier", hooks: { "astro:build:done": ({ dir }) => appendFileSync(new URL("index.html", dir), " ") } };
 const late = { name: "late", hooks: { "astro:build:done": ({ dir }) => writeFileSync(new URL("search.js", dir), "") } };
 const adding = (name, added) => ({ name, hooks: { "astro:config:setup": ({ updateConfig }) => void updateConfig({ integrations: [added] }) } });
-export default { ...example, integrations: [...example.integrations, adding("theme", adding("plugin", late))] };`;
-  writeFileSync(path.join(directory, "late.config.mjs"), config);
-  expect(build(directory, "--config", "late.config.mjs")).toMatchObject({
-    status: 0,
-    output: expect.stringContaining("receipts publish dist"),
+example.integrations.push(minifier, adding("theme", adding("plugin", late)));`;
+
+describe("the example with an ignored input, the Vercel adapter and later build steps", () => {
+  let result: ReturnType<typeof build> | undefined;
+  beforeAll(() => {
+    writeFileSync(path.join(directory, "late.config.mjs"), lateStepsConfig);
+    const ignoreFile = path.join(directory, ".gitignore");
+    const ignoreRules = readFileSync(ignoreFile, "utf8");
+    writeFileSync(ignoreFile, `${ignoreRules}swings.csv\n`);
+    result = build(directory, "--config", "late.config.mjs");
+    expect(result.status, result.output).toBe(0);
+    return () => writeFileSync(ignoreFile, ignoreRules);
   });
-  expect(readBuiltFile("receipts/execution.json").toString()).toContain('"search.js"');
-  const audit = () =>
-    spawnSync(process.execPath, ["dist/receipts/audit.mjs", "dist"], {
-      cwd: directory,
-      encoding: "utf8",
+
+  test("passes the audit of the adapter's copy, although a minifier follows the integration", () => {
+    runReceipts("audit", ".vercel");
+  });
+
+  test("passes the audit of its own directory, which covers a file from an integration that another one adds, and compares the figures", () => {
+    expect(result?.output).toContain("receipts publish dist");
+    expect(readBuiltFile("receipts/execution.json").toString()).toContain('"search.js"');
+    const audit = () =>
+      spawnSync(process.execPath, ["dist/receipts/audit.mjs", "dist"], {
+        cwd: directory,
+        encoding: "utf8",
+      });
+    expect(audit().status).toBe(0);
+    const page = readBuiltFile("index.html").toString();
+    onTestFinished(() => writeFileSync(path.join(directory, "dist/index.html"), page));
+    writeFileSync(
+      path.join(directory, "dist/index.html"),
+      page.replace(/>[\d.]+(?=<\/a> m\/s²)/, ">1.5"),
+    );
+    expect(audit().stdout).toMatch(
+      /wrong figure: \/index.html: .* \/gravity is [\d.]+; the page says 1.5/,
+    );
+  });
+
+  test("shows the script's outputs and withholds the input, and a changed result fails the build", () => {
+    expect(result?.output).toContain("1 run, 1 good");
+    const page = readBuiltFile("index.html").toString();
+    const { gravity } = JSON.parse(
+      readBuiltFile("receipts/artifacts/pendulum/gravity/summary.json").toString(),
+    );
+    expect(page).toContain(`>${gravity}</a> m/s²`);
+    const image = readBuiltFile("receipts/artifacts/pendulum/gravity/gravity.svg");
+    expect(page).toContain(createHash("sha256").update(image).digest("hex"));
+    expect(page).not.toContain("<script");
+    const receiptsDirectory = path.join(directory, "dist", "receipts");
+    const audit = spawnSync(process.execPath, [
+      path.join(receiptsDirectory, "audit.mjs"),
+      receiptsDirectory,
+    ]);
+    expect(audit.status).toBe(0);
+
+    const ignoredInputPath = path.join(directory, "swings.csv");
+    // Git ignores this input, so neither its content nor its digest is published.
+    expect(() => readBuiltFile("receipts/sources/swings.csv")).toThrow("ENOENT");
+    const runPage = readBuiltFile("receipts/runs/pendulum/gravity/index.html").toString();
+    expect(runPage).toMatch(/swings\.csv\s*<span[^>]*>withheld/);
+    const digest = createHash("sha256").update(readFileSync(ignoredInputPath)).digest("hex");
+    expect(`${runPage}${readBuiltFile("receipts/deploy-manifest.json")}`).not.toContain(
+      digest.slice(0, 6),
+    );
+    expect(readBuiltFile("receipts/audit/index.html").toString()).toContain(
+      "read them: swings.csv",
+    );
+    const swings = readFileSync(ignoredInputPath, "utf8");
+    onTestFinished(() => writeFileSync(ignoredInputPath, swings));
+    writeFileSync(ignoredInputPath, swings.replace("20,10,9.0", "20,10,9.4"));
+    expect(build(directory, "--outDir", "changed")).toMatchObject({
+      status: 1,
+      output: expect.stringContaining(
+        "summary.json changed (the run reads the withheld swings.csv",
+      ),
     });
-  expect(audit().status).toBe(0);
-  const page = readBuiltFile("index.html").toString();
-  writeFileSync(
-    path.join(directory, "dist/index.html"),
-    page.replace(/>[\d.]+(?=<\/a> m\/s²)/, ">1.5"),
-  );
-  expect(audit().stdout).toMatch(
-    /wrong figure: \/index.html: .* \/gravity is [\d.]+; the page says 1.5/,
-  );
-});
-
-test("the built example shows the script's outputs and withholds an ignored input, and a changed result fails the build", () => {
-  appendFileSync(path.join(directory, ".gitignore"), "swings.csv\n");
-  expect(build()).toMatchObject({ status: 0, output: expect.stringContaining("1 run, 1 good") });
-  const page = readBuiltFile("index.html").toString();
-  const { gravity } = JSON.parse(
-    readBuiltFile("receipts/artifacts/pendulum/gravity/summary.json").toString(),
-  );
-  expect(page).toContain(`>${gravity}</a> m/s²`);
-  const image = readBuiltFile("receipts/artifacts/pendulum/gravity/gravity.svg");
-  expect(page).toContain(createHash("sha256").update(image).digest("hex"));
-  expect(page).not.toContain("<script");
-  const receiptsDirectory = path.join(directory, "dist", "receipts");
-  const audit = spawnSync(process.execPath, [
-    path.join(receiptsDirectory, "audit.mjs"),
-    receiptsDirectory,
-  ]);
-  expect(audit.status).toBe(0);
-
-  const ignoredInputPath = path.join(directory, "swings.csv");
-  // Git ignores this input, so neither its content nor its digest is published.
-  expect(() => readBuiltFile("receipts/sources/swings.csv")).toThrow("ENOENT");
-  const runPage = readBuiltFile("receipts/runs/pendulum/gravity/index.html").toString();
-  expect(runPage).toMatch(/swings\.csv\s*<span[^>]*>withheld/);
-  const digest = createHash("sha256").update(readFileSync(ignoredInputPath)).digest("hex");
-  expect(`${runPage}${readBuiltFile("receipts/deploy-manifest.json")}`).not.toContain(
-    digest.slice(0, 6),
-  );
-  expect(readBuiltFile("receipts/audit/index.html").toString()).toContain("read them: swings.csv");
-  writeFileSync(
-    ignoredInputPath,
-    readFileSync(ignoredInputPath, "utf8").replace("20,10,9.0", "20,10,9.4"),
-  );
-  expect(build()).toMatchObject({
-    status: 1,
-    output: expect.stringContaining("summary.json changed (the run reads the withheld swings.csv"),
   });
 });

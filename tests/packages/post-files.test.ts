@@ -4,9 +4,16 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { createAstroProject } from "./astro-project.ts";
+import { createRefusalPage, findRefusal } from "./refusal-page.ts";
 
 const imports =
   'import { Chart, Figure, Source, Table, Transcript } from "@receipts/astro/components";\n';
+
+const refusals = [
+  [["Table", { run: "hidden", file: "private.csv" }], "private.csv is withheld"],
+  [["Source", { run: "hidden", file: "stdout" }], "stdout.txt is withheld"],
+  [["Rerun", { run: "work" }], "it is recorded"],
+] as const;
 
 const files = {
   "work.sh": `# #region copy
@@ -22,6 +29,7 @@ seq 60000 >long.csv
   "towns.csv": "Towns;\nOrt;Einwohner\nAlbach;12.400\nBornau;950\n",
   "prices.csv": "Preis,EUR;Artikel\n12,50;Brot\n3,20;Milch\n",
   "private.csv": "a\nconfidential\n",
+  "src/pages/refusals.astro": createRefusalPage(refusals.map(([refusal]) => refusal)),
   "src/pages/index.mdx": `${imports}
 It took <Figure run="work" file="stdout" row={{ size: 1, merge: 0.207 }} column="heap" format={{ scale: 3 }} /> ms.
 
@@ -127,12 +135,11 @@ test.for([
   expect(status).toBe(1);
 });
 
-test.for([
-  ['<Table run="hidden" file="private.csv" />', "private.csv is withheld"],
-  ['<Source run="hidden" file="stdout" />', "stdout.txt is withheld"],
-] as const)("%s fails the build, because %s", ([component, message]) => {
-  write("src/pages/index.mdx", `${imports}\n${component}\n`);
-  const { status, stdout } = run(build);
-  expect(stdout).toContain(message);
-  expect(status).not.toBe(0);
+test.for(refusals)("the build refuses %j, because %s", ([refusal, message]) => {
+  expect(findRefusal(log, refusal)).toContain(message);
+});
+
+test("a site on which no page renders Rerun has nothing of it", () => {
+  expect(fs.globSync("built/**/rerun-*", { cwd: project })).toEqual([]);
+  expect(run("grep -rl receipts-rerun built")).toMatchObject({ status: 1, stdout: "" });
 });

@@ -10,6 +10,7 @@ import { openBrowser } from "../site/support/browser.ts";
 import { type SiteServer, serveSite } from "../site/support/static-server.ts";
 import { createAstroProject } from "./astro-project.ts";
 import { runScript } from "./pages-runner.ts";
+import { createRefusalPage, findRefusal } from "./refusal-page.ts";
 
 // One site below a base path, with no security policy, so only the component contains a script.
 
@@ -26,6 +27,15 @@ console.log("</textarea><i>" + total + "</i>", new Date(0).getHours(), (1234.5).
 writeFileSync("total.json", JSON.stringify({ total }));
 `;
 
+const refusals = [
+  [["Rerun", { run: "start" }], /<Rerun run="start">: .*"node:child_process" cannot be imported/],
+  [["Rerun", { run: "private" }], /pay\.txt is withheld/],
+  [["Rerun", { run: "shell" }], /not `node FILE/],
+  [["Rerun", { run: "time" }], /it is recorded/],
+  [["Rerun", { run: "total", edit: "total.json" }], /cannot edit total\.json/],
+  [["Rerun", { run: "total", edit: true }], /edit must be the name of an input/],
+] as const;
+
 const files = {
   "astro.config.mjs": `import receipts from "@receipts/astro";
 export default { base: "/notes/", i18n: { locales: ["en", "ja"], defaultLocale: "en" }, integrations: [receipts()] };
@@ -38,6 +48,7 @@ export default { base: "/notes/", i18n: { locales: ["en", "ja"], defaultLocale: 
   "private.mjs": 'import fs from "node:fs"; console.log(fs.readFileSync("pay.txt").length);',
   "pay.txt": "51000\n",
   "src/pages/404.astro": "Not found",
+  "src/pages/refusals.astro": createRefusalPage(refusals.map(([refusal]) => refusal)),
   "src/pages/plain.astro": createPage('<Transcript run="total" />'),
   "src/pages/index.astro": createPage('<Rerun run="total" edit="total.mjs" />'),
   "src/pages/ja/index.astro": createPage(
@@ -50,12 +61,13 @@ const site = path.join(project, "site");
 const run = (script: string) =>
   runScript(project, `exec 2>&1 </dev/null; PATH=$PWD/node_modules/.bin:$PATH\n${script}`);
 const build = "node node_modules/astro/bin/astro.mjs build";
+let buildLog = "";
 let server: SiteServer;
 let browser: Browser;
 
 beforeAll(async () => {
   await createAstroProject(project, files);
-  await run(`git init --quiet; receipts init; git add -- *.mjs heights.txt
+  buildLog = await run(`git init --quiet; receipts init; git add -- *.mjs heights.txt
     for name in total varies start; do receipts add $name -- node $name.mjs; done
     receipts add private --withhold pay.txt --publish stdout.txt -- node private.mjs
     receipts add shell -- echo 1
@@ -225,27 +237,6 @@ test("the site passes the audit, and its runtime has the licences of its librari
   expect(fs.readFileSync(`${site}/plain/index.html`, "utf8")).not.toMatch(/rerun/i);
 });
 
-test("the build names the cause of each refusal, and publishes nothing of Rerun if no page renders one", async () => {
-  const refusals = [
-    [{ run: "start" }, /<Rerun run="start">: .*"node:child_process" cannot be imported/],
-    [{ run: "private" }, /pay\.txt is withheld/],
-    [{ run: "shell" }, /not `node FILE/],
-    [{ run: "time" }, /it is recorded/],
-    [{ run: "total", edit: "total.json" }, /cannot edit total\.json/],
-    [{ run: "total", edit: true }, /edit must be the name of an input/],
-  ] as const;
-  // The page catches the errors, so that one build shows them all.
-  const page = `---
-import { experimental_AstroContainer as Container } from "astro/container";
-import { Rerun } from "@receipts/astro/components";
-const container = await Container.create();
-for (const props of ${JSON.stringify(refusals.map(([props]) => props))})
-  await container.renderToString(Rerun, { props }).catch((error) => console.log(error.message));
----`;
-  fs.rmSync(path.join(project, "src/pages/ja"), { recursive: true });
-  fs.writeFileSync(path.join(project, "src/pages/index.astro"), page);
-  const log = await run(build);
-  for (const [, cause] of refusals) expect(log).toMatch(cause);
-  expect(fs.globSync("dist/**/rerun-*", { cwd: project })).toEqual([]);
-  expect(await run("grep -rl receipts-rerun dist || true")).toBe("");
+test.for(refusals)("the build refuses %j, and names the cause", ([refusal, cause]) => {
+  expect(findRefusal(buildLog, refusal)).toMatch(cause);
 });
