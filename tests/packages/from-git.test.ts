@@ -1,115 +1,27 @@
 import { execFileSync } from "node:child_process";
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
-import os from "node:os";
+import { cpSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import path from "node:path";
-import { afterAll, expect, test } from "vitest";
+import { onTestFinished, test } from "vitest";
+import { copyRepository } from "../support/repository-copy.ts";
+import { checkInstall } from "./git-install.ts";
 
-const root = path.resolve(import.meta.dirname, "../..");
-const scratch = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-from-git-")));
-afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+// To install from git, npm clones the repository, installs its packages, runs `prepare` and packs the result. This
+// test starts at `prepare`, and `from-git.nightly.test.ts` gives npm the URL.
 
-/**
- * The directories that the bundled programs do not need. Installing the tools that they use would take npm another
- * minute.
- */
-const unneededDirectories = ["accepted", "bench", "content", "site", "tests"];
-const unneededWorkspaces = ["integrations/astro", "scripts/dependencies/machine"];
+test("the package that prepare builds for an install from git has three working programs", () => {
+  const copy = copyRepository("checkout");
+  onTestFinished(copy.remove);
+  const scratch = realpathSync(mkdtempSync(path.join(tmpdir(), "receipts-from-git-")));
+  onTestFinished(() => rmSync(scratch, { recursive: true, force: true }));
+  const { scripts, ...manifest } = JSON.parse(readFileSync("package.json", "utf8"));
+  const env = { ...process.env, npm_package_resolved: "git+https://git.example/receipts" };
+  execFileSync("sh", ["-c", scripts.prepare], { cwd: copy.directory, env });
 
-function createRepository(): string {
-  const directory = path.join(scratch, "repository");
-  const git = (...args: readonly string[]) =>
-    execFileSync("git", ["-c", "user.name=Test", "-c", "user.email=test@example.com", ...args], {
-      cwd: directory,
-      stdio: ["ignore", "ignore", "inherit"],
-    });
-  const fileList = execFileSync(
-    "git",
-    [
-      "ls-files",
-      "-z",
-      "--cached",
-      "--others",
-      "--exclude-standard",
-      ".",
-      ...unneededDirectories.map((name) => `:!${name}`),
-    ],
-    {
-      cwd: root,
-      encoding: "utf8",
-    },
-  );
-  for (const file of fileList.split("\0").filter((name) => existsSync(path.join(root, name)))) {
-    if (file !== "") cpSync(path.join(root, file), path.join(directory, file));
-  }
-  const manifest = JSON.parse(readFileSync(path.join(root, "package.json"), "utf8"));
-  manifest.devDependencies = { esbuild: manifest.devDependencies.esbuild };
-  manifest.workspaces = manifest.workspaces.filter(
-    (name: string) => !unneededWorkspaces.includes(name),
-  );
-  writeFileSync(path.join(directory, "package.json"), JSON.stringify(manifest));
-  git("init", "--quiet");
-  // A large commit can start a background `git gc`, which deletes object files while the clone copies them.
-  git("config", "maintenance.auto", "false");
-  git("config", "core.compression", "0");
-  git("add", "--all", "--force");
-  git("commit", "--quiet", "--message", "All");
-  return directory;
-}
-
-test("npm installs three working programs from the repository's git URL", () => {
-  const directory = path.join(scratch, "empty");
-  mkdirSync(directory);
-  const run = (program: string, ...args: readonly string[]) =>
-    execFileSync(program, args, {
-      cwd: directory,
-      encoding: "utf8",
-      // `receipts accept` refuses to run in CI.
-      env: { ...process.env, CI: undefined, GITHUB_ACTIONS: undefined },
-      stdio: ["ignore", "pipe", "pipe"],
-    });
-  run(
-    "npm",
-    "install",
-    "--no-audit",
-    "--no-fund",
-    "--prefer-offline",
-    `git+file://${createRepository()}`,
-  );
-  const { version } = JSON.parse(readFileSync(path.join(root, "solver", "package.json"), "utf8"));
-  const binDirectory = path.join(directory, "node_modules", ".bin");
-  expect(run(path.join(binDirectory, "yichus"), "--version")).toBe(`${version}\n`);
-  const admitArgs = [
-    "ledger.bosatsu",
-    "ledger.spec.bosatsu",
-    "ledger_handlers.bosatsu",
-    "--batch",
-    "batch-sample.json",
-  ];
-  cpSync(path.join(root, "content", "demos", "admission"), directory, { recursive: true });
-  expect(run(path.join(binDirectory, "yichus"), "admit", ...admitArgs)).toContain("admitted");
-
-  // A Node run and `publish` both need files that are installed beside the bundle.
-  const receipts = (...args: readonly string[]) =>
-    run(path.join(binDirectory, "receipts"), ...args);
-  writeFileSync(path.join(directory, "answer.mjs"), "console.log(6 * 7);\n");
-  receipts("init");
-  receipts("add", "demo/answer", "--", "node", "answer.mjs");
-  receipts("accept");
-  receipts("publish", "published");
-  expect(receipts("audit", "published")).toContain("clean");
-
-  const events = path.join(root, "content", "demos", "ledger", "kyoto", "events.json");
-  expect(run(path.join(binDirectory, "evenly"), "verify-ledger", "--events", events)).toMatch(
-    /clean\n$/,
-  );
-  expect(existsSync(path.join(directory, "node_modules", "@receipts"))).toBe(false);
+  // Without its scripts, the package is not prepared again.
+  const prepared = path.join(scratch, "prepared");
+  for (const name of manifest.files)
+    cpSync(path.join(copy.directory, name), path.join(prepared, name), { recursive: true });
+  writeFileSync(path.join(prepared, "package.json"), JSON.stringify(manifest));
+  checkInstall(path.join(scratch, "empty"), "--install-links", prepared);
 });
