@@ -33,9 +33,11 @@ export type Orm = {
 
 type OrmProject = Awaited<ReturnType<typeof useOrmProject>>;
 
-export const [drizzleIds, prismaIds, tables, ...examples] = parseCodeBlocks(
+const [drizzleIds, prismaIds, tables, ...examples] = parseCodeBlocks(
   readFileSync("docs/admit/orms.md", "utf8"),
 );
+
+export { drizzleIds, prismaIds };
 
 /**
  * Gives the tests of a suite a project with the manual's examples, and a database with its tables. `application` is an
