@@ -5,11 +5,15 @@ import { root } from "../common/paths.ts";
 /** The test files that start first after `earlyDirectories`. Take them from the "Slowest files" that a full run prints. */
 export const slowFiles: readonly string[] = [
   "tests/packages/init-site.test.ts",
+  "tests/release/yichus-results.test.ts",
+  "tests/release/projects.test.ts",
+  "tests/deploy/author.test.ts",
+  "tests/release/ledgers.test.ts",
+  "tests/release/project-pages.test.ts",
+  "tests/site/authoring-errors.test.ts",
   "tests/packages/quick-starts.test.ts",
   "tests/clients/mirror-adapters.test.ts",
   "tests/clients/node-adapter.test.ts",
-  "tests/packages/from-git.test.ts",
-  "tests/packages/recorded-post.test.ts",
 ];
 
 /**
