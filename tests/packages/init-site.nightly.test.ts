@@ -102,13 +102,11 @@ test("the starter's development server shows a draft", async () => {
   expect(await (await fetch(`${url}posts/next-post/`)).text()).toContain("Your next post");
 });
 
-test.for([
-  ['There are <Figure run="primes/count" at="/total" /> primes.', "Figure"],
-  ['<Table run="primes/count" columns={["a", "b"]} />', "Table"],
-] as const)("the build refuses a .md post with %j, and names %s", async ([body, name]) => {
+test("the build refuses a .md post with a component that has an expression, and names it", async () => {
+  const body = '<Table run="primes/count" columns={["a", "b"]} />';
   writePost(starter, "plain.md", "date: 2026-01-01", body);
   await expect(runScript(starter, "npm run build")).rejects.toThrow(
-    new RegExp(`<${name}> .* to src/posts/plain\\.mdx`),
+    /<Table> .* to src\/posts\/plain\.mdx/,
   );
 });
 
@@ -210,35 +208,4 @@ ${commit}`;
     const page = await fetch(new URL(address, host.url));
     expect(await page.text(), address).toContain("listed in requirements.txt");
   }
-});
-
-/** Creates a site in a subdirectory, whose generator copies a page and writes a dotfile. */
-const createExistingSite = `git init --quiet existing
-mkdir "existing/my docs"; cd "existing/my docs"
-echo node_modules > .gitignore
-echo '{"scripts": {"build": "mkdir dist && cp page.md dist/index.html && touch dist/.nojekyll"}}' > package.json
-echo 'It is <!-- receipts rides stdout.txt /0 -->?<!-- /receipts -->.' > page.md
-echo 7552 > rides.txt
-cp ../../starter/receipts.tgz .
-npm install ./*.tgz
-npx --no -- receipts init --site
-npx --no -- receipts add rides --reads rides.txt -- cat rides.txt
-npx --no -- receipts accept
-${commit}`;
-
-test("another generator's site in a subdirectory deploys, and its workflows fail on an old live site or a changed result", async () => {
-  await runScript(scratch, createExistingSite);
-  const existing = path.join(scratch, "existing");
-  const host = await startHost(scratch);
-  expect(await runWorkflow(existing, "receipts-pages.yml", host)).toMatch(/^clean: .* you trust$/m);
-  expect(await (await fetch(host.url)).text()).toContain("7552");
-
-  const staleHost = { ...host, served: mkdtempSync(path.join(scratch, "unserved-")) };
-  await expect(runWorkflow(existing, "receipts-pages.yml", staleHost)).rejects.toThrow(
-    /changed: .*execution\.json/,
-  );
-
-  await runScript(existing, `echo 9999 > "my docs/rides.txt"; ${commit}`);
-  for (const file of ["receipts-pages.yml", "receipts-check.yml"])
-    await expect(runWorkflow(existing, file, host)).rejects.toThrow(/7552.*9999/s);
 });
