@@ -7,13 +7,15 @@ export const slowFiles: readonly string[] = [
   "tests/packages/init-site.test.ts",
   "tests/release/yichus-results.test.ts",
   "tests/release/projects.test.ts",
-  "tests/deploy/author.test.ts",
   "tests/release/ledgers.test.ts",
   "tests/release/project-pages.test.ts",
-  "tests/site/authoring-errors.test.ts",
-  "tests/packages/quick-starts.test.ts",
+  "tests/packages/astro-development.test.ts",
+  "tests/site/audit-page.test.ts",
   "tests/clients/mirror-adapters.test.ts",
-  "tests/clients/node-adapter.test.ts",
+  "tests/deploy/author.test.ts",
+  // These files are small, so Vitest would start them last.
+  "tests/programs/ledger-races.e2e.test.ts",
+  "tests/programs/manifest-runs.e2e.test.ts",
 ];
 
 /**
