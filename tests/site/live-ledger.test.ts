@@ -375,13 +375,23 @@ describe("the live ledger", () => {
     expect(await readTables()).toEqual(before);
   });
 
-  test("allows only a single read-only statement in the SQL console", async () => {
+  test("shows readable rows in the SQL console, and allows only a single read-only statement", async () => {
     const sqlConsole = section("SQL console");
     await sqlConsole.locator("> summary").press("Enter");
+    const getWidth = async (selector: string) =>
+      (await page.locator(selector).boundingBox())?.width;
+    expect(await getWidth(".part:has(textarea)")).toBe(await getWidth(".ledger-page"));
+    const readFirstCell = () => sqlConsole.locator("td").first().textContent();
+    await pressAndReadStatus(sqlConsole, "Run");
+    expect(await readFirstCell()).toBe("Asha");
+    await sqlConsole.locator("textarea").fill("select sha256('')");
+    await pressAndReadStatus(sqlConsole, "Run");
+    expect(await readFirstCell()).toMatch(/^\\xe3b0c442[\da-f]{56}$/);
     for (const [sql, message] of [
       ["select count(*) as n from journals", "Rows: 1."],
       ["select 1; delete from balances", "42601: cannot insert multiple commands"],
       ["delete from balances", "25006: cannot execute DELETE in a read-only transaction"],
+      ["delete from balances", "press “Delete all balances”"],
       ["reset role", "The query returned no rows."],
       ["set session authorization postgres", "The query returned no rows."],
       ["select current_user as u where current_user = 'ledger_app'", "Rows: 1."],

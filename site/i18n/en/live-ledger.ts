@@ -286,6 +286,8 @@ const messages = {
   console: "SQL console",
   consoleIntro: (seconds: number) =>
     `Runs one statement as the application’s role, in a read-only transaction. Try to escape it. If a statement takes more than ${seconds} seconds, the page restarts the database and replays your steps.`,
+  writeElsewhere: (button: string, section: string) =>
+    `This console only reads. To try a write, press “${button}” under “${section}”.`,
   statement: "SQL statement",
   runQuery: "Run",
   stop: "Stop",

@@ -268,6 +268,8 @@ export const messages: LiveLedgerMessages = {
   console: "データベースに問い合わせる",
   consoleIntro: (seconds) =>
     `SQL文を1つ、アプリケーションのロールで、読み取り専用のトランザクションで実行します。制限を破れるかどうか、試してみてください。${seconds}秒を超えると、データベースを終了し、新しいデータベースで操作を再実行します。`,
+  writeElsewhere: (button, section) =>
+    `ここでは読み取りしかできません。書き込みを試すには、「${section}」の「${button}」を押してください。`,
   statement: "SQL文",
   runQuery: "実行する",
   stop: "止める",

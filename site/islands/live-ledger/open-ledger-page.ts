@@ -13,7 +13,7 @@ import { createLedgerState, type LedgerState } from "./state.ts";
 import { createMemberForm, createRelayForm, createTransferForm } from "./transfers.ts";
 import { createUndoSection } from "./undo-section.ts";
 
-/** Fills `host` with the open ledger: the actions beside the ledger, and its events below both. */
+/** Fills `host` with the open ledger: the actions beside the ledger, and the SQL console and its events below both. */
 export async function openLedgerPage(session: LedgerSession, host: HTMLElement): Promise<void> {
   const page = await createLedgerState(session, host);
   const openedNotice = element("p", { tabindex: -1 }, messages.opened);
@@ -33,7 +33,6 @@ export async function openLedgerPage(session: LedgerSession, host: HTMLElement):
     createTamperSection(page),
     createCorruptionSection(page),
     forgerySection,
-    createConsoleSection(page),
     createUndoSection(page),
   );
   // The ledger article links here with this fragment.
@@ -42,10 +41,11 @@ export async function openLedgerPage(session: LedgerSession, host: HTMLElement):
     actions.prepend(forgerySection);
   }
   const { ledger, events } = createLedgerView(page);
+  const columns = element("div", "columns", actions, ledger);
   setContent(
     host,
     element("div", "opened", openedNotice, initialStateLine, replayFailedNotice),
-    element("div", "ledger-page", element("div", "columns", actions, ledger), events),
+    element("div", "ledger-page", columns, createConsoleSection(page), events),
   );
   // The button that had the focus has been removed.
   openedNotice.focus({ preventScroll: true });

@@ -16,7 +16,11 @@ const MAX_ROWS = 200;
 /** The maximum number of characters to display of one value. */
 const MAX_VALUE_LENGTH = 2000;
 
+/** The SQLSTATE of a write in a read-only transaction. */
+const readOnlyState = "25006";
+
 const examples = [
+  "select name, currency, amount_minor from balances join members using (group_id, member_id) order by 1, 2",
   "select * from journals order by sequence",
   "select member_id, currency, sum(amount_minor) from postings group by 1, 2 order by 1, 2",
   "select event_type, inserted_xid, payload from outbox",
@@ -43,7 +47,11 @@ export function createConsoleSection(page: LedgerState): HTMLElement {
   const query = async () => {
     const call = { tag: "query", sql: sql.value } as const;
     const response = await session.send<"query">(call, { limitMilliseconds: QUERY_TIMEOUT_MS });
-    if (!response.ok) return renderStatementResult(response);
+    if (!response.ok) {
+      const advice = messages.writeElsewhere(messages.corruptions.balances, messages.corruptTitle);
+      const isWrite = response.sqlstate === readOnlyState;
+      return [renderStatementResult(response), isWrite ? line(advice) : undefined];
+    }
     const visibleRows = response.rows.slice(0, MAX_ROWS);
     if (visibleRows.length === 0) return line(messages.noRows);
     setContent(rows, createScrollBox(messages.statement, "", renderRows(visibleRows)));
