@@ -12,6 +12,7 @@ import { EditorView, keymap, lineNumbers } from "@codemirror/view";
 import { bosatsuTokens } from "../../lib/grammar/bosatsu-tokens.ts";
 import { jsonTokens } from "../highlight/json-tokens.ts";
 import { markedLine, markLine } from "./marked-line.ts";
+import { createScrollPositions } from "./scroll-positions.ts";
 import { editorTheme } from "./theme.ts";
 import { createStreamLanguage } from "./token-language.ts";
 import { typeOverSelection } from "./type-over-selection.ts";
@@ -93,11 +94,15 @@ export function openEditor(host: HTMLElement, options: EditorOptions): CodeEdito
       }
     },
   });
+  const scroll = createScrollPositions(view);
   const show = (name: string): void => {
     if (name === activeFile) return;
+    scroll.save(activeFile);
     activeFile = name;
     view.setState(getFileState(states, name));
+    scroll.restore(activeFile);
   };
+  scroll.restore(activeFile);
   const updateFile = (name: string, spec: (state: EditorState) => TransactionSpec): void => {
     if (name === activeFile) view.dispatch(spec(view.state));
     else
@@ -128,11 +133,7 @@ export function openEditor(host: HTMLElement, options: EditorOptions): CodeEdito
       const { from, length } = doc.line(Math.min(line, doc.lines));
       const anchor = from + Math.min(column - 1, length);
       view.dispatch(markLine(from), { selection: { anchor } });
-      // `EditorView.scrollIntoView` would also scroll the page, away from the button that the reader pressed.
-      view.requestMeasure({
-        read: () => view.lineBlockAt(from).top - view.scrollDOM.clientHeight / 2,
-        write: (top) => view.scrollDOM.scrollTo({ top }),
-      });
+      scroll.center(from);
     },
     unmark: () => {
       for (const name of states.keys()) updateFile(name, () => markLine(undefined));

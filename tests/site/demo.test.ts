@@ -280,6 +280,26 @@ describe("the admission workbench", () => {
     expect(await waitForStatus("edited")).toContain("only the input digests differ");
   });
 
+  test("the Spec and Handlers tabs open at their first definition", async () => {
+    await openDemo();
+    await button("editor").press("Enter");
+    const readTopLine = () =>
+      workbench()
+        .locator(".cm-scroller")
+        .evaluate((scroller) => {
+          const { top } = scroller.getBoundingClientRect();
+          const lines = [...scroller.querySelectorAll(".cm-line")];
+          return lines.find((line) => line.getBoundingClientRect().top >= top)?.textContent;
+        });
+    for (const [tab, start] of [
+      ["spec", "def source_of("],
+      ["handlers", "# The state that all handlers share."],
+    ]) {
+      await workbench().locator(`[role=tab][data-tab=${tab}]`).click();
+      await expect.poll(readTopLine).toContain(start);
+    }
+  });
+
   test("typing over highlighted text replaces it without violating the content security policy", async () => {
     await openDemo();
     await button("editor").press("Enter");

@@ -1,0 +1,17 @@
+import type { EditorView } from "@codemirror/view";
+import { findFirstDefinition } from "./first-definition.ts";
+
+/** Scrolls an editor that shows several files in turn. `EditorView.scrollIntoView` would also scroll the page. */
+export function createScrollPositions(view: EditorView) {
+  const tops = new Map<string, number>();
+  const scrollTo = (getTop: () => number): void =>
+    view.requestMeasure({ read: getTop, write: (top) => view.scrollDOM.scrollTo({ top }) });
+  const getTop = (offset: number) => view.lineBlockAt(offset).top;
+  return {
+    save: (name: string) => tops.set(name, view.scrollDOM.scrollTop),
+    /** Scrolls to where the reader left the file, or else to its first definition. */
+    restore: (name: string) =>
+      scrollTo(() => tops.get(name) ?? getTop(findFirstDefinition(view.state.doc.toString()))),
+    center: (offset: number) => scrollTo(() => getTop(offset) - view.scrollDOM.clientHeight / 2),
+  };
+}
