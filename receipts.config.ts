@@ -7,4 +7,4 @@ import { runtimeProvider } from "./scripts/programs/provider.ts";
 export const provided = runtimeProvider;
 
 /** The directories whose pages may have code blocks and cells that are runs. */
-export const codeBlocks = ["content/notes"];
+export const codeBlocks = ["content/notes", "content/posts"];

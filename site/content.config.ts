@@ -14,6 +14,9 @@ const date = z.string().regex(/^\d{4}-\d{2}-\d{2}$/, "a date like 2026-11-30, in
  */
 const figures = z.record(z.string(), z.string().regex(/^[^#]+#\//)).default({});
 
+/** The ID of the run that executes the page's cells. */
+const receipt = z.string().optional();
+
 /** Dated articles: `content/posts/<language>/<slug>.mdx`. Files with the same slug are translations of one article. */
 const posts = defineCollection({
   loader: glob({ base: "./content/posts", pattern }),
@@ -31,6 +34,7 @@ const posts = defineCollection({
     /** The reading order among articles of the same date. */
     order: z.int().min(1).default(1),
     figures,
+    receipt,
     /** Whether the table of contents precedes the text. If not, the text can place it with `<Contents>`. */
     contents: z.boolean().default(true),
     /** The names in the byline. If omitted, the byline credits the team. */
@@ -46,8 +50,7 @@ const notes = defineCollection({
     description: z.string(),
     standfirst: z.string(),
     figures,
-    /** The ID of the run that executes the note's cells. */
-    receipt: z.string().optional(),
+    receipt,
     /** The section of the site that the note belongs to. */
     kind: z.enum(["demo", "design"]),
     /** The note's position among the notes of the same kind. */

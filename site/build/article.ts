@@ -19,7 +19,7 @@ export type FeedArticle = {
 
 /** Elements that a feed reader cannot run or lay out, or that duplicate the feed's own fields. */
 const excludedSelector =
-  "script, style, noscript, rerun-here, race-here, redelivery-here, forgery-steps, no-lock, correct-bill, button, nav, h1, .hot-account, .failed-transfer, .board, .ways, .dateline, .untranslated, .visually-hidden, .receipts-whole";
+  "script, style, noscript, rerun-here, race-here, redelivery-here, forgery-steps, no-lock, correct-bill, button, nav, h1, .hot-account, .balance-switch, .board, .ways, .dateline, .untranslated, .visually-hidden, .receipts-whole";
 
 /** Attributes that are meaningful outside the site. */
 const allowedAttributes = new Set([

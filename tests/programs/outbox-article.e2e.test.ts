@@ -1,9 +1,8 @@
 import { readFileSync } from "node:fs";
-import { languages } from "@receipts/formats/site/languages.ts";
 import { decodeRace } from "@receipts/formats/solver/race.ts";
 import { getOutgoingSteps, type ResolvedStep } from "@receipts/formats/solver/race-graph.ts";
 import type pg from "pg";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { connect } from "../../race/database/session.ts";
 import { type RaceServer, startServer } from "../../race/database/start-server.ts";
 import { inRoot } from "../../scripts/common/paths.ts";
@@ -26,20 +25,6 @@ afterAll(async () => {
   await Promise.all([owner, ...clients].map((client) => client.end()));
   await server.stop();
 });
-
-test.for(languages)(
-  "in %s, the article's query runs on the column that it shows",
-  async (language) => {
-    const article = read(`content/posts/${language}/why-the-watermark.mdx`);
-    const [, sql = ""] = /```sql\n(.*?)```/s.exec(article) ?? [];
-    await owner.query("create table events (seq bigint generated always as identity)");
-    onTestFinished(async () => void (await owner.query("drop table events")));
-    const statements = sql.replace("…", "seq").replaceAll(/\$last_\w+/g, "'0'");
-    const [column = "", query = ""] = statements.split(";");
-    await owner.query(`${column}; insert into events default values`);
-    expect((await owner.query(query)).rows).toEqual([{ seq: "1" }]);
-  },
-);
 
 test("the panel derives the IDs, positions and sequence numbers that PostgreSQL assigns, in all 98 interleavings", async () => {
   const [setup = ""] = read("content/demos/race/relay-by-position.sql").split("-- transaction");

@@ -60,7 +60,7 @@ const peaksAfterFailure = ["D peaks at 205, over its cap", "D peaks at 180, with
 test("when t5 fails, arrival order exceeds D's cap, and escrow does not", async () => {
   const page = await openFreshTab({ viewport });
   await page.goto(site.url(`en/${article}`));
-  const readPeaks = () => readVisible(page, ".failed-transfer .mark");
+  const readPeaks = () => readVisible(page, ".balance-switch:has([data-subject=failure]) .mark");
   const initialPeaks = ["D peaks at 190, within its cap", "D peaks at 180, within its cap"];
   const height = await getHeight(page);
   expect(await readPeaks()).toEqual(initialPeaks);
@@ -71,10 +71,48 @@ test("when t5 fails, arrival order exceeds D's cap, and escrow does not", async 
   expect(await readPeaks()).toEqual(initialPeaks);
 });
 
+test("adding t5 leaves D within its bounds, but odd", async () => {
+  const page = await openFreshTab({ viewport });
+  await page.goto(site.url(`en/${article}`));
+  const figure = ".balance-switch:has([data-subject=parity])";
+  const height = await getHeight(page);
+  const withinBounds = "D stays within its floor and its cap";
+  expect(await readVisible(page, `${figure} .mark`)).toEqual([
+    withinBounds,
+    "D is even after every step",
+  ]);
+  await page.getByRole("button", { name: "Add t5" }).press("Enter");
+  expect(await readVisible(page, `${figure} .mark`)).toEqual([
+    withinBounds,
+    "D is odd after t5: 165",
+  ]);
+  expect(await readVisible(page, `${figure} .violation`)).toEqual(["165", "125"]);
+  expect(await getHeight(page)).toBe(height);
+});
+
+test("the handler that credits twice leaves 210 beside the declared 180, and every verdict is withdrawn", async () => {
+  const page = await openFreshTab({ viewport });
+  await page.goto(site.url(`en/${article}`));
+  const figure = ".balance-switch:has([data-subject=replay])";
+  const readFigure = async () => ({
+    balances: await readVisible(page, `${figure} :is(.running-total, .violation)`),
+    credits: (await readVisible(page, `${figure} pre`)).join().match(/\.add\(amount\)/g)?.length,
+    withdrawn: (await readVisible(page, `${figure} .inconclusive`)).length,
+  });
+  expect(await readFigure()).toEqual({ balances: ["180", "180"], credits: 1, withdrawn: 0 });
+  await page.getByRole("button", { name: "Credit twice" }).press("Enter");
+  expect(await readFigure()).toEqual({ balances: ["180", "210"], credits: 2, withdrawn: 8 });
+  expect(await readVisible(page, `${figure} [role=status] span`)).toEqual([
+    expect.stringContaining("credited_twice.bosatsu:20"),
+  ]);
+});
+
 test("without JavaScript, the admission article shows the queue beside the batch, and the failure of t5", async () => {
   const page = await openIsolatedTab(site, { javaScriptEnabled: false });
   await page.goto(site.url(`en/${article}`));
   expect(await readVisible(page, ".round-count strong")).toEqual(["4 rounds", "1 round"]);
-  expect(await readVisible(page, ".failed-transfer .mark")).toEqual(peaksAfterFailure);
+  expect(await readVisible(page, ".balance-switch:has([data-subject=failure]) .mark")).toEqual(
+    peaksAfterFailure,
+  );
   expect(await page.locator("main :is(button, input):visible").count()).toBe(0);
 });

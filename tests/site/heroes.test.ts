@@ -59,11 +59,14 @@ test.each(
   ["en", "ja"].flatMap((language) =>
     ["why-the-watermark", "the-append-only-ledger"].map((slug) => `${language}/blog/${slug}/`),
   ),
-)("%s has the buttons of its first puzzle on a phone's first screen", async (path) => {
+)("%s has the buttons of its opening figure on a phone's first screen", async (path) => {
   // The browser's own bars take the rest of an 844 px screen.
   const viewport = { width: 390, height: 700 };
   const page = await open(path, { viewport });
-  const buttons = page.locator("race-here").first().locator("button.go:visible");
+  const buttons = page
+    .locator("race-here, rebuild-balances")
+    .first()
+    .locator("button:is(.go, [name]):visible");
   const bottoms = await buttons.evaluateAll((all) =>
     all.map((it) => it.getBoundingClientRect().bottom),
   );

@@ -1,65 +1,108 @@
 -- %% cell 1
 create table events (
-  seq bigint generated always as identity,
-  xid xid8 not null default pg_current_xact_id(),
+  seq bigint generated always as identity primary key,
   body text not null
 );
-create index on events (xid, seq);
-
 insert into events (body)
 select 'delivered' from generate_series(1, 10000);
-analyze events;
 
-select xid as last_xid, seq as last_seq,
+select max(seq) as last_seq,
   pg_relation_filenode('events') as file
-from events order by xid desc, seq desc limit 1 \gset
+from events \gset
+
+insert into events (body) values ('waiting');
 
 -- %% value 2
-select to_char(count(*), 'FM999,999') from events
+select to_char(count(*), 'FM999,999') from events where body = 'delivered'
 
 -- %% cell 3
+begin;
+set local lock_timeout = '2s';
+alter table events
+  add column xid xid8 not null default '0';
+alter table events
+  alter column xid set default pg_current_xact_id();
+commit;
+
+-- %% cell 4
+create index concurrently events_xid_seq
+  on events (xid, seq);
+
+-- %% cell 5
+create table relay_cursor (
+  xid xid8 not null, seq bigint not null
+);
+insert into relay_cursor values ('0', :last_seq);
+
+create function next_events() returns setof events
+language plpgsql as $$
+declare
+  last relay_cursor;
+  event events;
+begin
+  select * into strict last from relay_cursor for update;
+  for event in
+    select * from events
+    where (xid, seq) > (last.xid, last.seq)
+      and xid < pg_snapshot_xmin(pg_current_snapshot())
+    order by xid, seq limit 100
+  loop
+    last := row(event.xid, event.seq);
+    return next event;
+  end loop;
+  update relay_cursor set xid = last.xid, seq = last.seq;
+end $$;
+
+-- %% cell 6
+begin;
+select seq, body from next_events();
+-- Deliver the rows here.
+commit;
+
+-- %% cell 7
+begin;
+insert into events (body) values ('Ana');
+\! psql -qc "insert into events (body) values ('Ben')"
+\! psql -c "select seq, body from next_events()"
+commit;
+
+select seq, body from next_events();
+
+-- %% cell 8
+begin;
+set local lock_timeout = '2s';
 create function last_ended_xid() returns xid8
 language plpgsql volatile as $$ begin
   return (pg_snapshot_xmax(pg_current_snapshot())
     ::text::bigint - 1)::text::xid8;
 end $$;
 
--- %% cell 4
-begin;
-alter table events add column position xid8 not null
-  default greatest(pg_current_xact_id(), last_ended_xid());
-
-select pg_relation_filenode('events') <> :file as rewritten,
-  count(*) as repeated
-from events where (position, seq) > (:'last_xid', :last_seq);
-rollback;
-
--- %% cell 5
-begin;
-set local lock_timeout = '2s';
-alter table events alter column xid
-  set default greatest(pg_current_xact_id(), last_ended_xid());
+alter table events alter column xid set default
+  greatest(pg_current_xact_id(), last_ended_xid());
 commit;
 
-select pg_relation_filenode('events') <> :file as rewritten,
-  count(*) as repeated
-from events where (xid, seq) > (:'last_xid', :last_seq);
-
--- %% cell 6
+-- %% cell 9
 begin;
 select pg_current_xact_id() \gset
-\! psql -c "insert into events (body) values ('Ben')"
+\! psql -qc "insert into events (body) values ('Ben')"
 insert into events (body) values ('Ana');
 commit;
 
-prepare poll as select seq, body from events
-where (xid, seq) > ($1, $2)
-  and xid < pg_snapshot_xmin(pg_current_snapshot())
-order by xid, seq limit 100;
+select seq, body from next_events();
+select pg_relation_filenode('events') <> :file
+  as rewritten;
 
-execute poll(:'last_xid', :last_seq);
-
--- %% cell 7
-set plan_cache_mode = force_generic_plan;
-explain (costs off) execute poll(:'last_xid', :last_seq);
+-- %% cell 10
+do $$ begin
+  lock table relay_cursor, events;
+  if exists (
+    select from events as e, relay_cursor as c
+    where (e.xid, e.seq) > (c.xid, c.seq)
+  ) then
+    raise 'Events are waiting. Let the relay finish.';
+  end if;
+  update events set xid = '0';
+  update relay_cursor set xid = '0',
+    seq = (select coalesce(max(seq), 0) from events);
+end $$;
 

@@ -6,7 +6,6 @@ const messages = {
     fix: "watermark",
     formerAnchors: "lose-an-event one-line-of-sql-loses-an-event a-table-that-others-read",
   },
-  wrongTotal: { fix: "add in the update", formerAnchors: "make-the-total-wrong" },
 };
 
 export type OpeningPuzzleMessages = typeof messages;

@@ -5,5 +5,4 @@ export const messages: OpeningPuzzleMessages = {
     fix: "ウォーターマーク",
     formerAnchors: "イベントを失わせてみます 1行のsqlがイベントを失います ほかの誰かが読む表",
   },
-  wrongTotal: { fix: "updateの中で加算", formerAnchors: "合計を狂わせてみます" },
 };

@@ -4,14 +4,20 @@ import { createVerdictBadge, element, type Markup, withSources } from "../../mar
 import { renderLabel } from "../band-chart.ts";
 import type { BalanceStep } from "./balance-steps.ts";
 
-type StepChartOptions = {
+/** The account that a step chart draws. */
+export type StepAxis = {
   readonly account: string;
   readonly initial: number;
   readonly cap: number;
   /** The JSON pointer of the account in the admission result. */
   readonly pointer: string;
+};
+
+type StepChartOptions = StepAxis & {
   /** The balances that the scale covers, which are the same for all the charts of a figure. */
   readonly balances: readonly number[];
+  /** Selects the balances that are drawn as violations. */
+  readonly isWrong: (balance: number) => boolean;
   readonly messages: FailedTransferMessages;
 };
 
@@ -25,7 +31,7 @@ const rowHeight = 26;
 const barHeight = 20;
 const textY = 14.5;
 
-/** Draws each transfer as a bar that starts where the previous one ended, and then says whether the cap held. */
+/** Draws each transfer as a bar that starts where the previous one ended. */
 export function renderStepChart(steps: readonly BalanceStep[], options: StepChartOptions): Markup {
   const { account, initial, cap, pointer, balances, messages } = options;
   const [low, high] = [Math.min(initial, ...balances), Math.max(cap, ...balances)];
@@ -36,7 +42,7 @@ export function renderStepChart(steps: readonly BalanceStep[], options: StepChar
     element("line", { class: name, x1: scale(balance), x2: scale(balance), y1: top - 6, y2 });
   const above = (balance: number) => ({ x: scale(balance), y: 11, anchor: "middle" });
   const description = steps.map(({ id, after }) => messages.describe(id, account, after)).join(" ");
-  const chart = element(
+  return element(
     "svg",
     {
       class: "band-picture",
@@ -60,18 +66,23 @@ export function renderStepChart(steps: readonly BalanceStep[], options: StepChar
     ),
     withSources(renderLabel("soft", above(cap), messages.cap(cap)), `${pointer}/bounds/*/limit`),
   );
+}
+
+/** Says whether the balance stays within its cap. */
+export function renderCapVerdict(steps: readonly BalanceStep[], options: StepChartOptions): Markup {
+  const { account, initial, cap, messages } = options;
   const peak = Math.max(initial, ...steps.map(({ after }) => after));
   const verdict =
     peak > cap
       ? createVerdictBadge("bad", messages.over(account, peak))
       : createVerdictBadge("good", messages.within(account, peak));
-  return [chart, element("p", {}, verdict)];
+  return element("p", {}, verdict);
 }
 
 function renderStep(
   { status, delta, before, after }: BalanceStep,
   scale: BalanceScale,
-  { cap, messages }: StepChartOptions,
+  { cap, isWrong, messages }: StepChartOptions,
 ): Markup {
   const renderBar = (name: string, from: number, to: number) =>
     element("rect", {
@@ -108,6 +119,6 @@ function renderStep(
     after > cap ? renderBar("over-cap", cap, after) : undefined,
     connector,
     withSources(renderLabel("piece", middle, amount), "/operations/*/effects/*/delta"),
-    renderLabel(after > cap ? "violation" : "running-total", end, String(after)),
+    renderLabel(isWrong(after) ? "violation" : "running-total", end, String(after)),
   ];
 }
