@@ -97,7 +97,7 @@ export function openEditor(host: HTMLElement, options: EditorOptions): CodeEdito
   const scroll = createScrollPositions(view);
   const show = (name: string): void => {
     if (name === activeFile) return;
-    scroll.save(activeFile);
+    scroll.leave(activeFile);
     activeFile = name;
     view.setState(getFileState(states, name));
     scroll.restore(activeFile);

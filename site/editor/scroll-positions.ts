@@ -8,7 +8,11 @@ export function createScrollPositions(view: EditorView) {
     view.requestMeasure({ read: getTop, write: (top) => view.scrollDOM.scrollTo({ top }) });
   const getTop = (offset: number) => view.lineBlockAt(offset).top;
   return {
-    save: (name: string) => tops.set(name, view.scrollDOM.scrollTop),
+    /** Also scrolls to the top, because CodeMirror would carry another position over to the next file. */
+    leave: (name: string) => {
+      tops.set(name, view.scrollDOM.scrollTop);
+      view.scrollDOM.scrollTop = 0;
+    },
     /** Scrolls to where the reader left the file, or else to its first definition. */
     restore: (name: string) =>
       scrollTo(() => tops.get(name) ?? getTop(findFirstDefinition(view.state.doc.toString()))),

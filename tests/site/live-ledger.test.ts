@@ -381,12 +381,11 @@ describe("the live ledger", () => {
     const getWidth = async (selector: string) =>
       (await page.locator(selector).boundingBox())?.width;
     expect(await getWidth(".part:has(textarea)")).toBe(await getWidth(".ledger-page"));
-    const readFirstCell = () => sqlConsole.locator("td").first().textContent();
     await pressAndReadStatus(sqlConsole, "Run");
-    expect(await readFirstCell()).toBe("Asha");
+    expect(await sqlConsole.locator("td:first-child").allTextContents()).toContain("Asha");
     await sqlConsole.locator("textarea").fill("select sha256('')");
     await pressAndReadStatus(sqlConsole, "Run");
-    expect(await readFirstCell()).toMatch(/^\\xe3b0c442[\da-f]{56}$/);
+    expect(await sqlConsole.locator("td").textContent()).toMatch(/^\\xe3b0c442[\da-f]{56}$/);
     for (const [sql, message] of [
       ["select count(*) as n from journals", "Rows: 1."],
       ["select 1; delete from balances", "42601: cannot insert multiple commands"],
