@@ -22,8 +22,12 @@ test("the README's rendered sentence has the accepted value of its Figure", () =
   expect(readme).toContain(`\n> ${sentence}`);
 });
 
-test("the README's edit fails the build's first step with the output that it shows", () => {
-  expect(steps.filter(({ attributes }) => attributes.has("output"))).toHaveLength(1);
+test("the README has fewer than 1,000 words", () => {
+  expect(readme.split(/\s+/).length).toBeLessThan(1000);
+});
+
+test("the README's example of each program prints the output that it shows", () => {
+  expect(steps.filter(({ attributes }) => attributes.has("output"))).toHaveLength(4);
   const { directory, remove } = copyRepository("readme");
   onTestFinished(remove);
   const { environment } = createReaderEnvironment();
