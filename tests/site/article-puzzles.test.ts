@@ -58,6 +58,12 @@ test.for(cases)(
     await page.goto(site.url(`${language}/${article}`));
     const player = findPlayer(page, run);
     expect(await readCounts(player)).toEqual(counts[0]);
+    if (article === outboxArticle) {
+      expect(await readSteps(player)).toEqual([]);
+      expect(await player.locator(".ways").isVisible()).toBe(false);
+    } else {
+      await player.locator('button[data-does="again"]').press("Enter");
+    }
     for (const turn of turns) await player.locator(`button[data-does="go ${turn}"]`).press("Enter");
     await expect.poll(() => player.locator(".turn:not(.ahead)").count()).toBe(turns.length);
     const outcome = player.locator(".turn.now .values:visible, .outbox-rows ~ .outbox-tier b");
@@ -68,7 +74,8 @@ test.for(cases)(
     await player.locator("input[type=radio]:checked").press("ArrowRight");
     await expect.poll(() => readCounts(player)).toEqual(counts[1]);
     expect(await player.locator(".says .mark.good").count()).toBe(1);
-    expect(await player.locator("button.go:not([aria-disabled])").count()).toBe(0);
+    expect(await player.locator('[data-does^="go "]').count()).toBe(0);
+    expect(await player.locator(".ways").isVisible()).toBe(true);
     await player.locator("input[type=radio]:checked").press("ArrowLeft");
     await expect.poll(() => readSteps(player)).toEqual(failedSteps);
   },
@@ -78,7 +85,7 @@ test("on the home page, passing through the fixes during a replay still reaches 
   const page = await openFreshTab({ reducedMotion: "no-preference" });
   await page.goto(site.url("en/#r1:run=race/last-ticket&level=read-committed&turns=10111000"));
   const player = findPlayer(page, "last-ticket");
-  await player.locator(".says .mark.bad").waitFor();
+  await expect.poll(async () => (await readSteps(player))[0]).toBe("Ben: sees 1");
   for (const fix of ["repeatable read", "serializable", "for update"])
     await player.getByLabel(fix).press("Space");
   await expect.poll(() => player.locator(".says").textContent()).toContain("reported no error");

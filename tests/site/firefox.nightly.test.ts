@@ -72,8 +72,10 @@ describe.skipIf(!hasFirefox)("in Firefox", () => {
 
   test("a race runs a step and shows PostgreSQL's response", async () => {
     await open("en/blog/races/");
-    await click("race-here .board button[data-does='go 0']");
-    await waitForElement("race-here .turn .box:not(.ghost)");
+    await click("#race-last-ticket button[data-does=play]");
+    await waitForElement("#race-last-ticket button[data-does='go 0']");
+    await click("#race-last-ticket button[data-does='go 0']");
+    await waitForElement("#race-last-ticket race-here .turn.now:first-child .box");
   });
 
   test("the live ledger opens, runs a step, and resets to its initial state", async () => {

@@ -19,14 +19,14 @@ function listNumbers(text: string): readonly string[] {
 }
 
 describe.each(["en", "ja"])("the home page in %s", (language) => {
-  test("names its subject and offers a race to play on a phone's first screen, with the counts of its run", async () => {
+  test("names its subject, and shows a race's verdict and offers to play it on a phone's first screen, with the counts of its run", async () => {
     const page = await open(`${language}/`);
     expect(await page.locator("h1").textContent()).toContain("PostgreSQL");
-    const button = page.locator('race-here button[data-does="go 0"]');
-    const bottom = await button.evaluate((it) => it.getBoundingClientRect().bottom);
-    expect(bottom).toBeLessThanOrEqual(phone.height);
-    await button.press("Enter");
-    await page.locator("race-here .turn.now").waitFor();
+    for (const selector of [".mark.bad:visible", 'button[data-does="play"]']) {
+      const part = page.locator(`race-here ${selector}`).first();
+      const bottom = await part.evaluate((it) => it.getBoundingClientRect().bottom);
+      expect(bottom, selector).toBeLessThanOrEqual(phone.height);
+    }
 
     const race = JSON.parse(readSiteFile("artifacts/race/last-ticket/race.json").toString());
     const counts = await page.locator("race-here .fact .receipts-figure").allTextContents();
@@ -36,14 +36,10 @@ describe.each(["en", "ja"])("the home page in %s", (language) => {
     );
   });
 
-  test("links to the race article once the puzzle ends", async () => {
+  test("links from its race to the race article", async () => {
     const page = await open(`${language}/`);
     const link = page.locator(`race-here a[href="${base}${language}/blog/races/"]`);
-    await page.locator('race-here button[data-does="go 0"]').press("Enter");
-    await page.locator("race-here .turn.now").waitFor();
-    expect(await link.isVisible()).toBe(false);
-    await page.locator('race-here button[data-does="clearest"]').press("Enter");
-    await link.waitFor();
+    expect(await link.isVisible()).toBe(true);
     expect(await page.locator(".race").textContent()).not.toMatch(/recorded|事前に計測/);
   });
 
@@ -85,7 +81,9 @@ describe.each(["en", "ja"])("the home page in %s", (language) => {
     const articles = await listArticles(page);
     expect(articles).toHaveLength(4);
     expect(articles.map(({ href }) => href)).toContain(`${base}${language}/blog/races/`);
-    expect(await page.locator('main a[href*="/blog/"]:visible').count()).toBe(articles.length);
+    expect(await page.locator('main a[href*="/blog/"]:not(.race a):visible').count()).toBe(
+      articles.length,
+    );
     expect(await listArticles(await open(`${language}/blog/`))).toEqual(articles);
     const feed = readSiteFile(`${language}/rss.xml`).toString();
     for (const { title } of articles) expect(feed).toContain(`<title><![CDATA[${title}]]></title>`);

@@ -34,7 +34,7 @@ async function open(
 
 /**
  * Returns locators for the parts of a race widget. A button is found by its action: `go N` runs the next step of
- * transaction N, `again` starts over, and `clearest` plays the simplest interleaving with the outcome.
+ * transaction N, `play` ("Your turn") and `again` start over, and `clearest` plays the simplest interleaving with the outcome.
  */
 function getRaceWidget(page: Page, run: string) {
   const race = page.locator(`race-here[data-run="race/${run}"]`);
@@ -56,7 +56,8 @@ describe("the last-ticket race widget", () => {
   test("can be played by keyboard alone, and the pressed button keeps the focus", async () => {
     const page = await open("en/blog/races/");
     const { race, button, status, boxes } = getRaceWidget(page, "last-ticket");
-    await button("go 0").focus();
+    await button("play").press("Enter");
+    await button("go 0").waitFor();
     await page.keyboard.press("Enter");
     await expect.poll(() => boxes.allTextContents()).toEqual(["Ana: sees 1"]);
     expect(await button("go 0").locator("code").textContent()).toBe(
@@ -78,7 +79,6 @@ describe("the last-ticket race widget", () => {
     expect(await button("again").evaluate((element) => element === document.activeElement)).toBe(
       true,
     );
-    expect(await race.locator(".way:visible").count()).toBe(0);
     await button("clearest").press("Enter");
     expect(await race.locator("[data-part=log]").textContent()).toContain("set stock = :stock - 1");
     const { stops, ...rest } = await tabThroughElement(page, "race-here");
@@ -89,10 +89,6 @@ describe("the last-ticket race widget", () => {
       canLeaveAndReturn: true,
     });
     expect(stops.length).toBeGreaterThan(Number(readCommittedResult.orders));
-    // The overview appeared with the first finished interleaving, and stays when the reader tries a fix.
-    await race.getByLabel("serializable").press("Space");
-    await race.locator("[data-part=fact]", { hasText: "None of the" }).waitFor();
-    expect(await race.locator(".way:visible").count()).toBe(Number(readCommittedResult.orders));
   });
 
   test("shows the run's count of failing interleavings at each isolation level", async () => {
@@ -112,7 +108,6 @@ describe("the last-ticket race widget", () => {
       );
     await button("clearest").press("Enter");
     expect(await status.textContent()).toContain("(40001)");
-    await button("reveal").press("Enter");
     expect(await race.locator(".way.good").count()).toBe(Number(repeatableReadResult.orders));
   });
 
@@ -123,7 +118,7 @@ describe("the last-ticket race widget", () => {
     await expect
       .poll(() => race.locator("[data-part=fact]").textContent())
       .toBe(`None of the ${forUpdateResult.orders} interleavings sells the ticket twice.`);
-    for (const action of ["go 0", "go 1"]) await button(action).press("Enter");
+    for (const action of ["play", "go 0", "go 1"]) await button(action).press("Enter");
     expect(await status.textContent()).toContain("Ben is blocked on a lock.");
     for (const action of ["go 0", "go 0", "go 0"]) await button(action).press("Enter");
     await expect.poll(() => boxes.allTextContents()).toContain("Ben: sees 0");
@@ -144,6 +139,7 @@ describe("the last-ticket race widget", () => {
         viewport: { width: 390, height: 844 },
       });
       const { race, button, status } = getRaceWidget(page, "last-ticket");
+      await button("play").press("Enter");
       const sql = button("go 1").locator("code");
       const parts = [race.locator("legend"), race.locator("[data-part=fact]"), sql, status];
       for (const part of parts) {
@@ -160,7 +156,7 @@ describe("the last-ticket race widget", () => {
     await page.goto(site.url("en/blog/races/"), { waitUntil: "networkidle" });
     expect([...code, ...resultRequests]).toEqual([]);
     const { race, button } = getRaceWidget(page, "last-ticket");
-    await button("go 0").hover();
+    await button("play").hover();
     await expect.poll(() => [code.length, resultRequests.length]).toEqual([1, 2]);
     await race.getByLabel("for update").check();
     await race.locator("[data-part=fact]", { hasText: "None of the" }).waitFor();
@@ -170,11 +166,11 @@ describe("the last-ticket race widget", () => {
     const page = await open("ja/blog/races/");
     const { button, status, boxes } = getRaceWidget(page, "last-ticket");
     await page.route("**/race.json", (route) => route.abort());
-    await button("go 0").press("Enter");
+    await button("play").press("Enter");
     await expect.poll(() => status.textContent()).toContain("取得できませんでした");
     await page.unroute("**/race.json");
-    await button("go 0").press("Enter");
-    await expect.poll(() => boxes.count()).toBe(1);
+    await button("play").press("Enter");
+    await expect.poll(() => boxes.count()).toBe(0);
   });
 
   test("plays an interleaving step by step, or all at once with reduced motion", async () => {
@@ -182,8 +178,8 @@ describe("the last-ticket race widget", () => {
       const page = await open("en/blog/races/", { reducedMotion });
       const { race, button, boxes } = getRaceWidget(page, "last-ticket");
       // Load the results first, so that only the playback is observed.
-      await button("go 0").press("Enter");
-      await expect.poll(() => boxes.count()).toBe(1);
+      await button("play").press("Enter");
+      await expect.poll(() => boxes.count()).toBe(0);
       // Record each step from inside the page, because a slow test would miss some.
       const steps = await race.evaluateHandle((host) => {
         const boxCounts = new Set<number>();
@@ -260,7 +256,7 @@ describe("a share link of a race", () => {
     const page = await open("en/blog/races/");
     const { race, button, boxes } = getRaceWidget(page, "doctors");
     await race.locator("input[type=radio]").nth(2).press("Space");
-    for (const action of ["go 1", "go 0", "go 1"]) await button(action).press("Enter");
+    for (const action of ["play", "go 1", "go 0", "go 1"]) await button(action).press("Enter");
     await expect.poll(() => boxes.count()).toBe(3);
     await button("link").press("Enter");
     await expect
@@ -272,11 +268,11 @@ describe("a share link of a race", () => {
     expect(await restoredWidget.race.locator("input[type=radio]").nth(2).isChecked()).toBe(true);
   });
 
-  test("opens the fold around its race", async () => {
-    const page = await open("en/blog/races/#r1:run=race/lost-update&level=read-committed&turns=01");
-    const { race, boxes } = getRaceWidget(page, "lost-update");
-    await expect.poll(() => boxes.count()).toBe(2);
-    expect(await race.isVisible()).toBe(true);
+  test.for(["&turns=", ""])("with no steps (%j) opens an empty board", async (field) => {
+    const page = await open(`en/#r1:run=race/last-ticket&level=read-committed${field}`);
+    const { status, boxes } = getRaceWidget(page, "last-ticket");
+    await expect.poll(() => boxes.count()).toBe(0);
+    expect(await status.textContent()).toContain("Choose Ana or Ben.");
   });
 
   test.each(["turns=00000000000", ...nightly("turns=!", "level=nothing&turns=0")])(
@@ -303,14 +299,20 @@ test("a race with many interleavings has a slider that works by keyboard", async
   expect(await slider.inputValue()).toBe(String(Number(await slider.getAttribute("max")) - 1));
 });
 
-test("a cell of the anomaly table opens that anomaly at that isolation level", async () => {
-  const page = await open("en/blog/races/");
+test("a cell of the anomaly table replays that anomaly at that isolation level, whatever its board showed", async () => {
+  const page = await open("en/blog/races/#r1:run=race/g2&level=read-committed&turns=");
   const cells = page.locator(".race-table td a");
   expect(await cells.count()).toBe(33);
+  const { race, status, boxes } = getRaceWidget(page, "g2");
+  await expect.poll(() => boxes.count()).toBe(0);
+  await page.locator('.race-table a[data-race="race/g2"][data-level="2"]').press("Enter");
+  await expect.poll(() => status.textContent()).toMatch(/matches a serial order.*\(40001\)/);
+  await page.locator('.race-table a[data-race="race/p4"][data-level="0"]').press("Enter");
+  await getRaceWidget(page, "p4").status.locator(".mark.bad").waitFor();
   const cell = page.locator('.race-table a[data-race="race/g2"][data-level="1"]');
   await cell.press("Enter");
-  const { race } = getRaceWidget(page, "g2");
   await expect.poll(() => race.locator("input[type=radio]").nth(1).isChecked()).toBe(true);
+  expect(await status.locator(".mark.bad").count()).toBe(1);
   const cellText = (await cell.textContent()) ?? "";
   expect(await race.locator("[data-part=fact]").textContent()).toContain(cellText.split(" of ")[0]);
   expect(await race.evaluate((element) => element.getBoundingClientRect().top)).toBeLessThan(900);
@@ -320,6 +322,7 @@ test("a cell of the anomaly table opens that anomaly at that isolation level", a
 test("three transactions show their whole statements on a phone", async () => {
   const page = await openFreshTab({ viewport: { width: 390, height: 844 } });
   await page.goto(site.url("en/runs/race/otv/"));
+  await getRaceWidget(page, "otv").button("play").press("Enter");
   const statements = page.locator("race-here .go code");
   await statements.first().waitFor();
   expect(
@@ -363,7 +366,8 @@ if (includesNightly) {
     await expect.poll(() => boxes.count()).toBeGreaterThan(0);
     expect(await listViolationsInBothSchemes(page, { within: [".race"] })).toEqual([]);
     await page.goto(site.url("en/blog/races/"));
-    await getRaceWidget(page, "last-ticket").button("go 0").press("Enter");
+    for (const action of ["play", "go 0"])
+      await getRaceWidget(page, "last-ticket").button(action).press("Enter");
     await expect.poll(() => getRaceWidget(page, "last-ticket").boxes.count()).toBe(1);
     expect(await listViolationsInBothSchemes(page, { within: [".race"] })).toEqual([]);
   });

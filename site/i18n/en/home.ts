@@ -14,8 +14,7 @@ const messages = {
     "Articles and demos on race conditions, append-only ledgers and batch admission in PostgreSQL. Results are rerun at each deploy or labelled as recorded.",
   headline: "An engineering blog about money, concurrency and PostgreSQL",
   tagline: "Click an underlined number to see the run behind it.",
-  puzzle:
-    "Ana and Ben both try to buy the last ticket. You choose how their SQL statements interleave.",
+  race: "Ana and Ben both try to buy the last ticket. In the wrong order, their SQL statements sell it twice.",
   raceArticle: "Read why the ticket can be sold twice, and three ways to fix it",
   articlesTitle: "Articles",
   programsTitle: "The programs",

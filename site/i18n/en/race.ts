@@ -46,16 +46,17 @@ export const messages = {
   },
   /** The displayed names of transactions. Any other is shown as in its race, with a capital letter. */
   names: {} as Readonly<Record<string, string>>,
+  yourTurn: "Your turn",
   undo: "Undo",
   startOver: "Start over",
   showFailure: "Show a failure",
   example: "Show an example",
   copyLink: "Copy link",
   reveal: "Reveal all outcomes",
-  untried: (all: string) => `All ${all} interleavings. Select one to replay it.`,
-  tried: (tried: number, all: string) =>
-    `You have tried ${tried} of the ${all} interleavings. Select one to replay it.`,
+  untried: (all: string) => `All ${all} interleavings.`,
+  tried: (tried: number, all: string) => `You have tried ${tried} of the ${all} interleavings.`,
   outcomes: (all: string) => `All ${all} interleavings and their outcomes.`,
+  selectOne: "Select one to replay it.",
   slider: (all: string, canFail: boolean) =>
     `All ${all} interleavings. ${canFail ? "Failures are red." : "None fails."} Drag to explore them.`,
   interleavingLabel: (number: string, ending: string) => `Interleaving ${number}: ${ending}`,
@@ -75,8 +76,6 @@ export const messages = {
     all,
     ` interleavings ${fails}.`,
   ],
-  findPassing: (passing: bigint) =>
-    passing === 1n ? "Find the one that doesn’t." : `Find the ${passing} that don’t.`,
   someAborted: (count: bigint) => `In ${count} of them, PostgreSQL aborts a transaction instead.`,
   instructions: (names: readonly string[]) =>
     `Choose ${names.join(", ").replace(/, (\w+)$/, " or $1")}. Each click runs one SQL statement.`,

@@ -6,8 +6,7 @@ export const messages: HomeMessages = {
     "PostgreSQLの競合状態、追記専用の台帳、バッチの受理判定についての記事とデモです。「事前に計測」と示したものを除き、結果はデプロイのたびに再実行しています。",
   headline: "お金、並行処理、PostgreSQLの技術ブログ",
   tagline: "下線付きの数字をクリックすると、元になった実行を確認できます。",
-  puzzle:
-    "AnaとBenが、残り1枚のチケットを同時に買おうとしています。次にどちらのSQL文を実行するかを選んでください。",
+  race: "AnaとBenが、残り1枚のチケットを同時に買おうとしています。SQL文の実行順序によっては、二重に売れてしまいます。",
   raceArticle: "二重販売が起こる理由と、3つの対策を読む",
   articlesTitle: "記事",
   programsTitle: "プログラム",

@@ -4,8 +4,11 @@ import type { PlayerCore } from "./player.ts";
 
 /** Plays steps one by one, or all at once if the reader prefers reduced motion. */
 export type Playback = {
-  /** Plays a complete interleaving. */
-  readonly play: (choices: StepChoices) => void;
+  /**
+   * Replays the turns of a complete interleaving in the open race. Calls `onEnd` after the last step, unless all steps
+   * appeared at once.
+   */
+  readonly play: (choices: StepChoices, onEnd?: () => void) => void;
   /** Calls `selectFix`, which opens another race or isolation level, and replays the reader's turns there. */
   readonly replayAfter: (selectFix: () => void) => void;
   readonly stop: () => void;
@@ -19,17 +22,23 @@ export function createPlayback(player: PlayerCore): Playback {
   /** The steps that the last playback showed, and the attempt that they came from. */
   let last: { readonly shown: StepChoices; readonly attempt: Attempt } | undefined;
 
-  const playFrom = (count: number, choices: StepChoices, attempt: Attempt): void => {
+  /** Shows the first `count` steps and schedules the next. Returns whether it has shown them all. */
+  const playFrom = (count: number, attempt: Attempt, onEnd?: () => void): boolean => {
+    const { view, state } = player.getState();
+    const choices = replayAttempt(attempt, view.race, state.level);
     const prefersReducedMotion = matchMedia("(prefers-reduced-motion: reduce)").matches;
     const shown = prefersReducedMotion ? choices : choices.slice(0, count);
     last = { shown, attempt };
     player.show({ choices: shown });
-    if (shown.length === choices.length) return;
-    const pause = stepMilliseconds[player.getState().view.outbox ? "outbox" : "board"];
-    timer = setTimeout(() => playFrom(count + 1, choices, attempt), pause);
+    if (shown.length === choices.length) return true;
+    const playNext = (): void => {
+      if (playFrom(count + 1, attempt, onEnd)) onEnd?.();
+    };
+    timer = setTimeout(playNext, stepMilliseconds[view.outbox ? "outbox" : "board"]);
+    return false;
   };
   return {
-    play: (choices) => playFrom(0, choices, { choices, isFinished: true }),
+    play: (choices, onEnd) => playFrom(0, { choices, isFinished: true }, onEnd),
     replayAfter: (selectFix) => {
       const { state, next } = player.getState();
       // Until the reader changes the steps, every fix gets the original turns. Going back thus restores the failure.
@@ -38,8 +47,7 @@ export function createPlayback(player: PlayerCore): Playback {
           ? last.attempt
           : { choices: state.choices, isFinished: next.length === 0 };
       selectFix();
-      const fixed = player.getState();
-      playFrom(1, replayAttempt(attempt, fixed.view.race, fixed.state.level), attempt);
+      playFrom(1, attempt);
     },
     stop: () => clearTimeout(timer),
   };

@@ -33,14 +33,15 @@ export type PartRenderer = (
   playerState: PlayerState,
 ) => readonly (readonly [name: string, content: Markup])[];
 
-/** Creates a player that redraws the parts of `host` after each change. */
+/** Creates a player that redraws the parts of `host` after each change. By default, it starts with no steps. */
 export function createPlayer(
   host: HTMLElement,
-  initial: { readonly view: RaceView; readonly level: number },
+  initial: { readonly view: RaceView; readonly level: number } & Partial<RaceState>,
   renderParts: PartRenderer,
 ): PlayerCore {
-  let { view } = initial;
-  let state: RaceState = { level: initial.level, choices: [], tried: new Set(), isRevealed: false };
+  const { view: initialView, ...initialState } = initial;
+  let view = initialView;
+  let state: RaceState = { choices: [], tried: new Set(), isRevealed: false, ...initialState };
   const getState = (): PlayerState => getPlayerState(view, state);
   const show = (next: Partial<RaceState>): void => {
     state = markTried(view, { ...state, ...next });
@@ -90,7 +91,7 @@ function markTried(view: RaceView, state: RaceState): RaceState {
   };
 }
 
-/** Redraws the parts, and keeps the focus on the same control. */
+/** Redraws the parts, and keeps the focus on the same control, or on the board's button that replaces it. */
 function draw(host: HTMLElement, parts: ReturnType<PartRenderer>): void {
   const focused = host.contains(document.activeElement) ? document.activeElement : null;
   const focusedCommand = focused instanceof HTMLElement ? focused.dataset["does"] : undefined;
@@ -101,6 +102,9 @@ function draw(host: HTMLElement, parts: ReturnType<PartRenderer>): void {
     if (slider === null || slider !== document.activeElement) setContent(container, content);
   }
   if (focusedCommand !== undefined && focused?.isConnected === false) {
-    host.querySelector<HTMLElement>(`:is(button, input)[data-does="${focusedCommand}"]`)?.focus();
+    const find = (selector: string) => host.querySelector<HTMLElement>(selector);
+    const control =
+      find(`:is(button, input)[data-does="${focusedCommand}"]`) ?? find(".players button");
+    control?.focus({ preventScroll: true });
   }
 }

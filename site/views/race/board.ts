@@ -21,14 +21,16 @@ const fullSizeColumnsMax = 12;
 /**
  * Renders the board: the participants (the racing transactions) and, beside them, a column for each step. A column
  * shows what each participant did, and below that the committed values. Future steps are empty columns, so that the
- * layout does not shift as they are filled.
+ * layout does not shift as they are filled. A static board, and one with a `prompt`, has the participants' names instead
+ * of their buttons.
  */
-export function renderBoard(playerState: PlayerState, mode: RenderMode): Markup {
+export function renderBoard(playerState: PlayerState, mode: RenderMode, prompt?: Markup): Markup {
   const { view } = playerState;
   const { messages, names, watchedColumns } = view;
   const steps = buildTimeline(playerState);
   const statuses = getParticipantStatuses(playerState);
   const columns = getMaxStepsFrom(view, playerState.start);
+  const hasButtons = mode === "interactive" && prompt === undefined;
   const remaining = columns - steps.length;
   const reads = names.map((name, participantIndex) =>
     traceRead(playerState, participantIndex).map(
@@ -41,10 +43,13 @@ export function renderBoard(playerState: PlayerState, mode: RenderMode): Markup 
       {
         class: view.carriedColumn === undefined ? "players" : "players carrying",
         role: "group",
-        "aria-label": mode === "interactive" ? messages.choosePrompt : undefined,
+        "aria-label": hasButtons ? messages.choosePrompt : undefined,
       },
+      prompt,
       statuses.map((participantStatus, participantIndex) =>
-        renderParticipant(playerState, participantStatus, participantIndex, mode),
+        hasButtons
+          ? renderParticipant(playerState, participantStatus, participantIndex)
+          : element("b", { class: `lane-name actor-${participantIndex}` }, names[participantIndex]),
       ),
       element(
         "p",
@@ -69,7 +74,7 @@ export function renderBoard(playerState: PlayerState, mode: RenderMode): Markup 
       Array.from({ length: remaining }, (_, index) =>
         renderFutureColumn(
           playerState,
-          index === 0 && mode === "interactive" ? statuses : [],
+          index === 0 && hasButtons ? statuses : [],
           steps.length + index === 0,
         ),
       ),
@@ -81,7 +86,6 @@ function renderParticipant(
   { view, state }: PlayerState,
   status: ParticipantStatus,
   participantIndex: number,
-  mode: RenderMode,
 ): Markup {
   const { messages, names } = view;
   const name = element("b", {}, names[participantIndex]);
@@ -95,9 +99,7 @@ function renderParticipant(
       " ",
       element("code", {}, view.formatSql?.(statement.text) ?? statement.text),
     ];
-    return mode === "interactive"
-      ? element("button", { type: "button", class: className, "data-does": command }, content)
-      : element("p", { class: className }, content);
+    return element("button", { type: "button", class: className, "data-does": command }, content);
   }
   const statusLabels = {
     blocked: messages.waiting,
@@ -106,7 +108,7 @@ function renderParticipant(
   };
   const content = [name, `${messages.nameSeparator}${statusLabels[status.tag]}`];
   // A disabled button stays in place, so that it keeps the focus.
-  return mode === "interactive" && state.choices.length > 0
+  return state.choices.length > 0
     ? element(
         "button",
         { type: "button", class: className, "data-does": command, "aria-disabled": "true" },

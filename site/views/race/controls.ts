@@ -1,5 +1,6 @@
 import { element, type Markup } from "../../markup/markup.ts";
 import { getRemainingCounts, type PlayerState } from "./race-view.ts";
+import { renderFinalVerdict } from "./status-text.ts";
 
 /** Renders the buttons below the board. */
 export function renderControls({ view, state, start }: PlayerState): Markup {
@@ -13,6 +14,20 @@ export function renderControls({ view, state, start }: PlayerState): Markup {
     renderControl("again", messages.startOver, isStart),
     renderControl("link", messages.copyLink),
   ];
+}
+
+/**
+ * Renders the button that starts a game on a finished board. On a phone, the status line is below all the steps, so a
+ * copy of the verdict stands beside the button.
+ */
+export function renderYourTurn(playerState: PlayerState): Markup {
+  const { yourTurn } = playerState.view.messages;
+  return element(
+    "div",
+    { class: "your-turn" },
+    element("p", { "aria-hidden": "true" }, renderFinalVerdict(playerState)),
+    element("button", { type: "button", class: "go", "data-does": "play" }, yourTurn),
+  );
 }
 
 /** Renders a button. A disabled button uses `aria-disabled`, so that it can keep the focus. */

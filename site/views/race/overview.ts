@@ -48,6 +48,7 @@ function renderThumbnails(playerState: PlayerState, total: bigint, mode: RenderM
       "p",
       {},
       getThumbnailsTitle(playerState, String(total), showsOutcomes),
+      mode === "static" ? undefined : [view.messages.sentenceSeparator, view.messages.selectOne],
       ...(showsOutcomes ? [] : [" ", reveal]),
     ),
     element("ol", {}, thumbnails),

@@ -1,6 +1,6 @@
 import type { Markup } from "../../markup/markup.ts";
 import { type RenderMode, renderBoard } from "./board.ts";
-import { renderControls } from "./controls.ts";
+import { renderControls, renderYourTurn } from "./controls.ts";
 import { renderLog } from "./log.ts";
 import { renderOutboxPanel } from "./outbox/outbox-panel.ts";
 import { getOutboxScene } from "./outbox/outbox-scene.ts";
@@ -29,9 +29,11 @@ export function renderRacePart(part: RacePart, playerState: PlayerState, mode: R
   const outbox = getOutboxScene(playerState);
   switch (part) {
     case "fact":
-      return renderHeadline(playerState, mode);
+      return renderHeadline(playerState);
     case "board":
-      return renderBoard(playerState, mode);
+      return mode === "interactive" && playerState.next.length === 0
+        ? renderBoard(playerState, mode, renderYourTurn(playerState))
+        : renderBoard(playerState, mode);
     case "outbox":
       return outbox && renderOutboxPanel(outbox);
     case "says":

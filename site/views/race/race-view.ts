@@ -128,7 +128,7 @@ export function getMaxStepsFrom({ race }: RaceView, start: number): number {
 
 /**
  * Returns the best example interleaving. Prefers one that violates a rule, then one in which a transaction fails with
- * an error, then one in which a transaction waits for a lock. An outcome's `clearest` field is its simplest
+ * an error, then one in which a statement waits or is refused. An outcome's `clearest` field is its simplest
  * interleaving.
  */
 export function getExampleInterleaving({ race }: RaceView, level: number): StepChoices {
@@ -136,11 +136,11 @@ export function getExampleInterleaving({ race }: RaceView, level: number): StepC
   const [first] = outcomes;
   if (first === undefined || first.broken.length > 0) return first?.clearest ?? [];
   const withError = outcomes.find(({ ends }) => ends.some((end) => end !== "ok"));
-  return withError?.clearest ?? findWaitingInterleaving(race, start) ?? first.clearest;
+  return withError?.clearest ?? findConflict(race, start) ?? first.clearest;
 }
 
-/** Returns the interleaving in which a transaction blocks earliest, or `undefined` if none ever blocks. */
-function findWaitingInterleaving(race: Race, start: number): StepChoices | undefined {
+/** Returns the interleaving in which a statement waits or is refused earliest, or `undefined` if none ever does. */
+function findConflict(race: Race, start: number): StepChoices | undefined {
   const visited = new Set([start]);
   const paths: { readonly node: number; readonly choices: StepChoices }[] = [
     { node: start, choices: [] },
@@ -148,7 +148,8 @@ function findWaitingInterleaving(race: Race, start: number): StepChoices | undef
   for (const { node, choices } of paths) {
     for (const { participantIndex, responses, nextNode } of getOutgoingSteps(race, node)) {
       const path = [...choices, participantIndex];
-      if (responses.every((response) => response.participantIndex !== participantIndex))
+      const answer = responses.find((entry) => entry.participantIndex === participantIndex);
+      if (answer === undefined || "refused" in answer.response)
         return [...path, ...getFirstInterleaving(race, nextNode)];
       if (!visited.has(nextNode)) paths.push({ node: nextNode, choices: path });
       visited.add(nextNode);

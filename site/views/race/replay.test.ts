@@ -1,6 +1,51 @@
+import type { Race } from "@receipts/formats/solver/race.ts";
+import { getOutgoingSteps, type ResolvedStep } from "@receipts/formats/solver/race-graph.ts";
 import { expect, test } from "vitest";
-import { getVerdict, listPlayerStates, loadAcceptedView, play } from "./accepted-races.testing.ts";
-import { replayAttempt } from "./replay.ts";
+import {
+  getVerdict,
+  listAcceptedRaces,
+  listPlayerStates,
+  loadAcceptedView,
+  play,
+} from "./accepted-races.testing.ts";
+import { findExample, getOpeningState, replayAttempt } from "./replay.ts";
+
+const isConflict = ({ isWaiting, responses }: ResolvedStep) =>
+  isWaiting || responses.some(({ response }) => "refused" in response);
+
+function canConflict(race: Race, start: number): boolean {
+  const reachable = new Set([start]);
+  for (const node of reachable)
+    for (const { nextNode } of getOutgoingSteps(race, node)) reachable.add(nextNode);
+  return [...reachable].flatMap((node) => getOutgoingSteps(race, node)).some(isConflict);
+}
+
+test("every board opens on a failure, or else on a statement that waits or is refused if it has one", () => {
+  const runs = listAcceptedRaces();
+  expect(runs).toContain("race/last-ticket");
+  for (const run of runs) {
+    const view = loadAcceptedView(run);
+    for (const [level, { broken, start }] of view.race.levels.entries()) {
+      const opening = play(view, getOpeningState({ view, level }, false).choices, level);
+      const where = `${run} at level ${level}`;
+      expect(getVerdict(opening), where).toBe(broken === "0" ? "passes" : "fails");
+      if (broken === "0")
+        expect(opening.steps.some(isConflict), where).toBe(canConflict(view.race, start));
+    }
+  }
+});
+
+test.for([
+  ["g-single", 1, 0],
+  ["g2-item", 1, 1],
+  ["g2-item", 2, 0],
+  ["g0", 1, 1],
+] as const)("the example of %s at level %i has the turns of level %i", ([run, level, source]) => {
+  const view = loadAcceptedView(`race/${run}`);
+  expect(findExample({ view, level }, { view, level: 0 })).toEqual(
+    getOpeningState({ view, level: source }, false).choices,
+  );
+});
 
 test.for([
   ["relay-by-number", "relay-by-xid", 0],

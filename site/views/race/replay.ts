@@ -1,10 +1,11 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { getOutgoingSteps } from "@receipts/formats/solver/race-graph.ts";
-import { resolveSteps, type StepChoices } from "./interleavings.ts";
+import type { StepChoices } from "./interleavings.ts";
 import {
   getExampleInterleaving,
   getFirstInterleaving,
   getLevel,
+  type RaceState,
   type RaceView,
 } from "./race-view.ts";
 
@@ -29,13 +30,21 @@ export function replayAttempt(attempt: Attempt, race: Race, level: number): Step
 
 type RaceAtLevel = { readonly view: RaceView; readonly level: number };
 
-/** Returns the example of a variant. A fix shows the puzzle's failure, if it can take the same steps. */
-export function findExample({ view, level }: RaceAtLevel, puzzle: RaceAtLevel): StepChoices {
-  const { start, broken } = getLevel(view.race, level);
-  const failure = getExampleInterleaving(puzzle.view, puzzle.level);
-  const end = resolveSteps(view.race, start, failure)?.at(-1)?.nextNode;
-  const isFix = view.race !== puzzle.view.race && broken === "0";
-  return isFix && end !== undefined && getOutgoingSteps(view.race, end).length === 0
-    ? failure
-    : getExampleInterleaving(view, level);
+/** Returns the state in which a board opens: a puzzle is unsolved, and any other board shows its finished example. */
+export function getOpeningState({ view, level }: RaceAtLevel, isPuzzle: boolean): RaceState {
+  const choices = isPuzzle ? [] : getExampleInterleaving(view, level);
+  return { level, choices, tried: new Set(), isRevealed: !isPuzzle };
+}
+
+/**
+ * Returns the turns to replay as the example of a variant. A variant that prevents the failure of the board's first
+ * one gets the turns of that failure, to show what it does about them.
+ */
+export function findExample(variant: RaceAtLevel, first: RaceAtLevel): StepChoices {
+  const { view, level } = canFail(first) && !canFail(variant) ? first : variant;
+  return getExampleInterleaving(view, level);
+}
+
+function canFail({ view, level }: RaceAtLevel): boolean {
+  return getLevel(view.race, level).broken !== "0";
 }

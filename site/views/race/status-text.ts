@@ -1,25 +1,22 @@
 import { element, type Markup } from "../../markup/markup.ts";
-import type { RenderMode } from "./board.ts";
 import { getLevel, getRemainingCounts, type PlayerState, type RaceView } from "./race-view.ts";
 import { getParticipantStatuses } from "./timeline.ts";
 
 /** Renders how many interleavings break the rule, with links to those numbers in the result. */
-export function renderHeadline({ view, state }: PlayerState, mode: RenderMode): Markup {
+export function renderHeadline({ view, state }: PlayerState): Markup {
   const { messages, race, labels } = view;
   // The counts are null if the search was incomplete.
   const { orders: totalCount, broken: failingCount, outcomes } = getLevel(race, state.level);
   if (totalCount === null || failingCount === null) return undefined;
   const totalFigure = renderFigureLink(view, `/levels/${state.level}/orders`, totalCount);
-  const [failing, passing] = [BigInt(failingCount), BigInt(totalCount) - BigInt(failingCount)];
+  const failing = BigInt(failingCount);
   const strong = (parts: readonly Markup[]) => element("b", {}, ...parts);
   if (failing > 0n) {
     const failingFigure = renderFigureLink(view, `/levels/${state.level}/broken`, failingCount);
     const { one, many } = labels.failurePhrase;
-    const hasFewPassing = mode === "interactive" && passing > 0n && passing < 10n;
-    return [
-      strong(messages.someFail<Markup>(failingFigure, totalFigure, failing === 1n ? one : many)),
-      hasFewPassing ? [messages.sentenceSeparator, messages.findPassing(passing)] : undefined,
-    ];
+    return strong(
+      messages.someFail<Markup>(failingFigure, totalFigure, failing === 1n ? one : many),
+    );
   }
   const abortedCount = outcomes
     .filter(({ ends: finalStatuses }) => finalStatuses.some((end) => end !== "ok"))
@@ -49,6 +46,13 @@ export function renderRaceStatus(playerState: PlayerState, explanation?: string)
   const { noError, sentenceSeparator } = playerState.view.messages;
   if (playerState.next.length === 0) return renderOutcome(playerState, explanation ?? noError);
   return [renderPossibleOutcomes(playerState), explanation && [sentenceSeparator, explanation]];
+}
+
+/** Renders whether a complete interleaving breaks the rule, in one sentence. */
+export function renderFinalVerdict({ view, node }: PlayerState): Markup {
+  return getRemainingCounts(view, node).broken > 0n
+    ? renderVerdict("bad", view.labels.failureVerdict)
+    : renderVerdict("good", view.labels.successVerdict);
 }
 
 function renderPossibleOutcomes(playerState: PlayerState): Markup {
@@ -85,8 +89,7 @@ function renderPossibleOutcomes(playerState: PlayerState): Markup {
 
 function renderOutcome(playerState: PlayerState, explanation: string): Markup {
   const { view, steps, node } = playerState;
-  const { messages, names, labels, race } = view;
-  const isFailing = getRemainingCounts(view, node).broken > 0n;
+  const { messages, names, race } = view;
   // An error response has its SQLSTATE in `refused`.
   const errors = steps.flatMap(({ responses }) =>
     responses.flatMap(({ participantIndex, response }) =>
@@ -108,9 +111,7 @@ function renderOutcome(playerState: PlayerState, explanation: string): Markup {
   );
   const details = [...errors, ...stuckMessages];
   return [
-    isFailing
-      ? renderVerdict("bad", labels.failureVerdict)
-      : renderVerdict("good", labels.successVerdict),
+    renderFinalVerdict(playerState),
     messages.sentenceSeparator,
     (details.length === 0 ? [explanation] : details).join(messages.sentenceSeparator),
   ];
