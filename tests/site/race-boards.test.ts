@@ -81,12 +81,14 @@ test.for([
 ])(
   "on /$path at $viewport.width px, the buttons stay in place during a game, and its verdict ends in the window",
   async ({ path, run, turns, viewport }) => {
-    const { page, button, steps, verdict } = await open(path, run, { viewport });
+    const { page, board, button, steps, verdict } = await open(path, run, { viewport });
+    const players = board.locator(".players");
     if (run === "last-ticket") await click(page, button("play"));
     const tops: number[] = [];
     for (const turn of turns) {
       await expect.poll(() => steps.count()).toBe(tops.length);
-      tops.push(await click(page, button(`go ${turn}`)));
+      tops.push(await getTop(players));
+      await click(page, button(`go ${turn}`));
     }
     await verdict.locator(".mark.bad").waitFor();
     expect(Math.max(...tops) - Math.min(...tops)).toBeLessThan(2);

@@ -128,8 +128,8 @@ describe("the last-ticket race widget", () => {
     // The home page has the same race.
     const restoredPage = await open(`ja/${new URL(page.url()).hash}`);
     const restoredWidget = getRaceWidget(restoredPage, "last-ticket");
-    await expect.poll(() => restoredWidget.boxes.count()).toBe(stepCount);
-    expect(await restoredWidget.race.getByLabel("for update").isChecked()).toBe(true);
+    await expect.poll(() => restoredWidget.race.getByLabel("for update").isChecked()).toBe(true);
+    expect(await restoredWidget.boxes.count()).toBe(stepCount);
   });
 
   test.each(["ja", ...nightly("en")])(
