@@ -77,6 +77,12 @@ export function buildJournals(
   return assignIdsAndTimestamps(drafts, stored, idsAndClock);
 }
 
+/** Returns whether the ledger has all the journals of an event, under its id or another. */
+export function isDuplicate(event: Event, stored: ReadonlyMap<string, StoredJournal>): boolean {
+  const journals = buildJournals(event, stored, { newId: () => "", now: () => "" });
+  return journals.ok && journals.value.every(({ replayed }) => replayed);
+}
+
 const postingsCache = new WeakMap<PostingEvent, ReturnType<typeof buildPostings>>();
 
 /** Returns an event's postings. They are cached, so that recording and delivering the event build them only once. */

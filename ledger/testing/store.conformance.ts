@@ -10,6 +10,7 @@ import { verifyEventsConformance } from "../audit/verify-events.conformance.ts";
 import { weakGuardsConformance } from "../audit/weak-guards.conformance.ts";
 import { applyConformance } from "../delivery/apply.conformance.ts";
 import { batchingConformance } from "../delivery/batching.conformance.ts";
+import { parkedConformance } from "../delivery/parked.conformance.ts";
 import { relayConformance } from "../delivery/relay.conformance.ts";
 import { appendConformance } from "../journal/append.conformance.ts";
 import { appendAllConformance } from "../journal/append-all.conformance.ts";
@@ -45,6 +46,7 @@ export function storeConformance(
     databaseConformance(getEngine);
     guardsConformance(ledgers);
     relayConformance(ledgers);
+    parkedConformance(ledgers);
     readsConformance(ledgers);
     combinedCorruptionConformance(ledgers);
     verifyConformance(ledgers);

@@ -86,7 +86,7 @@ export const parked = group<LedgerServices>({
     }),
     command({
       name: "retry",
-      description: "retry a parked event, then the events blocked behind it",
+      description: "retry a parked event, then the later events for its entry",
       examples: ["EVENT --database postgres:///ledger"],
       operands: { event: eventOperand },
       flags: { ...locationFlags, ...outputFlags },

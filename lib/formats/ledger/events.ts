@@ -88,7 +88,11 @@ const expenseContent = {
   split: splitV1Schema,
 };
 
-const versionSchema = z.int().min(1).max(1_000_000);
+const versionExpected = { error: "a whole number from 1 to 1000000" };
+const versionSchema = z
+  .int(versionExpected)
+  .min(1, versionExpected)
+  .max(1_000_000, versionExpected);
 
 const expenseCreatedV1Schema = z.strictObject({
   type: z.literal("expense.created"),

@@ -1,0 +1,38 @@
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import { getEventGroup, getSubjectId, getSubjectKey } from "../../delivery/event.ts";
+import { createsPostings } from "../../journal/build-postings.ts";
+import type { Database } from "../../store/database.ts";
+import { findThreads } from "./threads.ts";
+
+/** An entry that continues under a new id. */
+export type StandingEntry = {
+  /** The prefix of its event types, such as `settlement`. */
+  readonly kind: string;
+  readonly id: string;
+  /** The log number of its last change. */
+  readonly number: number;
+};
+
+/** Finds the reversals among these events whose entry still counts, because it was edited or restored under a new id. */
+export async function findStandingEntries(
+  database: Database,
+  events: readonly Event[],
+): Promise<ReadonlyMap<Event, StandingEntry>> {
+  const standing = new Map<Event, StandingEntry>();
+  const reversals = events.filter((event) => !createsPostings(event));
+  if (reversals.length === 0) return standing;
+  await database.transaction("snapshot", async (session) => {
+    for (const [group, ofGroup] of Map.groupBy(reversals, getEventGroup)) {
+      const threads = await findThreads(session, group, ofGroup.map(getSubjectId));
+      for (const [index, event] of ofGroup.entries()) {
+        const key = getSubjectKey(event);
+        const thread = threads[index]?.find((each) => each.some(({ subject }) => subject === key));
+        const last = thread?.at(-1);
+        if (last === undefined || last.isReversal || last.subject === key) continue;
+        const [kind = "", id = ""] = last.subject.split(":");
+        standing.set(event, { kind, id, number: last.sequence });
+      }
+    }
+  });
+  return standing;
+}
