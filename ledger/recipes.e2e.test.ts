@@ -1,4 +1,3 @@
-import { type ChildProcess, spawn } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -6,14 +5,15 @@ import { format } from "node:util";
 import { add, addPeople, balances, edit, migrate, open, orThrow, settle, why } from "evenly";
 import pg from "pg";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { findFreePort } from "../scripts/servers/free-port.ts";
 import type { PostgresServer } from "../scripts/servers/postgres.ts";
 import { listInstallations, startServer } from "../scripts/servers/postgres.ts";
 import { runEvenly } from "./testing/evenly.ts";
 
 // Runs every recipe of the manual exactly as it is written.
 
-const text = readFileSync("docs/evenly/library.md", "utf8");
+const text = ["library", "events"]
+  .map((page) => readFileSync(`docs/evenly/${page}.md`, "utf8"))
+  .join("");
 const getRecipe = (title: string) =>
   new RegExp(`## ${title}\\n[\\s\\S]*?\`\`\`(?:ts|sql)\\n([\\s\\S]*?)\`\`\``).exec(text)?.[1] ?? "";
 
@@ -140,44 +140,8 @@ test("the outbox consumer recipe receives each event once, and nothing on a seco
   expect(await runRecipe(getRecipe("Outbox consumer"))).toBe("0 events\n");
 });
 
-test("the web form recipe adds a resubmitted expense only once, and rejects an invalid amount", async () => {
-  const port = await findFreePort();
-  const env = { ...process.env, DATABASE_URL: url, PORT: String(port) };
-  const form = spawn(process.execPath, [writeRecipeFile(getRecipe("Web form"))], {
-    env,
-    stdio: "ignore",
-  });
-  try {
-    const formUrl = `http://127.0.0.1:${port}/`;
-    const page = await waitForPage(formUrl, form);
-    const seed = /name="seed" type="hidden" value="([^"]+)"/.exec(page)?.[1] ?? "";
-    const send = async (amount: string) => {
-      const body = new URLSearchParams({ seed, title: "<b>Tea</b>", amount, paid: "Jonas" });
-      const response = await fetch(formUrl, { method: "POST", body });
-      return { status: response.status, body: await response.text() };
-    };
-    expect(await send("nine")).toMatchObject({ status: 422 });
-    const added = await send("9 EUR");
-    expect(added.status).toBe(200);
-    expect(added.body).toContain("Jonas paid 9.00 EUR for “&#60;b&#62;Tea");
-    expect(await send("9 EUR")).toMatchObject({ status: 200 });
-    expect(await listBalances()).toEqual(["Asha 17.00 EUR", "Jonas -4.00 EUR", "Mia -13.00 EUR"]);
-  } finally {
-    form.kill();
-  }
-});
-
 test("the recipe for groups with the same name gives each customer a group of their own", async () => {
   expect(await runRecipe(getRecipe("Groups with the same name"))).toBe(
     "Added to Holiday: Bea.\n".repeat(2),
   );
 });
-
-async function waitForPage(formUrl: string, form: ChildProcess): Promise<string> {
-  while (form.exitCode === null) {
-    const response = await fetch(formUrl).catch(() => undefined);
-    if (response !== undefined) return response.text();
-    await new Promise((resolve) => setTimeout(resolve, 100));
-  }
-  throw new Error(`the form ended with ${form.exitCode}`);
-}

@@ -100,7 +100,7 @@ test("the manual's query finds the id that reverses an edited payment", async ()
   orThrow(await evenly.edit(ledger, { group, entry: "1", amount: "5" }, now()));
   const [entry] = orThrow(await evenly.entries(ledger, { group }));
   const [query = ""] =
-    /select split_part[^`]+/.exec(readFileSync("docs/evenly/library.md", "utf8")) ?? [];
+    /select split_part[^`]+/.exec(readFileSync("docs/evenly/events.md", "utf8")) ?? [];
   const { rows } = await client.query(query, [group, entry?.number]);
   orThrow(await evenly.record(ledger, { events: [settlementReversal(id("e5"), rows[0].id)] }));
   orThrow(await evenly.deliver(ledger, now()));

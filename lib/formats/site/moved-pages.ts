@@ -18,7 +18,6 @@ export const movedPages: ReadonlyMap<string, string> = new Map([
   ["docs/bosatsu/tools", "docs/bosatsu#language-tools"],
   ["docs/connection-urls", "docs/admit/postgresql#connection-urls"],
   ["docs/evenly/commands", "docs/evenly/everyday-use"],
-  ["docs/evenly/events", "docs/evenly/library#events"],
   ["docs/evenly/recipes", "docs/evenly/library"],
   ["docs/evenly/verification", "docs/evenly/server"],
   ["docs/race/diagnosis", "docs/race/results#diagnosis"],
