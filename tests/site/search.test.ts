@@ -72,7 +72,7 @@ const japaneseCases: readonly SearchCase[] = [
   ],
   ["遅延制約トリガー", `${ledgerPost}#履歴を改ざんしてみます`],
   ["べきとう", `${ledgerPost}#どのイベントも台帳に1回だけ反映します`],
-  ["飛ばされる出来事", watermarkPost, ledgerPost, "docs/evenly/library/"],
+  ["飛ばされる出来事", watermarkPost, ledgerPost, "docs/evenly/library/", "docs/evenly/events/"],
 ];
 
 /** A question in English and in Japanese, and a pattern for the addresses of the pages that answer it. */
