@@ -6,8 +6,9 @@ import { CannotRunError } from "@receipts/command-line/context.ts";
 import { rerunAndReport } from "../commands/rerun.ts";
 import { getProjectPathInRepository } from "../git/git.ts";
 import type { RunComparison } from "../runs/comparison/compare.ts";
+import { redactComparison } from "../runs/comparison/withheld-content.ts";
 import { readProjectManifest } from "../runs/manifest/manifest-file.ts";
-import { withoutErrorOutput } from "../runs/report/error-output.ts";
+import { createPrivacyFinder } from "../runs/report/private-results.ts";
 import { toRunReport } from "../runs/report/rerun-result.ts";
 import { formatSandboxLines, readSandboxes } from "../runs/report/sandbox-report.ts";
 import { printLine } from "../terminal.ts";
@@ -60,10 +61,13 @@ async function collectResults(
   comparisons: readonly RunComparison[],
 ): Promise<PullRequestResults> {
   const { manifest } = await readProjectManifest();
+  const findPrivacy = createPrivacyFinder(comparisons, manifest.runs);
   const known = {
     commit: event.headCommit,
     projectPath: getProjectPathInRepository(),
-    runs: withoutErrorOutput(comparisons, manifest).map(toRunReport),
+    runs: comparisons.map((each) =>
+      toRunReport(redactComparison(each, "pull request", findPrivacy(each.run))),
+    ),
     sandbox: formatSandboxLines(readSandboxes()),
   };
   try {

@@ -1,14 +1,13 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { checkArtifacts, clearArtifacts } from "../../ownership/run-files.ts";
 import type { RunResult } from "../../runs/comparison/compare-run.ts";
-import { createRedactor } from "../../runs/comparison/withheld-content.ts";
+import { createRedactor, redactComparison } from "../../runs/comparison/withheld-content.ts";
 import { type RunGraph, runInDependencyOrder, withProducers } from "../../runs/inputs/run-graph.ts";
 import { type ManifestFile, readManifest } from "../../runs/manifest/manifest-file.ts";
 import { withExecutionLock } from "../../runs/manifest/manifest-lock.ts";
 import { sortLongestFirst } from "../../runs/manifest/selection.ts";
 import { openPipeline, type Pipeline, processRun } from "../../runs/pipeline.ts";
 import { writeReports } from "../../runs/report/artifacts.ts";
-import { withoutContent } from "../../runs/report/error-output.ts";
 import { createRerunResult } from "../../runs/report/rerun-result.ts";
 import { type RerunOptions, withExtraRuns } from "../../runs/rerun-all.ts";
 import { isEdited } from "./edited-runs.ts";
@@ -52,7 +51,10 @@ export function settleRuns(options: SettleOptions): Promise<SettledRuns> {
     await executeUntilSettled(settlement, file, options);
     const results = settlement.listResults();
     const reported = options.isWithholding
-      ? results.map((it) => ({ ...it, comparison: withoutContent(it.comparison) }))
+      ? results.map((it) => ({
+          ...it,
+          comparison: redactComparison(it.comparison, "terminal", "undecided"),
+        }))
       : results;
     writeReports(createRerunResult(reported, file));
     return { file, results, graph: settlement.getGraph(), obsolete: settlement.listObsolete() };
