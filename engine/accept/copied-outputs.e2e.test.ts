@@ -22,7 +22,10 @@ const acceptCount = shareProject(async () => {
 
 test("accept withholds a new copy of private rows and a copy of that, and warns about a few rows", async () => {
   newRepository(files);
-  await added("clean", "tail -50 staff.csv > clean.csv; head -9 staff.csv > few.csv; echo 50 > count.txt");
+  await added(
+    "clean",
+    "tail -50 staff.csv > clean.csv; head -9 staff.csv > few.csv; echo 50 > count.txt",
+  );
   await added("sort", "sort -r clean.csv > sorted.csv");
   const output = await receipts("accept");
   expect(output).toContain(
@@ -105,7 +108,7 @@ test("add and accept warn about a public .env file until the author decides", as
 });
 
 test("without a tracer, accept warns about an ignored output of a recording, and publishes it", async () => {
-  newRepository({ ".gitignore": "rows.csv\n" }, untraced);
+  newRepository({ ".gitignore": "/rows.csv\n" }, untraced);
   await added("export", "echo 1 > rows.csv; echo 2 > open.csv", { recorded: true });
   const output = await receipts("accept");
   expect(output).toContain("export publishes its output rows.csv, although git ignores it");

@@ -2,6 +2,7 @@ import { sha256 } from "../bytes.ts";
 import { getContentDigest, getFirstBytes, type InputContent } from "../runs/inputs/content.ts";
 import { isTextFile, readSample } from "./file-text.ts";
 import { listContents } from "./packed-files.ts";
+import { findSharedCells } from "./withheld-cells.ts";
 import { findCopiedRows } from "./withheld-rows.ts";
 import { createTextFinder, type TextMatch } from "./withheld-text.ts";
 
@@ -13,8 +14,8 @@ export type SearchedFiles = Readonly<
 /** A larger output is searched in parts from all over it. */
 const outputBytesMax = 4_194_304;
 
-/** The bytes of all withheld files, and of each output, that are searched for values outside a whole row. */
-const sampleBytesMax = 524_288;
+/** The bytes of all withheld files, and of each output, that are searched for passages and for neighboring values. */
+const sampleBytesMax = 262_144;
 
 /** A shorter output can equal a withheld file by chance. */
 const equalBytesMin = 20;
@@ -33,16 +34,19 @@ export function findCopies(
       ? []
       : listContents(["", bytes]).contents.filter(isTextFile),
   );
-  const copied = findCopiedRows(
-    texts.map((parts) => parts.map((text) => readSample(text, outputBytesMax))),
-    readTexts(files.withheld),
-    readTexts(files.published),
-  );
+  const samples = texts.map((parts) => parts.map((text) => readSample(text, outputBytesMax)));
+  const copied = findCopiedRows(samples, readTexts(files.withheld), readTexts(files.published));
   const findWords = createWordSearch(files);
-  return texts.map((parts, at) => {
+  const matches = texts.map((parts, at) => {
     const name = equal[at] ?? copied[at];
     return name === undefined ? findWords(parts) : { name, isCertain: true };
   });
+  const shared = findSharedCells(
+    samples.map((parts, at) => (matches[at] ? [] : parts)),
+    readTexts(files.withheld),
+    readTexts(files.published),
+  );
+  return shared.map((name, at) => (name === undefined ? matches[at] : { name, isCertain: false }));
 }
 
 function findEqualFile(bytes: Buffer, { withheld, published }: SearchedFiles): string | undefined {
