@@ -40,6 +40,10 @@ test("accept withholds a new copy of private rows and a copy of that, and warns 
   expect(texts.join() + read(".receipts/accepted.md")).not.toContain(lastRow);
   expect(read("accepted/clean/count.txt")).toBe("50\n");
   expect(await receipts("accept")).not.toMatch(/repeat/);
+  expect(output).not.toContain("git would commit");
+  expect(await receipts("accept clean --withhold few.csv")).toContain(
+    "warning: few.csv is withheld, but git would commit the file of that name",
+  );
   await receipts("accept clean --publish clean.csv");
   expect(read("accepted/clean/clean.csv")).toContain(lastRow);
 });
