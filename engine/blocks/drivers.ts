@@ -14,10 +14,18 @@ export const driverNames = [pythonDriver, psqlDriver];
 /** Every released driver starts with this line. */
 const firstLine = "# Executes the cells of a Receipts notebook.";
 
+/** The driver of 0.15.0. */
+const earlierPsqlDigests = ["0eafe64abe4abe34ecf703ba26b71c80f132c053a6ae36f82d1a17c2317a59ac"];
+
 /** Returns the current content for the path of a driver. */
 export function readDriver(file: string): Buffer {
   if (file.endsWith(psqlDriver)) return readFileSync(new URL("./run_cells.sh", import.meta.url));
   return readFileSync(new URL("./run_cells.py", import.meta.url));
+}
+
+/** Returns the digests of the drivers that this release and earlier ones copy to a path. */
+export function listDriverDigests(file: string): readonly string[] {
+  return [...(file.endsWith(psqlDriver) ? earlierPsqlDigests : []), sha256(readDriver(file))];
 }
 
 /** Returns the path of the driver, if the command needs one. */

@@ -28,6 +28,19 @@ function runCells(parts: readonly string[], variables = {}) {
 }
 
 const notice = "do $$ begin raise notice 'note' using detail = 'more'; end $$;";
+const storedLog = `ERROR:  deadlock detected
+DETAIL:  Process 7654321 waits for ShareLock on transaction 9; blocked by process 7654322.
+Asynchronous notification "jobs" received from server process with PID 7654321.`;
+// Only this session checks for a deadlock, and only once the other one waits.
+const deadlock = `--| error: true
+create extension dblink;
+select dblink_connect('other', ''), pg_advisory_lock(1) \\g /dev/null
+select dblink_exec('other', $$set deadlock_timeout = '1h'; do 'begin perform pg_advisory_lock(2); end'$$) \\g /dev/null
+select dblink_send_query('other', 'select pg_advisory_lock(1)') \\g /dev/null
+do 'begin for i in 1..6000 loop exit when exists (select from pg_locks where not granted); perform pg_sleep(0.01); end loop; end';
+set deadlock_timeout = 1;
+select pg_advisory_lock(2);
+select pg_advisory_unlock(1) \\g /dev/null`;
 const cases = [
   ["a statement needs no semicolon", "create table t (a text) -- end", "CREATE TABLE"],
   ["COPY gets no blank row from the cell's end", "copy t from stdin;\nx\n\n日本", "COPY 3"],
@@ -46,6 +59,33 @@ const cases = [
     "a later value still has that statement's status",
     "`{psql} concat_ws(' ', :'ERROR', :'SQLSTATE', :ROW_COUNT)`",
     "true 22012 0",
+  ],
+  [
+    "a notification has a placeholder for its sender, and keeps its payload",
+    "listen jobs;\nnotify jobs, E'PID 7.\\n8';\nunlisten jobs",
+    'LISTEN NOTIFY Asynchronous notification "jobs" with payload "PID 7. 8" received from server process with PID <pid1>. UNLISTEN',
+  ],
+  [
+    "a deadlock has one placeholder for each process",
+    deadlock,
+    expect.stringMatching(
+      / DETAIL: Process <pid1> waits .*; blocked by process <pid2>\. Process <pid2> waits .*; blocked by process <pid1>\. HINT/,
+    ),
+  ],
+  [
+    "another client's notification has its own placeholder",
+    "\\! psql -qc 'listen jobs; notify jobs'",
+    'Asynchronous notification "jobs" received from server process with PID <pid3>.',
+  ],
+  [
+    "selected text that looks like those messages keeps its numbers",
+    `select '${storedLog}' \\g (format=unaligned tuples_only=on)`,
+    storedLog.replaceAll(/\s+/g, " "),
+  ],
+  [
+    "a selected line keeps even the ID of a real process",
+    "select format('Process %s waits for a lock; blocked by process %1$s.', pg_backend_pid()) \\g (format=unaligned tuples_only=on)",
+    expect.stringMatching(/^Process \d+ .* process \d+\.$/),
   ],
   ["a cell can set a variable", "\\x on\nselect max(a) from t \\gset", "Expanded display is on."],
   ["a value ignores the display settings", "`{psql} :'max'`", "日本"],
@@ -74,7 +114,11 @@ const varying = `create table levels with (parallel_workers = 2) as select rando
 analyze levels;
 explain select * from levels where random < 0.3;
 set parallel_setup_cost = 0;
-select sum(random) from levels;`;
+select sum(random) from levels;
+create table wide (body text);
+insert into wide select repeat('x', 1800) from generate_series(1, 80000);
+\\! sleep "\${IDLE_SECONDS:-0}"
+explain (analyze, buffers, timing off, summary off) select count(*) from wide;`;
 
 let session: ReturnType<typeof runCells>;
 beforeAll(() => {
@@ -92,9 +136,11 @@ test.for(cases)("in one session, with the author's own settings around it, %s", 
   expect(session.outputs[cases.indexOf(row) + 1]).toEqual(row[2]);
 });
 
-test("random rows, their estimate and their parallel sum repeat", () => {
+test("random rows, their estimate, their parallel sum and the buffer counts of a large table repeat", () => {
+  expect(session.outputs[0]).toMatch(/Buffers: shared hit=\d+ read=\d+ dirtied=/);
   expect(session.outputs[0]).toMatch(/rows=1[78]\d{3} /);
-  expect(runCells([varying]).outputs[0]).toBe(session.outputs[0]);
+  // A background writer would clean buffers while the session is idle.
+  expect(runCells([varying], { IDLE_SECONDS: "1" }).outputs[0]).toBe(session.outputs[0]);
 });
 
 test.for([

@@ -1,4 +1,11 @@
-import { appendFileSync, copyFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import {
+  appendFileSync,
+  copyFileSync,
+  existsSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { fixtureText, readTree } from "./fixture-files.ts";
@@ -31,6 +38,18 @@ test("a psql notebook of release 0.15.0 executes a new cell and value with its s
   const [readMajor] = steps.flatMap(({ run = "" }) => /^major=.*?\.json\)$/ms.exec(run) ?? []);
   const major = await runScript(inProject("."), `${readMajor}\necho "$major"`);
   expect(Number(major)).toBeGreaterThanOrEqual(15);
+});
+
+test("a psql notebook of release 0.15.0 gets the new driver once its own is deleted, and remove deletes an old driver", () => {
+  const { inProject, receipts } = restoreProject(installed, "0.15.0");
+  const stored = readTree(inProject("accepted/ferries"));
+  rmSync(inProject("src/posts/tides.mdx"));
+  receipts("remove tides");
+  expect(existsSync(inProject("tides/run_cells.sh"))).toBe(false);
+  rmSync(inProject("ferries/run_cells.sh"));
+  receipts("accept");
+  expect(readFileSync(inProject("ferries/run_cells.sh"), "utf8")).toContain("<pid1>");
+  expect(readTree(inProject("accepted/ferries"))).toEqual(stored);
 });
 
 describe("a pipeline with withheld outputs, created by release 0.15.0", () => {
