@@ -1,8 +1,11 @@
 import { expect, test } from "vitest";
 import { type Claim, claims, toRaceOptions } from "../../examples/ledger-races/claims.ts";
+import { applyEventsFile } from "../../ledger/delivery/apply.ts";
+import { deliverEvent } from "../../ledger/delivery/deliver.ts";
 import { recordEvent } from "../../ledger/delivery/record.ts";
 import type { Database, Session } from "../../ledger/store/database.ts";
-import { expense, id } from "../../ledger/testing/event-fixtures.ts";
+import { createPoolDatabase } from "../../ledger/store/postgres.ts";
+import { eventsFile, expense, id, testIdsAndClock } from "../../ledger/testing/event-fixtures.ts";
 import { expectNoRace } from "../../race/expect-no-race.ts";
 import type { RaceOptions } from "../../race/front-ends/functions/types.ts";
 import { nightly } from "../support/nightly.ts";
@@ -62,10 +65,63 @@ test("the default rule accepts calls whose events interleave, although their pos
   expect(notes?.join()).toContain("outbox.after_xid");
 });
 
+test("appends to two groups pass with the deferred balance check, and fail with a planted check that takes no lock", async () => {
+  const passed = await expectNoRace(raceTwoGroups("count(*) = 2"));
+  expect(passed.notes?.join()).not.toContain("deferred triggers");
+  const planted = `create function refuse_second() returns trigger language plpgsql as $$ begin
+      if (select count(*) from journals) > 1 then raise check_violation; end if;
+      return null;
+    end $$;
+    create constraint trigger only_one after insert on journals initially deferred
+      for each row execute function refuse_second()`;
+  await expect(expectNoRace(raceTwoGroups("count(*) = 1", planted))).rejects.toThrow(
+    /rule failed.*deferred triggers on journals pass/s,
+  );
+});
+
 test.for(nightly("edited"))("the claim %s, which no build runs, holds", async (name) => {
   const { runs } = await expectNoRace(toRaceOptions(claims[name]));
   expect(runs).toBeGreaterThan(1);
 });
+
+/** Races an append to each of two groups. Those to one group take turns, so their deferred triggers cannot overlap. */
+function raceTwoGroups(journalsRule: string, planted = ""): RaceOptions {
+  const createGroup = (name: string) => ({
+    id: id(`${name}0`),
+    name,
+    members: ["1", "2"].map((number) => ({ id: id(name + number), name: number })),
+  });
+  const groups = [createGroup("d"), createGroup("f")];
+  const calls = groups.map(({ id: group, name, members }) => {
+    const [event, among] = [id(`${name}3`), members.map((member) => member.id)];
+    const paid = expense({
+      event,
+      expense: id(`${name}4`),
+      minor: 2n,
+      payer: id(`${name}1`),
+      among,
+    });
+    return [
+      name,
+      (ledger: Database) => deliverEvent(ledger, { ...paid, group }, testIdsAndClock(name)),
+    ];
+  });
+  const race: Claim["race"] = {
+    schema: async (pool) => {
+      await claims.once.race.schema(pool);
+      const ledger = createPoolDatabase(pool, {
+        isDirect: false,
+        resolveRole: async () => undefined,
+      });
+      await applyEventsFile(ledger, { ...eventsFile(), groups }, { live: testIdsAndClock("race") });
+      await pool.query(planted);
+    },
+    calls: Object.fromEntries(calls),
+    rule: async (db) =>
+      (await db.query(`select ${journalsRule} as holds from journals`)).rows[0].holds,
+  };
+  return { ...toRaceOptions({ ...claims.once, race }), preemptions: 1 };
+}
 
 /** Returns the race of a claim, in which each writing transaction gets its ID first. */
 function withEarlyId(claim: Claim): RaceOptions {

@@ -1,5 +1,6 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { getCommittedTables, type ResolvedStep } from "@receipts/formats/solver/race-graph.ts";
+import { isPauseResponse } from "../../scheduler/commit-step.ts";
 import { mayIntersect, mayMatch, type Row } from "../../sql/conditions.ts";
 import type { TableReference } from "../../sql/statement-access.ts";
 import { getErrorCode, getWrittenRowCount, type TracedExchange } from "./exchanges.ts";
@@ -118,7 +119,10 @@ function selectChanges(
   return candidates.filter((_, index) => scores[index] === best);
 }
 
-/** Returns the only statement of a transaction that can have run a function or a trigger, or else its last statement. */
+/**
+ * Returns a transaction's commit if it has paused after its deferred triggers. Otherwise returns its only statement that can
+ * have run a function or a trigger, or else its last statement.
+ */
 function findHiddenWriter(
   exchanges: readonly TracedExchange[],
   last: TracedExchange,
@@ -130,5 +134,6 @@ function findHiddenWriter(
       exchange !== last &&
       (getWrittenRowCount(exchange) !== undefined || exchange.access.references.length === 0),
   );
-  return (candidates.length === 1 ? candidates[0] : undefined) ?? last;
+  const paused = candidates.find(({ response }) => isPauseResponse(response));
+  return paused ?? (candidates.length === 1 ? candidates[0] : undefined) ?? last;
 }

@@ -384,6 +384,27 @@ test.for([
   },
 );
 
+test("a cart with unlimited stock fails if that is the balance, and is admitted with the recipe's counter", async () => {
+  const read = (language: string) => readCodeBlock("recipes", language, "### Unlimited stock");
+  const db = await createDatabase(
+    `${read("sql")} insert into products values ('tea', 3), ('ebook', null)`,
+  );
+  const cart = createCart({ tea: 2, ebook: 500 });
+  const carts = ["a", "b"].map((id) => [[id, "buy", cart]] as const);
+  const submit = async (balanceColumn: string, text: string) => {
+    const sources = [{ path: "products.json", text }];
+    const options = { table: "products", keyColumn: "sku", balanceColumn, sources };
+    return submitGroups(await db.open(options), carts);
+  };
+  const takes = { operations: { buy: { takes: ["items.sku"], amount: "items.quantity" } } };
+  expect(await submit("stock", JSON.stringify(takes))).toBe("operation operation");
+  expect(await submit("sold", read("json"))).toBe("admitted deferred");
+  expect(await db.sql("select sku, sold, stock - sold from products order by sku")).toEqual([
+    ["ebook", 500, null],
+    ["tea", 2, 1],
+  ]);
+});
+
 test("the example of Files and CSV prints the verdicts that the docs show, and its result verifies", () => {
   const blocks = readCodeBlocks("tables");
   const shell = { directory: createProject(), environment: { ...process.env, PATH } };
