@@ -55,7 +55,7 @@ test.for(cases)(
   "the puzzle $run is solved by keyboard on a phone, and passes when replayed with its fix, in $language",
   async ({ language, article, run, turns, values, counts }) => {
     const page = await openFreshTab({ viewport, reducedMotion: "reduce" });
-    await page.goto(site.url(`${language}/${article}`));
+    await page.goto(site.url(`${language}/${article}#race-${run}`));
     const player = findPlayer(page, run);
     expect(await readCounts(player)).toEqual(counts[0]);
     if (article === outboxArticle) {

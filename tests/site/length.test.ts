@@ -16,7 +16,7 @@ const articles = listContentPages()
   .map(({ url }) => url.slice(base.length))
   .filter((path) => /^\w+\/(blog|demos)\/./.test(path));
 
-/** The ledger article has a puzzle in addition to a figure for each of its safeguards. */
+/** The ledger article has a figure for each of its safeguards. */
 const getHeightMax = (path: string) => (path.includes("append-only-ledger") ? 10_000 : 9000);
 
 test("there are articles and demos in both languages", () => {
