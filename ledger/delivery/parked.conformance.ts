@@ -57,6 +57,14 @@ export function parkedConformance({ fresh }: TestLedgers): void {
     };
   };
 
+  test("the relay counts an event that repeats a change under a new id as known", async () => {
+    const { insert, relay, readCredit } = await setUp();
+    for (const event of [bill("e1", 1, 30), bill("f1", 1, 30)])
+      await insert(event, encodePayload(event));
+    expect(await relay()).toMatchObject({ read: 2, applied: 1, known: 1 });
+    expect(await readCredit()).toBe("Ann 20.00 EUR");
+  });
+
   describe("a parked event", () => {
     test("stays parked after a rebase, although its expense has arrived, until it is retried", async () => {
       const { ledger, send, relay, run, readCredit } = await setUp();
@@ -67,6 +75,26 @@ export function parkedConformance({ fresh }: TestLedgers): void {
       expect([await readCredit(), await listParked(ledger)]).toEqual(["Ann 20.00 EUR", parked]);
       expect(await run(`parked retry ${id("e2")}`)).toMatchObject({ status: 0 });
       expect(await readCredit()).toBe("Ann 60.00 EUR");
+    });
+
+    test("is not also counted as undelivered after a rebase, and neither is a waiting one", async () => {
+      const { ledger, send, insert } = await setUp();
+      await send(bill("e2", 2, 90));
+      const [waiting, due] = [bill("f2", 2, 9, "2"), bill("e1", 1, 30)];
+      await insert(waiting, encodePayload(waiting));
+      await relayRound(ledger, { idsAndClock: testIdsAndClock("waiting") });
+      await insert(due, encodePayload(due));
+      await rebaseOutbox(ledger, "moved");
+      expect(await readStatus(ledger)).toMatchObject({ undelivered: 1, waiting: 1, parked: 1 });
+    });
+
+    test("that the ledger rejected is shown with the amounts that do not add up", async () => {
+      const { insert, relay, run } = await setUp();
+      const event = bill("e1", 1, 9);
+      await insert(event, alter(event, { total: { currency: "EUR", minor: "1000" } }));
+      await relay();
+      const { out } = await run(`parked show ${event.id}`);
+      expect(out).toContain("the payers paid 900 of 1000 minor units");
     });
 
     test.for([

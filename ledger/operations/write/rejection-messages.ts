@@ -15,6 +15,8 @@ export function formatRejection(
 ): string {
   if (problem.isReserved)
     return "another change of this entry is waiting for delivery: run `evenly relay`, or call `deliver`, and then read the entry again";
+  if (problem.code === "waits_behind" && problem.parked)
+    return `${formatLedgerProblem(problem)}: retry or drop it first. See \`evenly parked show ${problem.event}\``;
   const message =
     formatAmountProblem(problem, getEventCurrency(event)) ?? formatLedgerProblem(problem);
   return members.reduce((text, { id, name }) => text.replaceAll(id, name), message);
