@@ -195,7 +195,7 @@ test.for(puzzles)(
   "without JavaScript, the puzzle $run shows a failing interleaving",
   async ({ article, run }) => {
     const page = await openIsolatedTab(site, { javaScriptEnabled: false });
-    await page.goto(site.url(`en/${article}`));
+    await page.goto(site.url(`en/${article}#race-${run}`));
     expect(await page.locator(`#race-${run} .says .mark.bad:visible`).count()).toBe(1);
     expect(await page.locator(`#race-${run} button:visible`).count()).toBe(0);
     const panels = page.locator(`#race-${run} .outbox:has(.is-faulty):visible`);

@@ -29,6 +29,7 @@ create index concurrently events_xid_seq
   on events (xid, seq);
 
 -- %% cell 5
+begin;
 create table relay_cursor (
   xid xid8 not null, seq bigint not null
 );
@@ -52,6 +53,7 @@ begin
   end loop;
   update relay_cursor set xid = last.xid, seq = last.seq;
 end $$;
+commit;
 
 -- %% cell 6
 begin;
