@@ -3,6 +3,7 @@ import { getContentDigest, getFirstBytes, type InputContent } from "../runs/inpu
 import { isTextFile, readSample } from "./file-text.ts";
 import { listContents } from "./packed-files.ts";
 import { findSharedCells } from "./withheld-cells.ts";
+import { findCredentials } from "./withheld-credentials.ts";
 import { findCopiedRows } from "./withheld-rows.ts";
 import { createTextFinder, type TextMatch } from "./withheld-text.ts";
 
@@ -46,7 +47,17 @@ export function findCopies(
     readTexts(files.withheld),
     readTexts(files.published),
   );
-  return shared.map((name, at) => (name === undefined ? matches[at] : { name, isCertain: false }));
+  const credentials = findCredentials(outputs, files.withheld);
+  return shared.map((name, at) => {
+    const match = name === undefined ? matches[at] : { name, isCertain: false };
+    return match?.isCertain ? match : (credentials[at] ?? match);
+  });
+}
+
+/** Returns the words that go between the name of an output and that of the withheld file. */
+export function describeMatch({ isCertain, variable }: TextMatch): string {
+  if (variable !== undefined) return `contains the value of ${variable} from`;
+  return `${isCertain ? "repeats" : "may repeat"} rows of`;
 }
 
 function findEqualFile(bytes: Buffer, { withheld, published }: SearchedFiles): string | undefined {

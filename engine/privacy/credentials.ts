@@ -16,6 +16,15 @@ const ordinaryWord =
 /** A timestamp has this many characters outside ordinary words: `01T00` and `00Z`. */
 const irregularCharactersMax = 8;
 
+const envFilePattern = /\.env$|(?:^|\/)\.env\.(?!(?:example|sample|template)$)[^/]+$/;
+
+/** A shorter value can occur in an output by chance. */
+export const secretLengthMin = 8;
+
+export function isEnvFile(name: string): boolean {
+  return envFilePattern.test(name);
+}
+
 export function hasCredentialName(name: string): boolean {
   return credentialName.test(name);
 }

@@ -1,6 +1,6 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { manifestPath, root } from "../project.ts";
-import { isSecret, suggestsCredential } from "./credentials.ts";
+import { isSecret, secretLengthMin, suggestsCredential } from "./credentials.ts";
 import { findWithheldFiles } from "./withheld-files.ts";
 
 type RunOutputs = Readonly<Record<"stdout" | "stderr", Buffer>> & {
@@ -9,9 +9,6 @@ type RunOutputs = Readonly<Record<"stdout" | "stderr", Buffer>> & {
 
 /** A withheld variable whose value is in a public output. Unless that is allowed, the run fails. */
 type PrintedVariable = { readonly isAllowed: boolean; readonly message: string };
-
-/** A shorter value can occur in an output by chance. */
-const secretLengthMin = 8;
 
 const streamNames = new Map([
   ["stdout.txt", "standard output"],

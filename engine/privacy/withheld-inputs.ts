@@ -70,6 +70,16 @@ function withoutPrivateSeal(run: Run): Run {
   return { ...run, recorded: { ...recorded, ...(upgradable && { upgradable }) } };
 }
 
+/** Marks the inputs that any run withholds. That setting applies to all runs, but only one of them may have it. */
+export function withSharedWithholding(run: Run, runs: readonly Run[]): Run {
+  const withheld = new Set(
+    runs.flatMap(({ materials }) => materials.filter(isWithheld).map(({ name }) => name)),
+  );
+  const mark = (input: Input): Input =>
+    !input.from && withheld.has(input.name) ? { ...input, publish: "name" } : input;
+  return { ...run, materials: run.materials.map(mark) };
+}
+
 export function hasPublishSetting(name: string, runs: readonly Run[]): boolean {
   return runs.some(({ materials }) =>
     materials.some((input) => input.name === name && input.publish !== undefined),

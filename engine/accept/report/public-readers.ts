@@ -1,5 +1,5 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { findCopies } from "../../disclosure/find-copies.ts";
+import { describeMatch, findCopies } from "../../disclosure/find-copies.ts";
 import { listPublicOutputs } from "../../paths/outputs.ts";
 import type { FileChoices } from "../../privacy/choices.ts";
 import { formatOutputCommand, nameOutput } from "../../privacy/notices.ts";
@@ -39,7 +39,7 @@ export function formatPublicReaders(
     );
     return accepted.map(({ output }, at) => {
       const match = matches[at];
-      const note = match && ` ${match.isCertain ? "repeats" : "may repeat"} rows of ${match.name}`;
+      const note = match && ` ${describeMatch(match)} ${match.name}`;
       return {
         rank: match === undefined ? 2 : Number(!match.isCertain),
         line: `  ${nameOutput(run, output)}${note ?? ""}: ${formatOutputCommand(run, output, "--withhold")}`,
