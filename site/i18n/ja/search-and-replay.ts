@@ -4,8 +4,8 @@ export const messages: SearchAndReplayMessages = {
   parity: {
     button: (id) => `${id}を加える`,
     without: (id) => `${id}がなければ、すべての不変条件が成り立ちます。`,
-    with: (id) => `${id}を加えても下限と上限は守れますが、残高が奇数になります。`,
-    withinBounds: (account) => `${account}は下限と上限の間に収まります`,
+    with: (id) => `${id}を加えても限度は守れますが、残高が奇数になります。`,
+    withinBounds: (account) => `${account}は限度内に収まります`,
     even: (account) => `${account}はどのステップでも偶数です`,
     odd: (account, id, balance) => `${id}の後、${account}は奇数の${balance}です`,
   },
