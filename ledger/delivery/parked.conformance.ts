@@ -243,7 +243,7 @@ export function parkedConformance({ fresh }: TestLedgers): void {
       { total: { currency: "EUR", minor: 3000 } },
       { version: "v2" },
       { version: undefined },
-      { id: id("99") },
+      { id: id("99"), title: "Other" },
       { group: id("99") },
       { total: { currency: "EUR", minor: "1" } },
     ];
@@ -272,6 +272,20 @@ export function parkedConformance({ fresh }: TestLedgers): void {
         { ok: true, value: "recorded" },
       ]);
     }
+  });
+
+  test("apply delivers a parked event whose payload had only a wrong id, until it is dropped, and record refuses it", async () => {
+    const { ledger, insert, relay, drop, listIds, readCredit } = await setUp();
+    const [parked, dropped] = [bill("e1", 1, 30), bill("f1", 1, 60, "2")];
+    for (const event of [parked, dropped]) await insert(event, alter(event, { id: id("99") }));
+    await relay();
+    await drop("f1");
+    expect(await recordAll(ledger, [parked])).toMatchObject([{ error: { code: "id_taken" } }]);
+    const file = { ...eventsFile(), events: [parked, dropped] };
+    expect(await applyEventsFile(ledger, file, { live: testIdsAndClock("again") })).toMatchObject({
+      value: [{ tag: "applied" }, { tag: "refused" }],
+    });
+    expect([await readCredit(), await listIds()]).toEqual(["Ann 20.00 EUR", []]);
   });
 
   test("status lists a consumer as behind after a rebase, and the consumer receives every event again", async () => {

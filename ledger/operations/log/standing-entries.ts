@@ -22,6 +22,8 @@ export async function findStandingEntries(
   const reversals = events.filter((event) => !createsPostings(event));
   if (reversals.length === 0) return standing;
   await database.transaction("snapshot", async (session) => {
+    // For thousands of reversals, compiling a lookup would take longer than running it.
+    if (!session.isJoined) await session.script("set local jit = off");
     for (const [group, ofGroup] of Map.groupBy(reversals, getEventGroup)) {
       const threads = await findThreads(session, group, ofGroup.map(getSubjectId));
       for (const [index, event] of ofGroup.entries()) {

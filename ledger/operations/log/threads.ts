@@ -187,8 +187,12 @@ async function readByKeyPrefixes(
 ): Promise<readonly (readonly ThreadJournal[])[]> {
   const prefixes = lists.flat();
   const rows = prefixes.length === 0 ? [] : await session.query(keyPrefixQuery, [group, prefixes]);
+  const byPrefix = Map.groupBy(rows, (row) => getText(row, "prefix"));
   return lists.map((list) =>
-    rows.filter((row) => list.includes(getText(row, "prefix"))).map(toThreadJournal),
+    [...new Set(list)]
+      .flatMap((prefix) => byPrefix.get(prefix) ?? [])
+      .map(toThreadJournal)
+      .sort((a, b) => a.sequence - b.sequence),
   );
 }
 
