@@ -86,7 +86,7 @@ function createWordSearch({ withheld, published }: SearchedFiles) {
     const known = samples;
     const readPublic = () =>
       skipsPublic ? [...readSamples(published, outputBytesMax).values()] : [];
-    const find = finders[Number(skipsPublic)] ?? createTextFinder(known, readPublic(), () => true);
+    const find = finders[Number(skipsPublic)] ?? createTextFinder(known, readPublic(), "output");
     finders[Number(skipsPublic)] = find;
     const matches = parts.flatMap((it) => find(readSample(it, sampleBytesMax).toString()) ?? []);
     return matches.find(({ isCertain }) => isCertain) ?? matches[0];

@@ -14,7 +14,7 @@ const { runs } = decodeManifest(readFileSync(inRoot("deploy-manifest.json"), "ut
 /** Copies the manifest with its inputs and accepted outputs. The copy runs this checkout's programs. */
 export function copyProject(): string {
   const directory = createTemporaryDirectory(path.join(os.tmpdir(), "receipts-manifest-"));
-  for (const name of ["deploy-manifest.json", "accepted", "content/demos", "content/notes"])
+  for (const name of ["deploy-manifest.json", "accepted", "content"])
     cpSync(inRoot(name), path.join(directory, name), { recursive: true });
   const config = JSON.stringify(pathToFileURL(inRoot("receipts.config.ts")));
   writeFileSync(path.join(directory, "receipts.config.mjs"), `export * from ${config};\n`);
