@@ -68,7 +68,7 @@ Exit codes: 0 measured; 1 a measurement failed, or --compare found a regression;
     rounds: {
       valueName: "n",
       description: "maximum number of rounds; slow parts use fewer",
-      default: "5",
+      default: "7",
     },
     quick: { description: "skip parts that take more than a few seconds" },
     out: {

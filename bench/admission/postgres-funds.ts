@@ -67,7 +67,6 @@ insert into plain_history (operation_id, account, amount, balance) select $4, ac
 export const fundsBenchmark: BenchmarkDefinition = {
   name: "postgres-funds",
   slow: true,
-  roundsMax: 5,
   figures: listPlans(Object.keys(workloads).flatMap(listLoads)),
   measure: (rounds) => measureWorkloads(workloads, historySettings, rounds),
 };

@@ -28,7 +28,6 @@ const settings = {
 export const isolationTesterBenchmark: BenchmarkDefinition = {
   name: "isolationtester",
   slow: true,
-  roundsMax: 3,
   figures: [
     {
       id: "interleaving/race-doctors",

@@ -27,7 +27,6 @@ const figures: readonly FigurePlan[] = [
 export const largeGroupsBenchmark: BenchmarkDefinition = {
   name: "large-groups",
   slow: true,
-  roundsMax: 3,
   figures,
   async measure(rounds) {
     if (["hledger", "ledger", "psql"].some((name) => spawnSync(name, ["--version"]).status !== 0)) {
