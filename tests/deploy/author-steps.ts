@@ -16,6 +16,11 @@ export function keepOnlyRuns({ directory }: RepositoryCopy, ...ids: readonly str
   const { runs, ...rest } = decodeManifest(readFileSync(file, "utf8"));
   const keptRuns = runs.filter(({ id }) => ids.includes(id));
   writeFileSync(file, encodeManifest({ ...rest, runs: keptRuns }));
+  // These pages have markers of a run that is now gone.
+  for (const page of ["README.md", "docs/why.md", "docs/ja/why.md"].map((it) =>
+    path.join(directory, it),
+  ))
+    writeFileSync(page, readFileSync(page, "utf8").replaceAll(/<!-- \/?receipts .*?-->/g, ""));
 }
 
 /** Creates the demo `fruit-shelf`, and the post `a-note` that shows its run. */

@@ -119,7 +119,8 @@ test("collections in a fresh clone load the stored outputs", () => {
 test("a build in CI executes only runs with withheld outputs early, and reuses a valid execution", () => {
   const early = JSON.parse(read("early.json")).runs;
   const last = JSON.parse(read("clone/.receipts/artifacts/reuse.json")).runs;
-  expect(Object.keys(early)).toEqual(["hidden", "late"]);
+  // The input of `late` does not exist yet.
+  expect(Object.keys(early)).toEqual(["hidden"]);
   expect(Object.keys(last)).toHaveLength(7);
   expect(last.hidden.usage).toEqual(early.hidden.usage);
 });

@@ -6,6 +6,7 @@ const messages = {
   usedBy: "Used by",
   notAnInput:
     "This file is not an input of any run. It is program source that an article quotes, shown as of this build.",
+  tooLarge: "This file is too large to show here. Open the raw file instead.",
   lineCount: (count: number) => (count === 1 ? "1 line" : `${count} lines`),
   copy: "Copy the file",
   copied: "Copied.",
