@@ -125,6 +125,9 @@ describe("a changed amount in the sample batch", () => {
   const after = String(Number(before) + 1);
   beforeAll(() => {
     keepOnlyRuns(copy, "admission/escrow", "admission/parity");
+    // A page with an inline value fails the rerun without its notebook's run.
+    for (const language of ["en", "ja"])
+      rmSync(path.join(copy.directory, `content/notes/${language}/outbox-positions.mdx`));
     commitDemos(copy.directory);
     const changed = original.replace(/("amount": "?)\d+/, `$1${after}`);
     writeFileSync(path.join(copy.directory, batchPath), changed);
@@ -215,7 +218,7 @@ describe("a changed amount in the sample batch", () => {
     }
     const { status, output } = copy.run("rerun.ts");
     expect(output).toContain("2 runs, 2 good");
-    expect(status).toBe(0);
+    expect(status, output).toBe(0);
     const [artifacts, accepted] = ["artifacts", "accepted"].map((directory) =>
       readFileTree(path.join(copy.directory, directory, "admission")),
     );
