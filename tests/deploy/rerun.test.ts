@@ -8,17 +8,17 @@ import { keepOnlyRuns } from "./author-steps.ts";
 
 const batchPath = "content/demos/admission/batch-sample.json";
 
+const inlineValueNotes = ["en", "ja"].map((it) => `content/notes/${it}/outbox-positions.mdx`);
+
 const environment: Record<string, string> = {};
 const copy = copyRepository("checkout", environment);
 afterAll(copy.remove);
 
-/** Gives the running `describe` block the original manifest and no artifacts. */
+/** Gives the running `describe` block the original manifest and notes, and no artifacts. */
 function useFreshManifest(): void {
   beforeAll(() => {
-    copyFileSync(
-      path.join(root, "deploy-manifest.json"),
-      path.join(copy.directory, "deploy-manifest.json"),
-    );
+    for (const name of ["deploy-manifest.json", ...inlineValueNotes])
+      copyFileSync(path.join(root, name), path.join(copy.directory, name));
     rmSync(path.join(copy.directory, "artifacts"), { recursive: true, force: true });
   });
 }
@@ -126,8 +126,7 @@ describe("a changed amount in the sample batch", () => {
   beforeAll(() => {
     keepOnlyRuns(copy, "admission/escrow", "admission/parity");
     // A page with an inline value fails the rerun without its notebook's run.
-    for (const language of ["en", "ja"])
-      rmSync(path.join(copy.directory, `content/notes/${language}/outbox-positions.mdx`));
+    for (const note of inlineValueNotes) rmSync(path.join(copy.directory, note));
     commitDemos(copy.directory);
     const changed = original.replace(/("amount": "?)\d+/, `$1${after}`);
     writeFileSync(path.join(copy.directory, batchPath), changed);
