@@ -6,8 +6,14 @@ import { phraseWordsMax, readPhrases, readWords, wordPattern } from "./words.ts"
 /** The ending of a file has this many words, including the booleans that no phrase has. */
 const endingWordsMax = 200;
 
-/** Returns whether an output has most of a file's ending. A phrase that the file repeats is a label, and does not count. */
+/** Returns whether an output has a whole file, whatever its punctuation, or most of the file's ending. */
 export function hasEnding(output: string, file: string, headings: readonly string[]): boolean {
+  const joinWords = (text: string) => text.match(wordPattern)?.join(" ") ?? "";
+  return joinWords(output).includes(joinWords(file)) || hasLastPhrases(output, file, headings);
+}
+
+/** A phrase that the file repeats is a label, and does not count. */
+function hasLastPhrases(output: string, file: string, headings: readonly string[]): boolean {
   const starts = Array.from(file.matchAll(wordPattern), ({ index }) => index).slice(
     -endingWordsMax,
   );
