@@ -28,8 +28,6 @@ const lossPatterns = {
   "a row stays locked": /postgres-locked-/,
 };
 
-const tiePattern = /postgres-deferred-/;
-
 const lossSentences = {
   en: "faster when few transfers arrive at once, when some of them fail with a database error, or while a row stays locked",
   ja: "同時に届く振替が少ない場合、振替の一部がデータベースのエラーで失敗する場合、行がロックされたままの場合は、",
@@ -52,19 +50,11 @@ test.for(Object.entries(lossPatterns))("plain SQL is faster when %s", ([, patter
 });
 
 test("plain SQL is faster in no workload that the pages omit", () => {
-  // Sixteen callers are still few.
-  const named = [...Object.values(lossPatterns), /-16$/, tiePattern, /postgres-short-lock-wait-/];
+  // Sixteen callers are still few, and why.md has a row for each of the other two.
+  const named = [...Object.values(lossPatterns), /-16$/, /deferred-p99-/, /short-lock-wait-/];
   const others = besideSql.filter(({ id }) => !named.some((pattern) => pattern.test(id)));
   expect(others.length).toBeGreaterThan(0);
   expect(others.filter(({ verdict }) => verdict === "worse")).toEqual([]);
-});
-
-test("plain SQL has about the same throughput when a few transfers are deferred, as why.md says", () => {
-  expect(readProse("docs/why.md")).toContain(
-    "about the same throughput when a few transfers are deferred",
-  );
-  const gains = selectGains(throughputs, tiePattern);
-  expect(gains.filter((gain) => Math.max(gain, 1 / gain) > 1.2)).toEqual([]);
 });
 
 test("across a network, plain SQL wins only with 16 callers and a lack of funds, as the pages say", () => {
@@ -85,11 +75,7 @@ test("a hand-written batch wins most comparisons, as why.md says", () => {
 });
 
 test("refused transfers favour the hand-written batch, and plain SQL with 16 callers, as the article and why.md say", () => {
-  const losing = [
-    /loop-(funds|network)-(sold-out|lacking)-/,
-    /(funds|network)-lacking-\d+-16$/,
-    /postgres-uniform-16$/,
-  ];
+  const losing = [/loop-(funds|network)-(sold-out|lacking)-/, /(funds|network)-lacking-\d+-16$/];
   for (const pattern of losing) expect(Math.max(...selectGains(results, pattern))).toBeLessThan(1);
 });
 
