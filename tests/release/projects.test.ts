@@ -29,13 +29,6 @@ describe.for(storedProjects)("the project of release $release", (stored) => {
     expect(after.runs).toMatchObject(before.runs);
   });
 
-  test("has a published copy that passes audit --rerun", () => {
-    const { receipts } = restoreProject(installed, release);
-    const flags = `--rerun${stored.isPartial ? " --allow-partial" : ""} --format json`;
-    const report = JSON.parse(receipts(`audit ../published ${flags}`));
-    expect(report).toMatchObject({ ...stored.report, problems: [] });
-  });
-
   test.for(stored.forgeries ?? [])(
     "fails the audit when a %s is changed, even with the page's new digest",
     ([, page, from, to, named]) => {
@@ -51,6 +44,16 @@ describe.for(storedProjects)("the project of release $release", (stored) => {
     },
   );
 });
+
+test.for(storedProjects.filter(({ report }) => report !== undefined))(
+  "the published copy of release $release passes audit --rerun",
+  ({ release, isPartial, report }) => {
+    const { receipts } = restoreProject(installed, release);
+    const flags = `--rerun${isPartial ? " --allow-partial" : ""} --format json`;
+    const actual = JSON.parse(receipts(`audit ../published ${flags}`));
+    expect(actual).toMatchObject({ ...report, problems: [] });
+  },
+);
 
 test.for(storedProjects.filter(({ secrets }) => secrets !== undefined))(
   "the project of release $release is published again without its private data",

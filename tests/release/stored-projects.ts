@@ -17,8 +17,8 @@ export type StoredProject = {
   readonly secrets?: readonly string[];
   /** Whether `audit --rerun` needs `--allow-partial`, because an input is not published. */
   readonly isPartial?: boolean;
-  /** A part of the report of that audit. */
-  readonly report: Readonly<Record<string, unknown>>;
+  /** A part of the report of that audit. A release that stored no published copy has none. */
+  readonly report?: Readonly<Record<string, unknown>>;
   readonly forgeries?: readonly Forgery[];
 };
 
@@ -167,6 +167,7 @@ export const storedProjects: readonly StoredProject[] = [
       ["psql notebook's cell", post("ferries"), "693<", "694<"],
     ],
   },
+  { release: "0.16.0", commands: ["rerun --all", "accept"] },
 ];
 
 /** Lists the files that have one of a release's secrets. */

@@ -42,8 +42,14 @@ test.for([
   ["0.13.0/race", "hive.sql --expect hive.json --strict"],
   ["0.14.0/race", "shelves.sql --expect shelves.json"],
   ["0.14.0/race", "level.sql --expect level.json"],
+  ["0.16.0/race", "admins.sql --expect admins.json"],
+  ["0.16.0/race", "nowait.sql --expect nowait.json"],
 ] as const)("the race in %s matches its saved result: %s", ([fixture, args]) => {
   openYichusFixture(installed, fixture).yichus(`race ${args}`);
+});
+
+test("the trigger of release 0.16.0 that locks with nowait fails a strict race", () => {
+  openYichusFixture(installed, "0.16.0/race").yichus("race nowait.sql --strict", 1);
 });
 
 // In a race result, `orders` is the number of interleavings and `broken` is the number that fail.
@@ -86,6 +92,8 @@ test.for([
   replay("0.12.0/race", "stamps.sql", /counts.*\b4\b.*\b7\b/s),
   // The deadlock is inside two statements.
   replay("0.14.0/race", "shelves.sql", /40P01.*\b9\b.*\b9\b/s),
+  // Both commits pause after their deferred triggers.
+  replay("0.16.0/race", "admins.sql", /commit -- continues/),
 ])("the race in $fixture fails with its stored schedule: $args", ({ fixture, args, report }) => {
   const { yichus } = openYichusApplication(installed, fixture);
   expect(yichus(`race ${args}`, 1).stdout).toMatch(report);
