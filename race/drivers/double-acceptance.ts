@@ -7,7 +7,7 @@ import { getColumnKeys } from "../database/object-ids.ts";
 import type { SchemaTable } from "../database/schema.ts";
 import { getChangedColumns, isEqual, listRowChanges } from "../result/diagnosis/row-changes.ts";
 import { hasWrittenInStep } from "../scheduler/executed-step.ts";
-import { maskComparedValue } from "../scheduler/varying.ts";
+import { getColumnMask, maskComparedValue } from "../scheduler/varying.ts";
 import { findLostToken, longTokenLengthMin } from "./lost-tokens.ts";
 import { roundingMs } from "./masked-times.ts";
 import { getRedirectTarget } from "./redirect-target.ts";
@@ -172,7 +172,9 @@ function listLostValues(
       const toText = (value: unknown, isMasked: boolean) => {
         if (typeof value !== "string") return "null";
         if (runs.some(({ nameId }) => nameId(key, value))) return "a new id";
-        return JSON.stringify(isMasked ? maskComparedValue(value, masked.columns, key) : value);
+        return JSON.stringify(
+          isMasked ? maskComparedValue(value, getColumnMask(masked.columns, key)) : value,
+        );
       };
       const differs = (isMasked: boolean, isSame: (one: string, other: string) => boolean) =>
         rivals.every(

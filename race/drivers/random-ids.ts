@@ -10,7 +10,12 @@ import { listRowChanges } from "../result/diagnosis/row-changes.ts";
 import { newId, type RowFact } from "../result/facts.ts";
 import type { RaceDatabaseState, TableSnapshot } from "../scheduler/database-state.ts";
 import type { ExecutedStep } from "../scheduler/executed-step.ts";
-import { isMasked, maskComparedValue, type VaryingValues } from "../scheduler/varying.ts";
+import {
+  getColumnMask,
+  isMasked,
+  maskComparedValue,
+  type VaryingValues,
+} from "../scheduler/varying.ts";
 import type { Fact } from "../search/renaming.ts";
 import { readStatementAccess } from "../sql/statement-access.ts";
 import { getSetupKeys } from "./random-keys.ts";
@@ -112,7 +117,9 @@ export function listRandomChoices(
     const [one = [], other = []] = snapshots.map((snapshot) =>
       (snapshot[index] ?? []).flatMap((row) =>
         listInitialReferences(table, row, dbState, masked).map(({ key, id }) => {
-          const compared = keys.map((each, at) => maskComparedValue(row[at] ?? null, masked, each));
+          const compared = keys.map((each, at) =>
+            maskComparedValue(row[at] ?? null, getColumnMask(masked, each)),
+          );
           return [key, id, JSON.stringify(compared)];
         }),
       ),

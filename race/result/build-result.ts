@@ -119,9 +119,9 @@ function createGraphWriter(
         participantIndex,
         statements.intern(toRaceStatement({ ...statement, parameters }, varying)),
         answers.intern(
-          responses.map(([index, response]) => [
+          responses.map(([index, response, text = statement.text]) => [
             index,
-            toRaceResponse(statement.text, response, varying),
+            toRaceResponse(text, response, varying),
           ]),
         ),
         addState(nextState),

@@ -4,7 +4,7 @@ import { getColumnKeys } from "../database/object-ids.ts";
 import type { SchemaTable } from "../database/schema.ts";
 import type { TableSnapshot } from "../scheduler/database-state.ts";
 import type { ExecutedStep } from "../scheduler/executed-step.ts";
-import { maskValue, type VaryingValues } from "../scheduler/varying.ts";
+import { getColumnMask, maskValue, type VaryingValues } from "../scheduler/varying.ts";
 
 type ResultSchemaTable = Pick<SchemaTable, "name" | "oid" | "columns" | "numbers" | "primaryKey">;
 
@@ -30,9 +30,9 @@ function maskRows(
   rows: TableSnapshot[number],
   { columns }: VaryingValues,
 ) {
-  const keys = getColumnKeys(table);
+  const masks = getColumnKeys(table).map((key) => getColumnMask(columns, key));
   return rows
-    .map((row) => row.map((value, column) => maskValue(value, columns, keys[column] ?? "")))
+    .map((row) => masks.map((mask, column) => maskValue(row[column] ?? null, mask)))
     .sort(compareRows);
 }
 

@@ -110,6 +110,17 @@ test.for<readonly [string, readonly RoundTrip[], RegExp]>([
   ],
   ["a non-ASCII result in LATIN1 is not decided", toQueries(useLatin1, "table c"), unreadable],
   [
+    "a non-ASCII binary result in LATIN1 is not decided",
+    [
+      ...toQueries(useLatin1),
+      [
+        ...encodeExtendedQuery("table c").with(1, serialize.bind({ binary: true })),
+        serialize.sync(),
+      ],
+    ],
+    unreadable,
+  ],
+  [
     "a lock wait with lock_timeout set passes with a note",
     toQueries("set lock_timeout = '9.5min'", "begin", increment, "commit"),
     /^0 broken; A statement waits for a lock with lock_timeout set/,

@@ -25,13 +25,13 @@ export function explainRejectedCommit(
  * Explains non-ASCII text in another encoding than UTF-8. The proxy would misread its table names, take different
  * values for equal ones, and change a setting when it reopens a transaction.
  */
-export function explainUnreadableText(
+export async function explainUnreadableText(
   encoding: string,
-  { text, values, read }: UnitAction,
+  { text, values, readAsText }: UnitAction,
   serverMessages: readonly Buffer[],
-): string | undefined {
+): Promise<string | undefined> {
   if (unconvertedEncodings.includes(encoding)) return undefined;
-  const [response] = read(serverMessages);
+  const [response] = await readAsText(serverMessages);
   if (!/\P{ASCII}/u.test(JSON.stringify([text, values, response]))) return undefined;
   return `exchanges non-ASCII text in the client encoding ${encoding}, which the proxy cannot read; set client_encoding to UTF8`;
 }
