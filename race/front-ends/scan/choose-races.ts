@@ -74,9 +74,13 @@ export function findRejectionCauses(
     (other) => isAcceptedWrite(other) && other.before.schema === request.before.schema,
   );
   // The check may be a constraint or a trigger, whose error leaves no trace of its rows.
-  const isOnRoute = (other: ScannedRequest) => fitsRoute(request.route, other.route);
-  if (hasSafeMethod(request) && !writes.some(isOnRoute)) return [];
-  return writes.filter((other) => isOnRoute(other) || touchesRowOf(request, other)).reverse();
+  const routes = [...new Set(writes.map(({ route }) => route))].filter((route) =>
+    fitsRoute(request.route, route),
+  );
+  if (hasSafeMethod(request) && routes.length === 0) return [];
+  return writes
+    .filter((other) => routes.includes(other.route) || touchesRowOf(request, other))
+    .reverse();
 }
 
 /** A rejection may write an audit row, or have the status 200. */
@@ -148,8 +152,8 @@ function scorePartner(
  */
 export function createPairKeys(
   requests: readonly ScannedRequest[],
-): (one: ScannedRequest, other: ScannedRequest) => string {
-  // A kind contains whole statements, so the keys consist of numbers instead.
+): (one: ScannedRequest, other: ScannedRequest) => number {
+  // A kind contains whole statements, so the keys are numbers instead.
   const ids = new Map<string, number>();
   const toId = (text: string) => ids.get(text) ?? ids.set(text, ids.size).size - 1;
   const kinds = new Map(requests.map((each) => [each, toId(each.kind)]));
@@ -158,8 +162,9 @@ export function createPairKeys(
   );
   return (one, other) => {
     const source = kinds.get(one) === kinds.get(other) ? variants : kinds;
-    const [first = 0, second = 0] = [source.get(one), source.get(other)];
-    return `${Math.min(first, second)} ${Math.max(first, second)}`;
+    const first = source.get(one) ?? 0;
+    const second = source.get(other) ?? 0;
+    return Math.min(first, second) * ids.size + Math.max(first, second);
   };
 }
 

@@ -42,12 +42,11 @@ export function getTouchedRows(
 
 /** Returns whether a request may read or write a row that `writer` wrote. */
 export function touchesRowOf(request: TouchedRows, writer: TouchedRows): boolean {
-  return [...writer.changes].some(
-    ([key, change]) =>
-      request.changes.has(key) ||
-      request.indirectTables.includes(change.table) ||
-      selectsRow(request.references, change),
-  );
+  for (const [key, change] of writer.changes) {
+    if (request.changes.has(key) || request.indirectTables.includes(change.table)) return true;
+    if (selectsRow(request.references, change)) return true;
+  }
+  return false;
 }
 
 /** Returns whether a statement's conditions may select the old or the new version of a row. */
