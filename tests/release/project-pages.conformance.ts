@@ -31,7 +31,7 @@ export function testProjectPages(sites: readonly StoredSite[]): void {
       expect(readOutputs(site)).toEqual(readOutputs(published));
       expect(listLeaks(release, files)).toEqual([]);
 
-      const { figures } = getStoredProject(release).report;
+      const { figures } = getStoredProject(release).report ?? {};
       expect(JSON.parse(project.receipts(`audit ${site} --format json`))).toMatchObject({
         figures,
       });
