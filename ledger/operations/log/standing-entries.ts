@@ -2,7 +2,7 @@ import type { Event } from "@receipts/formats/ledger/events.ts";
 import { getEventGroup, getSubjectId, getSubjectKey } from "../../delivery/event.ts";
 import { createsPostings } from "../../journal/build-postings.ts";
 import type { Database } from "../../store/database.ts";
-import { findThreads } from "./threads.ts";
+import { findThreads, type Thread } from "./threads.ts";
 
 /** An entry that continues under a new id. */
 export type StandingEntry = {
@@ -13,7 +13,10 @@ export type StandingEntry = {
   readonly number: number;
 };
 
-/** Finds the reversals among these events whose entry still counts, because it was edited or restored under a new id. */
+/**
+ * Finds the reversals among these events whose entry still counts, because it was edited or restored under a new id.
+ * An event that was only resent, after it had taken effect, is not among them.
+ */
 export async function findStandingEntries(
   database: Database,
   events: readonly Event[],
@@ -27,14 +30,21 @@ export async function findStandingEntries(
     for (const [group, ofGroup] of Map.groupBy(reversals, getEventGroup)) {
       const threads = await findThreads(session, group, ofGroup.map(getSubjectId));
       for (const [index, event] of ofGroup.entries()) {
-        const key = getSubjectKey(event);
-        const thread = threads[index]?.find((each) => each.some(({ subject }) => subject === key));
-        const last = thread?.at(-1);
-        if (last === undefined || last.isReversal || last.subject === key) continue;
-        const [kind = "", id = ""] = last.subject.split(":");
-        standing.set(event, { kind, id, number: last.sequence });
+        const entry = findStandingEntry(event, threads[index] ?? []);
+        if (entry !== undefined) standing.set(event, entry);
       }
     }
   });
   return standing;
+}
+
+function findStandingEntry(reversal: Event, threads: readonly Thread[]): StandingEntry | undefined {
+  const key = getSubjectKey(reversal);
+  const thread = threads.find((each) => each.some(({ subject }) => subject === key));
+  const last = thread?.at(-1);
+  if (last === undefined || last.isReversal || last.subject === key) return undefined;
+  // If this very event reversed the entry, a user has restored it deliberately.
+  if (thread?.some(({ event }) => event === reversal.id)) return undefined;
+  const [kind = "", id = ""] = last.subject.split(":");
+  return { kind, id, number: last.sequence };
 }
