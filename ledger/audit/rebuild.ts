@@ -1,6 +1,7 @@
 import type { ChangedBalance, RebuildReport } from "@receipts/formats/ledger/rebuild.ts";
 import type { Database, Row, Session } from "../store/database.ts";
 import { getBigInt, getBigIntOrNull, getOnlyRow, getText, getTextOrNull } from "../store/row.ts";
+import { getHasStandbys, HAS_STANDBYS_COLUMN, makeCommitWait } from "../store/standbys.ts";
 import { buildBalancesQuery, WHOLE_LEDGER_SETTINGS } from "./projection.ts";
 
 /**
@@ -36,7 +37,8 @@ const countGroupsSql = `
   with departed as (select distinct group_id from (${buildDriftQuery("")}) as departures)
   select
     (select count(*) from (${knownGroupsSql} union (select group_id from departed)) as known) as known,
-    (select count(*) from departed) as departed`;
+    (select count(*) from departed) as departed,
+    ${HAS_STANDBYS_COLUMN}`;
 
 const driftedGroupsSql = `
   select distinct group_id::text as "group" from (${buildDriftQuery("")}) as departures
@@ -100,6 +102,8 @@ export async function rebuildBalances(
     };
   }
   const drift = await findDriftedGroups(database, lockedGroupsMax);
+  // The standbys may lack an earlier rebuild, whose wait for them was interrupted.
+  if (drift.mustAwaitStandbys) await database.transaction("append", makeCommitWait);
   const changed =
     drift.drifted === "all"
       ? await repairAll(database)
@@ -117,6 +121,8 @@ type DriftedGroups = {
   readonly groupCount?: number;
   /** The groups with wrong balances, or `all` when there are too many to lock individually. */
   readonly drifted: readonly string[] | "all";
+  /** Set if there is nothing to repair, and the server has synchronous standbys. */
+  readonly mustAwaitStandbys?: boolean;
 };
 
 function findDriftedGroups(database: Database, lockedGroupsMax: number): Promise<DriftedGroups> {
@@ -130,7 +136,8 @@ function findDriftedGroups(database: Database, lockedGroupsMax: number): Promise
       Number(getBigInt(row, "known")),
       Number(getBigInt(row, "departed")),
     ];
-    if (driftedCount === 0) return { groupCount, drifted: [] };
+    if (driftedCount === 0)
+      return { groupCount, drifted: [], mustAwaitStandbys: getHasStandbys(row) };
     if (driftedCount > lockedGroupsMax) return { groupCount, drifted: "all" };
     const groups = await session.query(driftedGroupsSql);
     return { groupCount, drifted: groups.map((groupRow) => getText(groupRow, "group")) };

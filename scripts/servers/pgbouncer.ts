@@ -20,14 +20,20 @@ export type Pooler = {
   readonly stop: () => Promise<void>;
 };
 
-/**
- * Starts PgBouncer in front of a server, in transaction mode with otherwise default settings, on a socket in its own
- * directory. `connections` is the pool size, and `user` is the role that may connect.
- */
+type PoolerOptions = {
+  /** The pool size. */
+  readonly connections: number;
+  /** The role that may connect. */
+  readonly user?: string;
+  /** The settings that differ from PgBouncer's defaults. */
+  readonly settings?: Readonly<Record<string, string>>;
+};
+
+/** Starts PgBouncer in front of a server, in transaction mode, on a socket in its own directory. */
 export async function startPooler(
   program: string,
   server: PostgresServer,
-  { connections, user = "postgres" }: { readonly connections: number; readonly user?: string },
+  { connections, user = "postgres", settings = {} }: PoolerOptions,
 ): Promise<Pooler> {
   const { path: directory, spawnOptions: options } = createServerDirectory("evenly-pooler-");
   const users = join(directory, "users");
@@ -45,7 +51,9 @@ auth_file = ${users}
 admin_users = ${user}
 pool_mode = transaction
 default_pool_size = ${connections}
-`,
+${Object.entries(settings)
+  .map(([name, value]) => `${name} = ${value}\n`)
+  .join("")}`,
   );
   const pooler = spawn(program, [configFile], { ...options, stdio: ["ignore", "ignore", "pipe"] });
   const exited = once(pooler, "exit");
