@@ -9,7 +9,7 @@ export type DictChange = { readonly key: string; readonly entry: Value | undefin
  * Returns the keys whose entries differ between two Bosatsu dictionaries with string keys. It skips shared structure,
  * so when one dictionary was derived from the other, the cost is proportional to the change. It relies on the layout
  * `Dict(order, entries)`. If the key ordering is implemented in JavaScript, `entries` is a native structure. Otherwise
- * it is the tree of Bosatsu's standard library: `InlineLeaf` or `Branch(height, key, value, left, right)`. Index 0 of a
+ * it is the tree of Bosatsu's standard library: `Leaf` or `Branch(height, key, value, left, right)`. Index 0 of a
  * value is its constructor tag, and its fields follow.
  */
 export function diffDicts(before: Value, after: Value): readonly DictChange[] {

@@ -100,7 +100,7 @@ export function createNativeDictFunction(name: string, bosatsuVersion: Fn): Fn |
 
 /**
  * Returns a Dict's native entries, or `undefined` if its key order has no native comparator. An empty Dict created by
- * Predef holds an empty tree (`InlineLeaf`), for which this returns new empty entries.
+ * Predef holds an empty tree (`Leaf`), for which this returns new empty entries.
  */
 function getNativeEntries(dict: Value): DictEntries | undefined {
   const data = asData(dict);

@@ -12,7 +12,7 @@ import { areThunkParameters, isUnit } from "./structural.ts";
  * type itself, a value of stage i + 1 holds values of stage i. So a continuation that is passed to a function stored
  * in a field receives smaller values. Values that enter through a type parameter may be of any stage, so a def must
  * use either this order or that of `structural.ts` for all its calls. If the two were mixed, `T[p]: Leaf(p),
- * Next((T[p] -> Int, p) -> Int)` would let a value come back inside a `InlineLeaf`.
+ * Next((T[p] -> Int, p) -> Int)` would let a value come back inside a `Leaf`.
  */
 export type Stages = {
   readonly sizes: Map<LocalId, RelativeSize>;
