@@ -170,7 +170,9 @@ if (includesNightly) {
     await raceBatches(batches, { rules, guarded: ["ana", "ben"] });
     const editSql = (sql: string) => sql.replace(" for no key update", "");
     const raceWithoutLocks = raceBatches(batches, { rules, editSql });
-    await expect(raceWithoutLocks).rejects.toThrow(/interleavings of ana and ben fail/);
+    await expect(raceWithoutLocks).rejects.toThrow(
+      /ana and ben fail.*ann, balance 140.*bo, balance 0/s,
+    );
   });
 
   test("two concurrent batches that create different keys of one bounded sum are serializable", async () => {
