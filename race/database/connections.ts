@@ -7,6 +7,7 @@ import {
   type ObserverClient,
   openSession,
   type RaceSession,
+  type SessionInfo,
   sendCommand,
 } from "./session.ts";
 import { flushStatisticsSql } from "./write-counts.ts";
@@ -18,6 +19,7 @@ export type RaceConnections = {
    * replaced.
    */
   readonly observer: ObserverClient;
+  readonly getObserverInfo: () => SessionInfo;
   /** For each participant: the sessions that are open. */
   readonly sessions: readonly (readonly ManagedSession[])[];
   /** The sessions that have state which only a new connection clears. */
@@ -67,6 +69,10 @@ export function createConnections(
     observer: {
       query: (...args: readonly unknown[]) => Reflect.apply(client.query, client, args),
     },
+    getObserverInfo: () => ({
+      processId: Reflect.get(client, "processID"),
+      status: client.getTransactionStatus() ?? "I",
+    }),
     sessions,
     dirtySessions,
     openSession: async (participantIndex) => {

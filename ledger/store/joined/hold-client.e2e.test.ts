@@ -170,7 +170,7 @@ describe("a client that cannot be held", () => {
       import pg from "pg";
       import { holdDuringTasks } from "./ledger/store/joined/hold-client.ts";
       import { createRacePool } from "./race/front-ends/functions/pool.ts";
-      const race = createRacePool(pg, async () => ({ onNotice() {} }), 1);
+      const race = createRacePool(pg, async () => ({ onNotice() {}, getInfo: () => ({}) }), 1);
       const clients = [new pg.Client(), await race.connect(), new race.Client(), new pg.Pool(), { query() {} }];
       for (const [index, client] of clients.entries()) {
         process.removeAllListeners("warning").on("warning", ({ message }) => console.log(index, message));

@@ -233,6 +233,56 @@ describe("the pg.Pool that expectNoRace passes to a call", () => {
     await expect(raceTwoCopies(work)).resolves.not.toHaveProperty("errors");
   });
 
+  const closers = {
+    "is ended": (client: pg.PoolClient) =>
+      (client as unknown as pg.Client).end().then(() => client.release()),
+    "is destroyed": (client: pg.PoolClient) => client.release(true),
+  };
+
+  test.for([
+    ["the pool", "is ended"],
+    ["a second pool", "is ended"],
+    ["a second pool", "is destroyed"],
+  ] as const)(
+    "rolls back and releases advisory locks when a client of %s %s",
+    async ([owner, closing]) => {
+      const work: CallFunction = async (pool) => {
+        const source = owner === "the pool" ? pool : new pg.Pool(pool as never);
+        for (const text of [incrementSql, `begin; ${incrementSql}`]) {
+          const client = await source.connect();
+          await client.query("select pg_advisory_lock(1)");
+          await client.query(text);
+          await closers[closing](client);
+        }
+      };
+      const summary = raceTwoCopies(work, { rule: isCounterTwo, preemptions: 1 });
+      await expect(summary).resolves.not.toHaveProperty("errors");
+    },
+  );
+
+  test("lets a test end the clients of an earlier interleaving", async () => {
+    const clients: pg.Client[] = [];
+    const work = withClient((client) => {
+      clients.push(client as unknown as pg.Client);
+      return client.query(incrementSql);
+    });
+    const before = () => Promise.all(clients.splice(0).map((client) => client.end()));
+    expect((await raceTwoCopies(work, { rule: isCounterTwo, before })).orders).toBe("2");
+  });
+
+  test("reports no transaction during an autocommit statement that the race runs in one", async () => {
+    const statuses = new Set<unknown>();
+    const work: CallFunction = (pool) =>
+      withClient(async (client) => {
+        const written = client.query(`${incrementSql} returning now()`);
+        const timer = setInterval(() => statuses.add(client.getTransactionStatus()));
+        await written.finally(() => clearInterval(timer));
+        statuses.add(client.getTransactionStatus());
+      })(pool);
+    await raceTwoCopies(work);
+    expect([...statuses]).toEqual(["I"]);
+  });
+
   test("can be spread into the options of a second pool during migrations, which then connects to the race's server", async () => {
     const migrate = async (pool: pg.Pool) => {
       const other = new pg.Pool({ ...pool, Promise: undefined } as never);

@@ -7,7 +7,8 @@ import { describeStatement } from "../../sql/describe.ts";
 import { toDisconnectStatement } from "../../sql/step-text.ts";
 import type { ActivityTracker } from "./activity.ts";
 import { currentCall } from "./current-call.ts";
-import { createRacePool, type PgDriver, type WatchedConnection } from "./pool.ts";
+import { createRacePool, type PgDriver } from "./pool.ts";
+import type { WatchedConnection } from "./pool-client.ts";
 import type { RunningCall, WaitDetector } from "./wait-detector.ts";
 
 /**
@@ -124,6 +125,7 @@ function startCall(
     const { number } = connection;
     sessions.set(number, connection);
     let client: pg.Client | undefined;
+    let isDisconnected = false;
     return {
       ...connection,
       watchListeners: (watchedClient) => {
@@ -140,10 +142,18 @@ function startCall(
           });
         return result;
       },
+      disconnect: async () => {
+        // A test may end a client when it cleans up.
+        if (runningCall.isEnded) return;
+        isDisconnected = true;
+        await requests.send(number, () => simulateDisconnect(connection));
+      },
       release: (isClosed) => {
-        if (!isClosed) return connection.release();
+        if (!isClosed || isDisconnected) return connection.release(isDisconnected);
         sessions.delete(number);
-        requests.defer(() => simulateDisconnect(connection));
+        requests.defer(() =>
+          simulateDisconnect(connection).finally(() => connection.release(true)),
+        );
       },
     };
   };
@@ -168,7 +178,7 @@ function startCall(
  */
 async function simulateDisconnect(connection: CallConnection): Promise<void> {
   const text = toDisconnectStatement(connection.isInTransaction());
-  await connection.query({ text }).finally(() => connection.release(true));
+  await connection.query({ text });
 }
 
 /** Creates a queue that passes a call's requests to the scheduler and counts those that are pending. */
