@@ -1,6 +1,7 @@
 import { type BuildSettings, decodeExecution } from "@receipts/formats/engine/execution.ts";
 import { parseBranch, parseRepositoryUrl } from "@receipts/formats/site/repository-url.ts";
 import { readInside } from "../ownership/files.ts";
+import { describeNode } from "../runs/programs/runtime.ts";
 
 /** The location that a site was built for. */
 export type SiteLocation = Pick<BuildSettings, "address" | "basePath">;
@@ -14,7 +15,7 @@ export function describeSettings(directory: string, location?: SiteLocation): Bu
     repository: parseRepositoryUrl(process.env) ?? null,
     branch: parseBranch(process.env["GITHUB_REF"]) ?? null,
     ...(location ?? readLocation(directory)),
-    node: process.versions.node,
+    node: describeNode(),
   };
 }
 

@@ -3,6 +3,7 @@ import os from "node:os";
 import { type BuildersReport, decodeBuilders } from "@receipts/formats/engine/builders.ts";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { sha256 } from "../bytes.ts";
+import { describeNode } from "../runs/programs/runtime.ts";
 import type { ReportedRerun } from "../runs/report/rerun-result.ts";
 import { UnusableFileError } from "../unusable-file.ts";
 import { getWorkflowLogUrl } from "./execution-report.ts";
@@ -21,7 +22,7 @@ export function describeThisBuilder({
         system: os.type(),
         release: os.release(),
         architecture: os.arch(),
-        node: process.versions.node,
+        node: describeNode(),
         log: getWorkflowLogUrl(),
         runs: comparisons.map(({ run, verdict }) => ({ id: run.id, verdict })),
       },

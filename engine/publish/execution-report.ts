@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import type { ExecutionReport } from "@receipts/formats/engine/execution.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { inRoot, root } from "../project.ts";
+import { getRuntime } from "../runs/programs/runtime.ts";
 import { getInstalledVersion } from "../runs/programs/tools.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
 import { getCommit } from "./commit.ts";
@@ -64,18 +65,20 @@ export function getWorkflowLogUrl(): string | null {
   return `${GITHUB_SERVER_URL}/${GITHUB_REPOSITORY}/actions/runs/${GITHUB_RUN_ID}`;
 }
 
-/** Returns the versions of Node, of the build's packages and of the tools that runs declare. */
+/** Returns the versions of the runtime, of the build's packages and of the tools that runs declare. */
 function listToolVersions(
   runs: readonly Run[],
   packages: readonly string[],
 ): ExecutionReport["tools"] {
-  const { node, v8 = "unknown", icu = "unknown" } = process.versions;
+  const { v8 = "unknown", icu = "unknown" } = process.versions;
+  const runtime = getRuntime();
   const declared = new Set(
     runs.flatMap(({ tools: listToolVersions = [] }) => listToolVersions.map(({ name }) => name)),
   );
   return [
-    { name: "node", version: node },
-    { name: "v8", version: v8 },
+    runtime,
+    // Bun imitates this version too.
+    ...(runtime.name === "bun" ? [] : [{ name: "v8", version: v8 }]),
     { name: "icu", version: icu },
     ...packages.map((name) => ({ name, version: readPackageVersion(name) ?? "unknown" })),
     ...[...declared]
