@@ -47,7 +47,7 @@ describe("with the tables of docs/admit/orms.md", async () => {
     generatePrismaClient(directory);
   });
 
-  describeManualCallbacks(project, ["Prisma", "TypeORM"]);
+  describeManualCallbacks(project, ["Prisma 7", "TypeORM"]);
   describeTransactions(project, ["Prisma", "TypeORM"]);
 
   test("Prisma recognizes a constraint's error, which becomes the cause of the operation's error", async () => {
@@ -62,7 +62,7 @@ describe("with the tables of docs/admit/orms.md", async () => {
   });
 
   test("the manual's callback for Prisma writes a large batch without a subtransaction for each operation", async () => {
-    const { submit } = await open(load("./Prisma.ts").write);
+    const { submit } = await open(load("./Prisma 7.ts").write);
     const ids = Array.from({ length: 70 }, (_, index) => `t${index}`);
     await Promise.all(ids.map((id) => submit(transfer(id, "ann", "bo", 1))));
     expect(await readOrders()).toHaveLength(ids.length);
