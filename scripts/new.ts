@@ -130,8 +130,9 @@ async function writePlan({ files, manifest }: ScaffoldPlan): Promise<void> {
 
 function formatPostNextSteps(name: string): string {
   return `
-Write the post in each language. \`npm run dev\` previews it at /en/blog/${name}/,
-and \`npm run build\` builds the site with it.`;
+Write the post in content/posts/en/${name}.mdx. The Japanese file is optional:
+translate the post there, or delete the file to show the English text instead.
+\`npm run dev\` previews the post at /en/blog/${name}/, and \`npm run build\` builds the site with it.`;
 }
 
 function formatDemoNextSteps(name: string): string {
