@@ -7,9 +7,15 @@ import { findFreePort } from "../../scripts/servers/free-port.ts";
 import { nightly } from "../support/nightly.ts";
 import { copyRepository, getInheritedEnv, root } from "../support/repository-copy.ts";
 
-// Tests the pages of a build that did not execute the runs of three race players.
+// Tests the pages of a build that did not execute the runs of their race players. A player whose runs were executed
+// rightly says so, so each player of these pages has a run in this list.
 
-const notRunIds = ["race/last-ticket", "race/relay-by-number", "race/shop/last-ticket"];
+const notRunIds = [
+  "race/last-ticket",
+  "race/relay-by-number",
+  "race/relay-by-position",
+  "race/shop/last-ticket",
+];
 const copy = copyRepository("checkout");
 let server: ChildProcess | undefined;
 let origin = "";
