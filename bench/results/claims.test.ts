@@ -50,21 +50,11 @@ test.for(Object.entries(lossPatterns))("plain SQL is faster when %s", ([, patter
 });
 
 test("plain SQL is faster in no workload that the pages omit", () => {
-  // Sixteen callers are still few, and why.md has a row for each of the other two.
+  // Sixteen callers are still few, and the ranges in why.md show the other two.
   const named = [...Object.values(lossPatterns), /-16$/, /deferred-p99-/, /short-lock-wait-/];
   const others = besideSql.filter(({ id }) => !named.some((pattern) => pattern.test(id)));
   expect(others.length).toBeGreaterThan(0);
   expect(others.filter(({ verdict }) => verdict === "worse")).toEqual([]);
-});
-
-test("across a network, plain SQL wins only with 16 callers and a lack of funds, as the pages say", () => {
-  const notWon = throughputs.filter(
-    ({ id, verdict }) => /-network-/.test(id) && verdict !== "better",
-  );
-  expect(notWon).toMatchObject([
-    { id: "admission/postgres-network-sold-out-16", verdict: "worse" },
-    { id: "admission/postgres-network-lacking-20-16", verdict: "worse" },
-  ]);
 });
 
 test("a hand-written batch wins most comparisons, as why.md says", () => {
@@ -72,11 +62,6 @@ test("a hand-written batch wins most comparisons, as why.md says", () => {
   const comparisons = results.filter(({ id }) => id.includes("postgres-loop-"));
   const losses = comparisons.filter(({ verdict }) => verdict === "worse");
   expect(losses.length).toBeGreaterThan(comparisons.length / 2);
-});
-
-test("refused transfers favour the hand-written batch, and plain SQL with 16 callers, as the article and why.md say", () => {
-  const losing = [/loop-(funds|network)-(sold-out|lacking)-/, /(funds|network)-lacking-\d+-16$/];
-  for (const pattern of losing) expect(Math.max(...selectGains(results, pattern))).toBeLessThan(1);
 });
 
 test("the recorded run gains with many callers, most on the hot account, and had the two cores that the pages name", () => {
@@ -87,10 +72,29 @@ test("the recorded run gains with many callers, most on the hot account, and had
   expect(readReport("admission").machine.processors).toBe(2);
 });
 
+const summary = JSON.parse(readFileSync("accepted/speed/summary/speed.json", "utf8"));
+
 test("speed/summary rounds its ratios as the benchmark page does", () => {
-  const { hot, race } = JSON.parse(readFileSync("accepted/speed/summary/speed.json", "utf8"));
   const gains = selectGains(results, /postgres-funds-paying-100$|race-doctors$/);
-  expect(gains.map(formatFactor)).toEqual([race.factor, hot.factor]);
+  expect(gains.map(formatFactor)).toEqual([summary.race.factor, summary.hot.factor]);
+});
+
+test("speed/summary finds the ties and the hand-written batch's wins that the benchmark page does", () => {
+  const ties = results.filter(({ verdict }) => verdict === "unclear");
+  expect(summary.ties).toEqual(ties.map(({ id }) => id));
+  const batches = results.filter(({ id }) => id.includes("postgres-loop-"));
+  const wins = batches.filter(({ verdict }) => verdict === "worse");
+  expect(summary.batch).toEqual({ wins: wins.length, workloads: batches.length });
+});
+
+test.for([
+  ["README.md", "depend on the machine"],
+  ["content/posts/en/admission-without-locks.mdx", "depends on the machine"],
+  ["site/i18n/en/benchmark.ts", "depend on the machine"],
+  ["content/posts/ja/admission-without-locks.mdx", "マシンによって変わります"],
+  ["site/i18n/ja/benchmark.ts", "マシンによって変わります"],
+] as const)("%s says that another machine gives another ratio", ([file, words]) => {
+  expect(readProse(file)).toContain(words);
 });
 
 function selectGains(candidates: typeof results, pattern: RegExp): readonly number[] {

@@ -95,16 +95,23 @@ select pg_relation_filenode('events') <> :file
   as rewritten;
 
 -- %% cell 10
-do $$ begin
-  lock table relay_cursor, events;
-  if exists (
-    select from events as e, relay_cursor as c
-    where (e.xid, e.seq) > (c.xid, c.seq)
-  ) then
-    raise 'Events are waiting. Let the relay finish.';
-  end if;
-  update events set xid = '0';
-  update relay_cursor set xid = '0',
-    seq = (select coalesce(max(seq), 0) from events);
-end $$;
+insert into events (xid, body)
+values ('4000000000', 'waiting');
+
+select seq, body from next_events();
+
+-- %% cell 11
+begin;
+lock table relay_cursor, events;
+update events set xid = case
+  when (xid, seq) > (select xid, seq from relay_cursor)
+  then xid8 '1' else xid8 '0' end;
+update relay_cursor set xid = '1', seq = 0;
+commit;
+
+-- %% cell 12
+insert into events (body) values ('new');
+
+select seq, body from next_events();
+select seq, body from next_events();
 

@@ -1,27 +1,32 @@
 // Derives the figures of the README and of docs/why.md from the published benchmarks.
 import { writeFileSync } from "node:fs";
-import { admissionRows, lossesToRivals, otherRows } from "./comparisons.mjs";
-import { formatAmount, formatFactor, getResult, results } from "./results.mjs";
+import { admissionRows, otherRows, requiredResults } from "./comparisons.mjs";
+import { formatAmount, formatFactor, formatGain, getResult, results } from "./results.mjs";
 
-const unlisted = new Set(lossesToRivals);
+const unlisted = new Set(requiredResults);
 const [admission, others] = [admissionRows.map(toRow), otherRows.map(toRow)];
 if (unlisted.size > 0)
-  throw new Error(`Add a row for these losses: ${[...unlisted].map(({ id }) => id).join(", ")}`);
+  throw new Error(`Add a row for these results: ${[...unlisted].map(({ id }) => id).join(", ")}`);
 
 const hot = "admission/postgres-funds-paying-100";
 const adds = results.filter(({ id }) => id.startsWith("ledger/add-clients-"));
+const batches = results.filter(({ id }) => id.startsWith("admission/postgres-loop-"));
 const summary = {
   hot: {
-    ...describe(hot, "ahead"),
+    ...describe(hot, "better"),
     connections: /(\d+) connection/.exec(getResult(hot).baseline)[1],
   },
-  race: describe("interleaving/race-doctors", "ahead"),
+  batch: {
+    wins: batches.filter(({ verdict }) => verdict === "worse").length,
+    workloads: batches.length,
+  },
+  race: describe("interleaving/race-doctors", "better"),
   add: {
-    ...describe("ledger/add-clients-8", "behind"),
+    ...describe("ledger/add-clients-8", "worse"),
     worst: formatFactor(Math.max(...adds.map(({ gain }) => 1 / gain))),
   },
-  hledger: describe("ledger/verify-hledger", "ahead"),
-  ledger: describe("ledger/verify-ledger-bal", "behind"),
+  hledger: describe("ledger/verify-hledger", "better"),
+  ledger: describe("ledger/verify-ledger-bal", "worse"),
   roundTrip: formatAmount(getResult("admission/network-round-trip").ours),
   rates: [
     toRates("One account pays every transfer", "1つの口座がすべての振替を支払う", "funds-paying"),
@@ -30,13 +35,14 @@ const summary = {
   ],
   admission,
   others,
+  ties: results.filter(({ verdict }) => verdict === "unclear").map(({ id }) => id),
 };
 writeFileSync("speed.json", `${JSON.stringify(summary, null, 2)}\n`);
 
-/** Returns the figures of a sentence that says that our program is `ahead` or `behind`. Throws if it is not. */
+/** Returns the figures of a sentence that says that our program is `better` or `worse`. Throws if it is not. */
 function describe(id, claim) {
-  const { ours, theirs, gain } = getResult(id);
-  if (gain > 1 !== (claim === "ahead"))
+  const { ours, theirs, gain, verdict } = getResult(id);
+  if (verdict !== claim)
     throw new Error(`${id} is no longer ${claim}. Rewrite the sentences that show it.`);
   const factor = formatFactor(Math.max(gain, 1 / gain));
   return { factor, ours: formatAmount(ours), theirs: formatAmount(theirs) };
@@ -50,15 +56,19 @@ function toRates(en, ja, workload, loop = workload) {
   return { en, ja, ...Object.fromEntries(cells) };
 }
 
-/** Returns a row with the faster side and the range of its lead. Throws unless one side wins all of its results. */
-function toRow([en, ja, rival, candidates, pattern]) {
+/** Returns a row with the range of a family's ratios, and that of its p99 latencies if they were measured. */
+function toRow([en, ja, candidates, pattern]) {
   const selected = candidates.filter(({ id }) => pattern.test(id));
-  const winners = new Set(selected.map(({ gain }) => gain > 1));
-  if (winners.size !== 1) throw new Error(`"${en}" has no single faster side. Rewrite the row.`);
+  if (selected.length === 0) throw new Error(`No result matches the row "${en}".`);
   for (const result of selected) unlisted.delete(result);
-  const ours = selected[0].id.startsWith("ledger/") ? "evenly" : "yichus";
-  const [faster, fasterJa = faster] = winners.has(true) ? [ours] : rival;
-  const factors = selected.map(({ gain }) => Math.max(gain, 1 / gain));
-  const ends = [Math.min(...factors), Math.max(...factors)].map(formatFactor);
-  return { en, ja, faster, fasterJa, ratio: [...new Set(ends)].join("–") };
+  const latencies = selected.filter(({ id }) => id.includes("-p99-"));
+  const rest = selected.filter((result) => !latencies.includes(result));
+  return { en, ja, ratio: formatRange(rest), latency: formatRange(latencies) };
+}
+
+function formatRange(selected) {
+  const getRank = ({ gain, verdict }) => (verdict === "unclear" ? 1 : gain);
+  const sorted = selected.toSorted((left, right) => getRank(left) - getRank(right));
+  const ends = [...sorted.slice(0, 1), ...sorted.slice(-1)].map(formatGain);
+  return [...new Set(ends)].join("–");
 }
