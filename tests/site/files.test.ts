@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
+import { parse } from "postcss";
 import { beforeAll, describe, expect, test } from "vitest";
 import { inRoot, root } from "../../scripts/common/paths.ts";
 import type { BuiltPage } from "../../scripts/pages/built-pages.ts";
@@ -216,6 +217,30 @@ function toFilePath(pathname: string): string {
 function getLanguage({ url }: Pick<BuiltPage, "url">): string | undefined {
   return /^(en|ja)\//.exec(url.slice(base.length))?.[1];
 }
+
+// WebKit would evaluate the entry a second time, after which `instanceof` does not recognize the worker's own errors.
+test("no script imports the entry of a worker", () => {
+  const scripts = [...files].filter((name) => /^_astro\/.*\.js$/.test(name));
+  const imports = scripts.flatMap((name) =>
+    [...String(readSiteFile(name)).matchAll(/\b(?:from|import) ?\(?["'`](\.\/[^"'`]+)/g)].map(
+      ([, target]) => `${name} imports ${target}`,
+    ),
+  );
+  expect(imports).not.toEqual([]);
+  expect(imports.filter((line) => /imports .*\.worker-/.test(line))).toEqual([]);
+});
+
+test("the style sheets have no nested rule and no light-dark(), which Safari 16.4 lacks", () => {
+  const sheets = [...files].filter((name) => /^_astro\/.*\.css$/.test(name));
+  expect(sheets).not.toEqual([]);
+  for (const name of sheets) {
+    const text = String(readSiteFile(name));
+    expect(text.includes("light-dark("), name).toBe(false);
+    parse(text).walkRules((rule) => {
+      expect(rule.nodes.filter(({ type }) => type !== "decl").join(), name).toBe("");
+    });
+  }
+});
 
 test("every worker has its own content security policy, and every file keeps frame-ancestors 'none'", () => {
   const getHeaders = readHostHeaders(dist);

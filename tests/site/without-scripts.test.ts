@@ -1,18 +1,22 @@
 import type { BrowserContext, Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 import { samplePagePaths } from "../../scripts/pages/page-kinds.ts";
-import { includesNightly } from "../support/nightly.ts";
+import { includesNightly, nightly } from "../support/nightly.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
-// Loads every kind of page without JavaScript. No page may have a non-functional control or an empty section.
+// Loads every kind of page without JavaScript, and in a browser that is too old for the widgets.
+// No page may have a non-functional control or an empty section.
 
 const site = setUpSite({ rendersFrames: false });
 let context: BrowserContext;
 let page: Page;
+let oldPage: Page;
 
 beforeAll(async () => {
   context = await site.browser.newContext({ javaScriptEnabled: false });
   page = await context.newPage();
+  oldPage = await (await site.browser.newContext()).newPage();
+  await oldPage.addInitScript("delete Map.groupBy; delete Promise.withResolvers;");
 });
 
 /** Further pages of a template, and pages that the tests of their widgets also load without JavaScript. */
@@ -32,6 +36,40 @@ test.each(samplePagePaths.filter((path) => includesNightly || !variantPaths.test
     expect(textLength).toBeGreaterThan(200);
   },
 );
+
+const widgetPaths = [
+  "en/",
+  "en/blog/admission-without-locks/",
+  ...nightly(
+    "ja/blog/races/",
+    "en/blog/why-the-watermark/",
+    "en/blog/the-append-only-ledger/",
+    "en/demos/admission/",
+    "en/demos/interleavings/",
+    "en/demos/ledger-live/",
+    "en/audit/",
+  ),
+];
+
+test.each(widgetPaths)(
+  "in an old browser, /%s has one sentence instead of controls",
+  async (path) => {
+    await oldPage.goto(site.url(path));
+    expect(await oldPage.locator(".old-browser:visible").allInnerTexts()).toEqual([
+      expect.stringContaining("Safari 17.4"),
+    ]);
+    // The copy buttons of code blocks need no new function.
+    const controls = oldPage.locator(
+      "main :is(button, input, select, textarea):not(.copy *):visible",
+    );
+    expect(await controls.evaluateAll((all) => all.map((each) => each.outerHTML))).toEqual([]);
+  },
+);
+
+test("an old browser gets no sentence on a page without widgets", async () => {
+  await oldPage.goto(site.url("en/blog/"));
+  expect(await oldPage.locator(".old-browser").isVisible()).toBe(false);
+});
 
 /** Runs in the page. Returns the headings of sections with no visible text, and the total length of the visible text. */
 function measureVisibleText(): {

@@ -5,6 +5,7 @@ import { withFallback } from "../fallback.ts";
 const messages = {
   siteName: "Receipts",
   skipToContent: "Skip to content",
+  oldBrowser: "The interactive parts of this page need a newer browser, such as Safari 17.4.",
   siteNavigation: "Site",
   home: "Home",
   docs: "Docs",

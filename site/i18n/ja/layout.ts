@@ -3,6 +3,7 @@ import type { LayoutMessages } from "../en/layout.ts";
 export const messages: LayoutMessages = {
   siteName: "Receipts",
   skipToContent: "本文へ",
+  oldBrowser: "このページを操作するには、Safari 17.4以降などの新しいブラウザーが必要です。",
   siteNavigation: "サイト内",
   home: "ホーム",
   docs: "ドキュメント",
