@@ -248,7 +248,7 @@ describe("the pg.Pool that expectNoRace passes to a call", () => {
     async ([owner, closing]) => {
       const work: CallFunction = async (pool) => {
         const source = owner === "the pool" ? pool : new pg.Pool(pool as never);
-        for (const text of [incrementSql, `begin; ${incrementSql}`]) {
+        for (const text of [`begin; ${incrementSql}`, incrementSql]) {
           const client = await source.connect();
           await client.query("select pg_advisory_lock(1)");
           await client.query(text);
