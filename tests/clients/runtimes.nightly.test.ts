@@ -15,6 +15,9 @@ const directory = fs.mkdtempSync(path.join(tmpdir(), "runtimes-"));
 const receipts = path.join(directory, "node_modules/.bin/receipts");
 let binaries = "";
 
+/** A process that never ends is killed, because a synchronous wait ignores the runner's own limit. */
+const processMsMax = 300_000;
+
 beforeAll(async () => {
   binaries = path.join(installOnDemand(application, "Bun and Deno"), ".bin");
   // Under root, the server of a race runs as another user.
@@ -45,8 +48,7 @@ function run([program = "", ...args]: readonly string[], variables = {}, cwd = d
     DENO_NO_UPDATE_CHECK: "1",
     ...variables,
   };
-  // A process that something keeps alive must fail its test, and a synchronous wait ignores the runner's timeout.
-  const options = { cwd, env, encoding: "utf8", timeout: 300_000 } as const;
+  const options = { cwd, env, encoding: "utf8", timeout: processMsMax } as const;
   const { status, stdout, stderr } = spawnSync(program, args, options);
   return { status, stdout, output: stdout + stderr };
 }
