@@ -49,3 +49,32 @@ test.each([
   expect(await receipts("accept", "get", "--record")).toContain("--publish data/b.csv");
   expect(await readPublicFiles()).not.toContain("row 42");
 });
+
+test("accept warns once about a download that is empty, or is a web page under a data file's name", async () => {
+  const page = "<!DOCTYPE html><title>Not Found</title>";
+  const answers = {
+    "page.csv": page,
+    "page.JSONL": `\ufeff<?xml version="1.0"?>\n<!-- proxy -->\n<html lang="en">`,
+    "empty.html": "",
+    "page.html": page,
+    "feed.xml": '<?xml version="1.0"?><header>1</header>',
+    "rows.csv": `tag\n${page}`,
+  };
+  newRepository(
+    Object.fromEntries(Object.entries(answers).map(([name, it]) => [`in/${name}`, it])),
+  );
+  await added("get", "cp in/* .", network);
+  await added("pipe", "false | sort", network);
+  await added("offline", "touch none.csv", { recorded: true });
+  const listWarned = (output: string) => output.match(/(?<=^warning: the download ).*?(?=,)/gm);
+  expect(listWarned(await receipts("accept"))?.toSorted()).toEqual([
+    "empty.html is empty",
+    "page.JSONL is a web page",
+    "page.csv is a web page",
+    "stdout.txt of pipe is empty",
+  ]);
+  write("in/rows.csv", "");
+  expect(listWarned(await receipts("accept", "get", "--record", "--preview"))).toEqual([
+    "rows.csv is empty",
+  ]);
+});

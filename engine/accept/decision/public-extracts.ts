@@ -1,0 +1,110 @@
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { findCopies, type SearchedFiles } from "../../disclosure/find-copies.ts";
+import { getFamily, type ListedOutput, listRunOutputs } from "../../paths/outputs.ts";
+import { findGitIgnored } from "../../privacy/git-ignored.ts";
+import { hasPublishSetting } from "../../privacy/withheld-inputs.ts";
+import { root } from "../../project.ts";
+import { readAccepted } from "../../runs/comparison/accepted-files.ts";
+import { isUnaccepted } from "../../runs/comparison/compare.ts";
+import { listDependencies } from "./copy-search.ts";
+
+// A job can name its extracts of an ignored download after the data, with one file for each region or year. If those are
+// public without a flag, so is the next one. `--publish` is consent for the named file only, so it ends this rule.
+
+/** A run that is being accepted. */
+export type SearchedRun = {
+  readonly run: Run;
+  readonly runs: readonly Run[];
+  /** The versions in the manifest. */
+  readonly entry: Run;
+  readonly entries: readonly Run[];
+  /** The new content of its outputs, by name. */
+  readonly outputs: ReadonlyMap<string, Buffer>;
+  readonly files: SearchedFiles;
+};
+
+/** A new output that is a certain copy of the withheld `source`. */
+export type NewCopy = { readonly output: ListedOutput; readonly source: string };
+
+/** One public file with private rows is no series. */
+const extractsMin = 2;
+
+/** Returns the new copies that continue the public extracts of their run. */
+export function listContinuedExtracts(
+  copies: readonly NewCopy[],
+  searched: SearchedRun,
+): readonly NewCopy[] {
+  const sources = copies.map(({ source }) => source);
+  const ignored = findGitIgnored(sources, root);
+  const extracts = copies.filter(({ source }) => ignored.has(source));
+  if (extracts.length === 0) return [];
+  const redated = listRedated(extracts, searched);
+  const others = extracts.filter((copy) => !redated.includes(copy));
+  return [...redated, ...(isEdited(searched) ? [] : listAdded(others, redated, searched))];
+}
+
+/** Lists the copies that replace an extract whose name has other digits. */
+function listRedated(copies: readonly NewCopy[], searched: SearchedRun): readonly NewCopy[] {
+  const { entry, outputs, files } = searched;
+  const series = groupUnflagged(searched, ({ file }) => withoutDigits(file));
+  return copies.filter(({ output, source }) => {
+    const dated = series.get(withoutDigits(output.file)) ?? [];
+    const replaced = dated.filter(({ file }) => !outputs.has(file));
+    if (replaced.length === 0) return false;
+    // The rows of last year's extract may have left the download.
+    if (hasNewData(source, searched)) return true;
+    const contents = replaced.flatMap(({ file }) => readAccepted(entry, file) ?? []);
+    return findCopies(contents, files).some((match) => match?.name === source);
+  });
+}
+
+/** Lists the copies that have several public extracts of their type beside them. */
+function listAdded(
+  copies: readonly NewCopy[],
+  redated: readonly NewCopy[],
+  searched: SearchedRun,
+): readonly NewCopy[] {
+  const families = groupUnflagged(searched, getFamily);
+  return [...Map.groupBy(copies, ({ output }) => getFamily(output))].flatMap(([family, added]) => {
+    const accepted = families.get(family);
+    if (accepted === undefined) return [];
+    const contents = accepted.flatMap(({ file }) => searched.outputs.get(file) ?? []);
+    const kept = findCopies(contents, searched.files).filter((match) => match?.isCertain);
+    const renamed = redated.filter(({ output }) => getFamily(output) === family);
+    return kept.length + renamed.length >= extractsMin ? added : [];
+  });
+}
+
+/** Groups the accepted outputs, and leaves out each group in which a file has a `publish` setting. */
+function groupUnflagged(
+  { run, runs, entry, entries }: SearchedRun,
+  getKey: (output: ListedOutput) => string,
+): ReadonlyMap<string, readonly ListedOutput[]> {
+  const all = [...runs, ...entries];
+  const flagged = [run, entry]
+    .flatMap(listRunOutputs)
+    .filter(({ path, publish }) => publish !== undefined || hasPublishSetting(path, all));
+  const keys = new Set(flagged.map(getKey));
+  const accepted = listRunOutputs(entry).filter((it) => it.digest && !keys.has(getKey(it)));
+  return Map.groupBy(accepted, getKey);
+}
+
+/** Returns whether a download has replaced one that the run was accepted with, perhaps under another date. */
+function hasNewData(source: string, { run, runs, entry, entries }: SearchedRun): boolean {
+  const digest = listDependencies(run, runs).find(({ name }) => name === source)?.digest;
+  const former = listDependencies(entry, entries).filter(
+    (input) => input.digest && withoutDigits(input.name) === withoutDigits(source),
+  );
+  return former.length > 0 && former.every((input) => input.digest?.sha256 !== digest?.sha256);
+}
+
+/** Returns whether the author may have changed what the run writes. */
+function isEdited({ run, entry, files }: SearchedRun): boolean {
+  const digests = new Map(entry.materials.map(({ name, digest }) => [name, digest?.sha256]));
+  const sources = run.materials.filter(({ name, from }) => !from && !files.withheld.has(name));
+  return isUnaccepted(entry) || sources.some((it) => it.digest?.sha256 !== digests.get(it.name));
+}
+
+function withoutDigits(name: string): string {
+  return name.replaceAll(/\d+/g, "0");
+}
