@@ -137,31 +137,40 @@ test("the upgrade guide finds and delivers the events that lie before the relay'
   expect(await query(server, find)).toEqual([]);
 });
 
-test("the manual's guard keeps a form from overwriting the expense that has its number after a failover", async () => {
+test("the manual's guard rejects a form whose log number a failover has given to another change", async () => {
   const manual = readFileSync("docs/evenly/server.md", "utf8");
   const [guard] = parseCodeBlocks(manual).filter(({ language }) => language === "js");
   const pair = await startPair();
   const ledger = await openLedger(pair.address);
+  const toJson = (form: unknown) =>
+    JSON.stringify(form, (_, value) => (typeof value === "bigint" ? String(value) : value));
   const openForm = async (title: string) => {
-    orThrow(await add(ledger, { group: GROUP, title, amount: "9 EUR", paid: "Ann" }, now()));
-    const [entry] = orThrow(await entries(ledger, { group: GROUP }));
-    return { id: entry?.id, form: { ...entry?.form, amount: "6 EUR" } };
+    const entry = orThrow(await entries(ledger, { group: GROUP })).find((it) => it.title === title);
+    return { id: entry?.id, sentJson: toJson(entry?.form), form: { ...entry?.form } };
+  };
+  /** Changes the amount of Rent, adds another expense, and opens both forms. */
+  const changeAndOpen = async (amount: string, title: string) => {
+    orThrow(await edit(ledger, { group: GROUP, entry: "Rent", amount }, now()));
+    orThrow(await add(ledger, { group: GROUP, title, amount, paid: "Ann" }, now()));
+    return [await openForm("Rent"), await openForm(title)] as const;
   };
   const save = (input: object) => {
-    const scope = { entries, edit, orThrow, ledger, options: now(), ...input };
+    const scope = { entries, edit, orThrow, toJson, ledger, options: now(), ...input };
     const run = new Function(...Object.keys(scope), `return (async () => { ${guard?.text} })()`);
     return run(...Object.values(scope));
   };
+  orThrow(await add(ledger, { group: GROUP, title: "Rent", amount: "9 EUR", paid: "Ann" }, now()));
   await pair.cutOff();
-  const lost = await openForm("Tea");
+  const [lostEdit, lostEntry] = await changeAndOpen("11 EUR", "Taxi");
   await pair.failOver();
-  const kept = await openForm("Rent");
-  expect(lost.form.entry).toBe(kept.form.entry);
-  await expect(save(lost)).rejects.toMatchObject({ cause: { code: "no_entry" } });
-  await save(kept);
-  await expect(save(kept)).rejects.toThrow("out of date");
+  const [rent, soap] = await changeAndOpen("77 EUR", "Soap");
+  expect([lostEdit.form.entry, lostEntry.form.entry]).toEqual([rent.form.entry, soap.form.entry]);
+  await expect(save(lostEdit)).rejects.toThrow("out of date");
+  await expect(save(lostEntry)).rejects.toMatchObject({ cause: { code: "no_entry" } });
+  await save({ ...soap, form: { ...soap.form, title: "Towels" } });
   expect(orThrow(await entries(ledger, { group: GROUP }))).toMatchObject([
-    { title: "Rent", total: { minor: 600n } },
+    { title: "Towels", total: { minor: 7700n } },
+    { title: "Rent", total: { minor: 7700n } },
   ]);
 });
 
