@@ -4,7 +4,14 @@ import { receipts, untraced } from "../../accept/pipeline.testing.ts";
 import { commit, newRepository, readAllBelow } from "../../git/repository.testing.ts";
 import { inRoot } from "../../project.ts";
 import { runInProject } from "../discovery/machines.testing.ts";
-import { added, read, runNamed, shareProject, write } from "../discovery/project.testing.ts";
+import {
+  added,
+  addOutput,
+  read,
+  runNamed,
+  shareProject,
+  write,
+} from "../discovery/project.testing.ts";
 
 // Each command exits with 0 without its data, as it would in a clone.
 
@@ -52,6 +59,16 @@ test("a reader is accepted after one add, which withholds the renamed file", asy
   await receipts("accept edited glob");
   expect(["edited", "glob"].map((id) => read(`accepted/${id}/${id}.txt`))).toEqual(["2\n", "2\n"]);
   expect(runNamed("edited").materials.at(-1)).toMatchObject({ name: "rows.json", publish: "name" });
+});
+
+test("add warns if the run that it replaces reads a withheld input that is missing", async () => {
+  await acceptReaders();
+  const addAgain = (id: string, files: string) => addOutput(id, count(files, id));
+  expect(await addAgain("named", "data/a.csv")).not.toContain("warning");
+  runInProject("rm data/a.csv");
+  const warning = "no longer reads data/a.csv, which is missing";
+  expect(await addAgain("named", "data/a.csv")).toContain(`warning: named ${warning}`);
+  expect(await addAgain("glob", "data/*.csv")).toContain(`warning: glob ${warning}`);
 });
 
 test("a recording does not execute without its withheld input", async () => {

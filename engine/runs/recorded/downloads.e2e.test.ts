@@ -78,3 +78,21 @@ test("accept warns once about a download that is empty, or is a web page under a
     "rows.csv is empty",
   ]);
 });
+
+test.for([
+  ["a web page", "<html>Not Found", ["row 1"]],
+  ["nothing", "", ["row 1"]],
+  ["new rows", "row 2", []],
+] as const)(
+  "accept backs up an ignored download that %s would replace only if the request may have failed",
+  async ([, answer, backups]) => {
+    newRepository({ ".gitignore": "a.csv\n", "answer.txt": "row 1" });
+    await added("get", "cp answer.txt a.csv", network);
+    await receipts("accept");
+    write("answer.txt", answer);
+    const output = await receipts("accept", "get", "--record");
+    const saved = output.match(/(?<=your version of a.csv as )\S+/g) ?? [];
+    expect(saved.map((name) => read(name))).toEqual(backups);
+    expect(read("a.csv")).toBe(answer);
+  },
+);
