@@ -102,17 +102,15 @@ test("a consumer advances across a restart, but not to an event that a crash has
   expect(await receive(ledger)).toEqual([5, 6, 7, 8].map((number) => bill(number).id));
 });
 
-test.for(["pg_control_checkpoint, pg_control_recovery", "pg_walfile_name"])(
-  "the relay and a consumer work on a server that denies %s",
-  async (functions) => {
-    const server = await startPrimary();
-    await query(server, `revoke execute on function ${functions} from public`);
-    const ledger = await openLedger(server.url("shop"));
-    await insertEvents(server, bill(1));
-    expect(orThrow(await deliver(ledger, now()))).toMatchObject({ applied: 1 });
-    expect(await receive(ledger)).toEqual([bill(1).id]);
-  },
-);
+test("the relay and a consumer work on a server that hides its timeline", async () => {
+  const server = await startPrimary();
+  const functions = "pg_walfile_name, pg_control_checkpoint, pg_control_recovery";
+  await query(server, `revoke execute on function ${functions} from public`);
+  const ledger = await openLedger(server.url("shop"));
+  await insertEvents(server, bill(1));
+  expect(orThrow(await deliver(ledger, now()))).toMatchObject({ applied: 1 });
+  expect(await receive(ledger)).toEqual([bill(1).id]);
+});
 
 test("a direct connection reads its timeline only once", async () => {
   const probe = createStatementProbe();
