@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers/promises";
 import { encodeEvents } from "@receipts/formats/ledger/events.ts";
 import { expect, test } from "vitest";
 import type { PostgresServer } from "../../scripts/servers/postgres.ts";
@@ -125,12 +126,12 @@ test.for([
   const readers = `pg_stat_activity where usename = 'shop' and query = '${sql}' and state = '${state}'`;
   const read = database.transaction("snapshot", async (session) => {
     await session.query("select from journals");
-    const conflict = async () => {
-      await expect.poll(() => countRows(standby, readers)).toBe(1);
-      await query(primary, "begin; lock table journals; create table flushes (); commit");
-      await catchUp();
-    };
-    await Promise.all([session.query(sql), conflict()]);
+    // The session reports a failure again at its next statement.
+    const reading = session.query(sql).catch(() => undefined);
+    await expect.poll(() => countRows(standby, readers)).toBe(1);
+    await query(primary, "begin; lock table journals; create table flushes (); commit");
+    await catchUp();
+    await reading;
     await session.query("select from journals");
   });
   const message = await read.catch(formatServerError).finally(database.close);
@@ -138,9 +139,8 @@ test.for([
 });
 
 /** Says whether a call has returned, or whether a commit waits for the standby. */
-function observe(answer: Promise<unknown>, primary: PostgresServer): Promise<string> {
-  return Promise.race([
-    answer.then(() => "answered"),
-    query(primary, `select ${waitingCommits}`).then((rows) => (rows.length ? "waits" : "runs")),
-  ]);
+async function observe(answer: Promise<unknown>, primary: PostgresServer): Promise<string> {
+  const waiting = await query(primary, `select ${waitingCommits}`);
+  const unanswered = setImmediate(waiting.length > 0 ? "waits" : "runs");
+  return Promise.race([answer.then(() => "answered"), unanswered]);
 }

@@ -122,7 +122,7 @@ export async function query(
   sql: string,
   values: readonly unknown[] = [],
 ): Promise<readonly Readonly<Record<string, unknown>>[]> {
-  const client = new pg.Client(server.url());
+  const client = new pg.Client(server.url()).on("error", () => undefined);
   await client.connect();
   try {
     return (await client.query(sql, [...values])).rows;
