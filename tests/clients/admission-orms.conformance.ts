@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import {
   copyFileSync,
   mkdtempSync,
@@ -49,7 +50,9 @@ export async function useOrmProject(application: string, files: Readonly<Record<
 
   // Prisma qualifies its tables with `public`, so these tests have their own database instead of a schema.
   const { server, admin } = await useTestServer();
-  const database = server.url("postgres", "orms");
+  // Test files share the server.
+  const databaseName = `orms_${randomUUID().slice(0, 8)}`;
+  const database = server.url("postgres", databaseName);
   const owner = new pg.Client(database);
 
   beforeAll(async () => {
@@ -58,7 +61,7 @@ export async function useOrmProject(application: string, files: Readonly<Record<
       copyFileSync(path.join(application, source), path.join(directory, name));
     for (const { section, text } of examples)
       writeFileSync(path.join(directory, `${section}.ts`), text);
-    await admin.query("create database orms");
+    await admin.query(`create database ${databaseName}`);
     await owner.connect();
   });
 
