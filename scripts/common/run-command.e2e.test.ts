@@ -34,8 +34,10 @@ test.each([
   expect(result).toMatchObject({ status, stdout: "", stderr: expect.stringContaining("typo") });
 });
 
-// `test` and `test:e2e` forward their arguments.
-const scriptsWithOptions = ownScripts.filter(({ name }) => !["test", "test:e2e"].includes(name));
+// These test commands forward their arguments.
+const scriptsWithOptions = ownScripts.filter(
+  ({ name }) => !["test", "test:e2e", "test:nightly"].includes(name),
+);
 
 test("package.json has scripts that take options, including build", () => {
   expect(scriptsWithOptions.map(({ name }) => name)).toContain("build");

@@ -55,13 +55,14 @@ test.for([
   ["test-unit.ts", undefined, false],
   ["test-unit.ts", "1", true],
   ["test.ts", undefined, false],
+  ["test-nightly.ts", undefined, true],
 ] as const)(
   "%s with a path and TEST_ALL=%s runs nightly cases: %s",
   ([script, TEST_ALL, expected]) => {
     const NODE_OPTIONS = `--import=data:text/javascript,${encodeURIComponent(probe)}`;
     const { stdout } = spawnSync(
       process.execPath,
-      [inRoot("scripts", script), "money/split.test.ts"],
+      [inRoot("scripts", script), "ledger/money/"],
       {
         encoding: "utf8",
         env: { ...process.env, NODE_OPTIONS, TEST_ALL },
