@@ -1,10 +1,11 @@
 // Derives the figures of the README and of docs/why.md from the published benchmarks.
 import { writeFileSync } from "node:fs";
 import { admissionRows, otherRows, requiredResults } from "./comparisons.mjs";
+import { listLeads } from "./leads.mjs";
 import { formatAmount, formatFactor, formatGain, getResult, results } from "./results.mjs";
 
 const unlisted = new Set(requiredResults);
-const [admission, others] = [admissionRows.map(toRow), otherRows.map(toRow)];
+const [admission, others] = [admissionRows.map(selectFamily), otherRows.map(selectFamily)];
 if (unlisted.size > 0)
   throw new Error(`Add a row for these results: ${[...unlisted].map(({ id }) => id).join(", ")}`);
 
@@ -33,8 +34,9 @@ const summary = {
     toRates("That account is empty", "その口座の残高がない", "funds-sold-out"),
     toRates("No account is hot", "特定の口座に集中しない", "history-uniform", "history"),
   ],
-  admission,
-  others,
+  admission: admission.flatMap(listLeads),
+  others: others.flatMap(listLeads),
+  ranges: { admission: admission.map(toRanges), others: others.map(toRanges) },
   ties: results.filter(({ verdict }) => verdict === "unclear").map(({ id }) => id),
 };
 writeFileSync("speed.json", `${JSON.stringify(summary, null, 2)}\n`);
@@ -56,14 +58,18 @@ function toRates(en, ja, workload, loop = workload) {
   return { en, ja, ...Object.fromEntries(cells) };
 }
 
-/** Returns a row with the range of a family's ratios, and that of its p99 latencies if they were measured. */
-function toRow([en, ja, candidates, pattern]) {
+/** Returns the results of a family of workloads, with its p99 latencies apart. */
+function selectFamily([en, ja, candidates, pattern]) {
   const selected = candidates.filter(({ id }) => pattern.test(id));
   if (selected.length === 0) throw new Error(`No result matches the row "${en}".`);
   for (const result of selected) unlisted.delete(result);
   const latencies = selected.filter(({ id }) => id.includes("-p99-"));
-  const rest = selected.filter((result) => !latencies.includes(result));
-  return { en, ja, ratio: formatRange(rest), latency: formatRange(latencies) };
+  return { en, ja, main: selected.filter((result) => !latencies.includes(result)), latencies };
+}
+
+/** Returns a row with the range of a family's ratios, and that of its p99 latencies if they were measured. */
+function toRanges({ en, ja, main, latencies }) {
+  return { en, ja, ratio: formatRange(main), latency: formatRange(latencies) };
 }
 
 function formatRange(selected) {
