@@ -1,7 +1,7 @@
 import { type ClientClass, connectAsPsql, connectToHost } from "@receipts/postgres/connect.ts";
 import { type ConnectionPlan, planConnection } from "@receipts/postgres/connection-plan.ts";
 import type { Database } from "./database.ts";
-import { continuesHistory, type Host, type OpenPool, openHost } from "./host.ts";
+import { type Host, isSuccessor, type OpenPool, openHost } from "./host.ts";
 import { createClosableQueue } from "./queue.ts";
 import { ConnectionError, getSqlState, ReplicationError, SQL_STATE } from "./sql-state.ts";
 
@@ -23,7 +23,7 @@ export async function chooseHost(url: string, openPool: OpenPool): Promise<Datab
   if (plan.hosts.length === 1 || !["read-write", "primary"].includes(plan.sessionType))
     return connectAsPsql(url, openPool);
   const first = await connectAsPsql(url, (Client) => openHost(Client, openPool));
-  // Without the history of this host, no other can be shown to continue it.
+  // Without the history of this host, no other can be shown to succeed it.
   return first.history === undefined ? first.database : followPrimary(first, plan, openPool);
 }
 
@@ -81,7 +81,7 @@ function followPrimary(first: Host, plan: ConnectionPlan, openPool: OpenPool): D
   };
 }
 
-/** Returns the current host if it is still the primary, or if no other one continues its history. */
+/** Returns the current host if it is still the primary, or if no other one is its successor. */
 async function findPrimary(
   current: Host,
   plan: ConnectionPlan,
@@ -97,7 +97,7 @@ async function findPrimary(
   for (const configs of plan.hosts) {
     if (configs.some((config) => config.host === host && config.port === port)) continue;
     const other = await connectToHost(plan, configs, open).catch(() => undefined);
-    if (other !== undefined && continuesHistory(other.history, current.history)) return other;
+    if (other !== undefined && isSuccessor(other.history, current.history)) return other;
     await other?.close();
   }
   return current;

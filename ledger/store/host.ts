@@ -50,10 +50,13 @@ export async function openHost(
   }
 }
 
-/** Returns false for another cluster, and for a former primary that has started again as a primary. */
-export function continuesHistory(next: History | undefined, former: History | undefined): boolean {
+/**
+ * Returns whether a host was promoted after the former one. That excludes another cluster, a former primary that has started
+ * again as a primary, and the former one's timeline: a clone's, or its own behind another pooler.
+ */
+export function isSuccessor(next: History | undefined, former: History | undefined): boolean {
   if (next === undefined || former === undefined) return false;
-  return next.cluster === former.cluster && next.timeline >= former.timeline;
+  return next.cluster === former.cluster && next.timeline > former.timeline;
 }
 
 function trackClients(Client: ClientClass): {

@@ -102,11 +102,24 @@ test("under synchronous replication, a repeated write waits for the standby, and
   expect(await countRows(standby, "deliveries")).toBe(rows);
 });
 
-test("without a synchronous standby, a repeated write works on a read-only server", async () => {
+const repeatable = ["add", "addPeople", "record of an event"].flatMap((name) => writes[name] ?? []);
+
+test("under synchronous replication, a repeated write on a read-only primary waits and succeeds", async () => {
+  const { primary, standby } = await startPair({ isSynchronous: true });
+  const url = primary.url("shop");
+  const calls = [...repeatable, command("rebuild-balances")];
+  for (const write of calls) expect(await write(url)).toBe("ok");
+  await setSetting(primary, "default_transaction_read_only", "on");
+  await standby.halt();
+  const answers = Promise.all(calls.map((write) => write(url)));
+  await expect.poll(() => observe(answers, primary)).toBe("waits");
+  await standby.restart();
+  expect(await answers).toEqual(["ok", "ok", "ok", "ok"]);
+});
+
+test("without a synchronous standby, a repeated write works on a read-only server that denies pg_is_in_recovery", async () => {
   const server = await startPrimary();
-  const repeatable = ["add", "addPeople", "record of an event"].flatMap(
-    (name) => writes[name] ?? [],
-  );
+  await query(server, "revoke execute on function pg_is_in_recovery from public");
   const runAll = async () => Promise.all(repeatable.map((write) => write(server.url("shop"))));
   await runAll();
   await setSetting(server, "default_transaction_read_only", "on");
