@@ -1,3 +1,4 @@
+import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { findCopies, type SearchedFiles } from "../../disclosure/find-copies.ts";
 import { getFamily, type ListedOutput, listRunOutputs } from "../../paths/outputs.ts";
@@ -40,7 +41,7 @@ export function listContinuedExtracts(
   if (extracts.length === 0) return [];
   const redated = listRedated(extracts, searched);
   const others = extracts.filter((copy) => !redated.includes(copy));
-  return [...redated, ...(isEdited(searched) ? [] : listAdded(others, redated, searched))];
+  return [...redated, ...(isEdited(searched, sources) ? [] : listAdded(others, redated, searched))];
 }
 
 /** Lists the copies that replace an extract whose name has other digits. */
@@ -51,11 +52,18 @@ function listRedated(copies: readonly NewCopy[], searched: SearchedRun): readonl
     const dated = series.get(withoutDigits(output.file)) ?? [];
     const replaced = dated.filter(({ file }) => !outputs.has(file));
     if (replaced.length === 0) return false;
-    // The rows of last year's extract may have left the download.
-    if (hasNewData(source, searched)) return true;
     const contents = replaced.flatMap(({ file }) => readAccepted(entry, file) ?? []);
-    return findCopies(contents, files).some((match) => match?.name === source);
+    if (findCopies(contents, files).some((match) => match?.name === source)) return true;
+    // The rows of last year's extract may have left the download.
+    const copy = outputs.get(output.file) ?? Buffer.of();
+    return hasNewData(source, searched) && contents.some((former) => resembles(former, copy));
   });
+}
+
+/** Returns false for a summary or an empty report: it starts with another word than the copy, or has less than half its size. */
+function resembles(former: Buffer, copy: Buffer): boolean {
+  const getFirstWord = (bytes: Buffer) => /\p{L}+/u.exec(bytes.toString("utf8", 0, 1000))?.[0];
+  return former.length * 2 >= copy.length && getFirstWord(former) === getFirstWord(copy);
 }
 
 /** Lists the copies that have several public extracts of their type beside them. */
@@ -98,11 +106,13 @@ function hasNewData(source: string, { run, runs, entry, entries }: SearchedRun):
   return former.length > 0 && former.every((input) => input.digest?.sha256 !== digest?.sha256);
 }
 
-/** Returns whether the author may have changed what the run writes. */
-function isEdited({ run, entry, files }: SearchedRun): boolean {
+/** Returns whether the author may have changed what the run writes. Only files like the copies' sources count as data. */
+function isEdited({ run, entry, files }: SearchedRun, sources: readonly string[]): boolean {
   const digests = new Map(entry.materials.map(({ name, digest }) => [name, digest?.sha256]));
-  const sources = run.materials.filter(({ name, from }) => !from && !files.withheld.has(name));
-  return isUnaccepted(entry) || sources.some((it) => it.digest?.sha256 !== digests.get(it.name));
+  const types = new Set(sources.map((name) => path.posix.extname(name)));
+  const isData = (name: string) => files.withheld.has(name) && types.has(path.posix.extname(name));
+  const others = run.materials.filter(({ name, from }) => !from && !isData(name));
+  return isUnaccepted(entry) || others.some((it) => it.digest?.sha256 !== digests.get(it.name));
 }
 
 function withoutDigits(name: string): string {

@@ -113,6 +113,28 @@ test("a job may prune its public downloads, but a clone without any of them is r
   expect(existsSync(inRoot("../site/deploy-manifest.json"))).toBe(false);
 });
 
+const [first, second] = ["data/1/a.csv", "data/2/a.csv"] as const;
+
+test.for([
+  ["a later download of a named series exists", "succeeds", "data/3/a.csv", 0],
+  ["only the other named file exists", "fails", second, 1],
+  ["only a file of another series exists", "fails", "data/3/b.csv", 1],
+] as const)("if %s, accept without a named download %s", async ([, , file, status]) => {
+  newRepository({
+    ".gitignore": "data/\n",
+    [first]: "1\n",
+    [second]: "2\n",
+    list: `${first} ${second}`,
+  });
+  await added("rows", count("$(cat list)", "rows"), { publish: [first, second] });
+  await receipts("accept");
+  runInProject(`rm ${first}`);
+  write(file, "3\n");
+  if (status === 0) write("list", `${second} ${file}`);
+  await receipts(status === 0 ? `accept --publish ${file}` : "accept", status);
+  expect(read("accepted/rows/rows.txt")).toBe("2\n");
+});
+
 test("a run with the glob ** passes without a file that git has stopped tracking", async () => {
   newRepository({ "scratch.txt": "1\n" });
   commit();

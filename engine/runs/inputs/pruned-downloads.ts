@@ -1,0 +1,40 @@
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { matchesGlob } from "../../paths/globs.ts";
+import { findGitIgnored } from "../../privacy/git-ignored.ts";
+import { root } from "../../project.ts";
+import type { ProjectView } from "./project-view.ts";
+
+// A job deletes old downloads, which git ignores. A clone lacks those files too, but it has none of the later ones.
+
+/**
+ * Returns a function that says whether a missing download was pruned. If the run listed its directory, any other download
+ * of that wildcard or series shows that. If the run named the file, only one that is new to the run does.
+ */
+export function createPruningCheck(
+  { globs = [], materials }: Run,
+  view: ProjectView,
+): (name: string) => boolean {
+  const inputs = new Set(materials.map(({ name }) => name));
+  const found = new Map<string, readonly string[]>();
+  const listDownloads = (pattern: string) => {
+    const isSource = (name: string) => view.getWriters(name).length === 0;
+    const downloads = found.get(pattern) ?? [
+      ...findGitIgnored(view.findMatches(pattern).filter(isSource), root),
+    ];
+    found.set(pattern, downloads);
+    return downloads;
+  };
+  return (name) => {
+    const wildcards = globs.filter((glob) => matchesGlob(glob, name));
+    if (wildcards.some((glob) => listDownloads(glob).length > 0)) return true;
+    const series = getSeries(name);
+    return listDownloads(series).some(
+      (other) => getSeries(other) === series && (wildcards.length > 0 || !inputs.has(other)),
+    );
+  };
+}
+
+/** Returns the pattern of the paths that differ from this one only in their digits. */
+function getSeries(name: string): string {
+  return name.replaceAll(/\d+/g, "*");
+}
