@@ -28,6 +28,8 @@ export type RaceConnections = {
   readonly openSession: (participantIndex?: number) => Promise<ManagedSession>;
   /** Clears or closes each session, sets its default isolation level, and flushes all write statistics. */
   readonly clear: (level?: RaceLevel["level"]) => Promise<void>;
+  /** Clears the state of one idle session. Returns false if only a new connection would be without it. */
+  readonly clearSession: (session: ManagedSession) => Promise<boolean>;
   readonly close: () => Promise<void>;
   /** Connects the observer again, after `close`. */
   readonly reconnect: () => Promise<void>;
@@ -86,6 +88,10 @@ export function createConnections(
       // A rule may have written through the observer.
       await Promise.all([client.query(flushStatisticsSql), ...sessions.flat().map(clear)]);
       await closeDirty();
+    },
+    clearSession: async (session) => {
+      if (!dirtySessions.has(session)) await clear(session);
+      return !dirtySessions.has(session);
     },
     close: async () => {
       for (const session of sessions.flat()) dirtySessions.add(session);

@@ -22,6 +22,10 @@ export type ServerLock = {
   readonly activity: number;
 };
 
+/** Selects one row for each advisory lock of the session that sends it. */
+export const ownAdvisoryLocksSql =
+  "select from pg_catalog.pg_locks where locktype = 'advisory' and pid = pg_catalog.pg_backend_pid()";
+
 /** What a session reports from inside its open transaction. */
 export type SessionProbe = { readonly level: string; readonly locks: readonly ServerLock[] };
 

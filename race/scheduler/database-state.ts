@@ -29,7 +29,7 @@ export type { TableSnapshot };
 /** A database on which the race's setup script has run, and the connections of each participant. */
 export type RaceDatabaseState = Pick<
   RaceConnections,
-  "observer" | "getObserverInfo" | "sessions" | "dirtySessions" | "openSession"
+  "observer" | "getObserverInfo" | "sessions" | "dirtySessions" | "openSession" | "clearSession"
 > &
   Omit<DatabaseRestorer, "restore" | "readWrittenOids"> & {
     readonly schema: RaceSchema;

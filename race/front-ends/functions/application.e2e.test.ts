@@ -260,6 +260,24 @@ describe("the pg.Pool that expectNoRace passes to a call", () => {
     },
   );
 
+  test.for([
+    ["a setting", "set application_name = 'left'", "current_setting('application_name') = 'left'"],
+    ["a temporary table", "create temp table scratch ()", "to_regclass('scratch') is not null"],
+  ] as const)(
+    "gives the next client a session without %s of an ended one",
+    async ([, change, isLeft]) => {
+      const seen = new Set<unknown>();
+      const work: CallFunction = async (pool) => {
+        const client = await pool.connect();
+        await client.query(change);
+        await closers["is ended"](client);
+        seen.add((await pool.query(`select ${isLeft} as is_left`)).rows[0].is_left);
+      };
+      await raceTwoCopies(work, { rule: () => true });
+      expect([...seen]).toEqual([false]);
+    },
+  );
+
   test("lets a test end the clients of an earlier interleaving", async () => {
     const clients: pg.Client[] = [];
     const work = withClient((client) => {

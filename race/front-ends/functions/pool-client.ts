@@ -15,7 +15,7 @@ export type OpenConnection = () => Promise<WatchedConnection>;
 export type WatchedConnection = CallConnection & {
   /** Monitors a client for `notification` listeners, so that the race can reject a call which depends on LISTEN. */
   readonly watchListeners?: (client: pg.Client) => void;
-  /** Closes the session. As in `pg`, the connection keeps its slot in the pool until it is released. */
+  /** Closes the session, and never rejects. As in `pg`, the connection keeps its slot in the pool until it is released. */
   readonly disconnect?: () => Promise<void>;
 };
 
@@ -148,13 +148,13 @@ function copySessionInfo(client: pg.Client, connection: CallConnection): void {
 
 /** Never rejects, like `end` in `pg`. */
 async function endSession(client: pg.Client, connection: WatchedConnection): Promise<void> {
-  await connection.disconnect?.().catch(() => undefined);
+  await connection.disconnect?.();
   client.emit("end");
 }
 
 /**
  * Returns a function that tells whether a pool has taken the client back for reuse. That includes a release with the
- * error of a query, as in `pool.query`, because closing the session would cost a step.
+ * error of a query, as in `pool.query`, because closing the session could cost a step.
  */
 function watchRelease(client: pg.Client): () => boolean {
   let isReleased = false;

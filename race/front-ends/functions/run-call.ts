@@ -4,8 +4,8 @@ import { AssumptionError } from "../../common/assumptions.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import type { CallConnection, RaceCall, SchedulerControls } from "../../scheduler/participant.ts";
 import { describeStatement } from "../../sql/describe.ts";
-import { toDisconnectStatement } from "../../sql/step-text.ts";
 import type { ActivityTracker } from "./activity.ts";
+import { createClosers } from "./close-session.ts";
 import { currentCall } from "./current-call.ts";
 import { createRacePool, type PgDriver } from "./pool.ts";
 import type { WatchedConnection } from "./pool-client.ts";
@@ -125,9 +125,14 @@ function startCall(
     const { number } = connection;
     sessions.set(number, connection);
     let client: pg.Client | undefined;
-    let isDisconnected = false;
     return {
       ...connection,
+      ...createClosers(connection, {
+        runFirst: requests.runFirst,
+        defer: requests.defer,
+        isEnded: () => runningCall.isEnded,
+        onDestroyed: () => sessions.delete(number),
+      }),
       watchListeners: (watchedClient) => {
         client = watchedClient;
       },
@@ -141,19 +146,6 @@ function startCall(
             abortCall(createListenError(name));
           });
         return result;
-      },
-      disconnect: async () => {
-        // A test may end a client when it cleans up.
-        if (runningCall.isEnded) return;
-        isDisconnected = true;
-        await requests.send(number, () => simulateDisconnect(connection));
-      },
-      release: (isClosed) => {
-        if (!isClosed || isDisconnected) return connection.release(isDisconnected);
-        sessions.delete(number);
-        requests.defer(() =>
-          simulateDisconnect(connection).finally(() => connection.release(true)),
-        );
       },
     };
   };
@@ -170,15 +162,6 @@ function startCall(
   options.waitDetector.add(runningCall);
   options.waitDetector.onProgress(runningCall);
   return { runningCall, open, abortPromise, finish };
-}
-
-/**
- * Simulates a disconnect by rolling back and releasing advisory locks, as the server would. This can unblock other
- * calls, so it is scheduled as a step.
- */
-async function simulateDisconnect(connection: CallConnection): Promise<void> {
-  const text = toDisconnectStatement(connection.isInTransaction());
-  await connection.query({ text });
 }
 
 /** Creates a queue that passes a call's requests to the scheduler and counts those that are pending. */
@@ -243,6 +226,12 @@ function createRequestQueue(
      * other work.
      */
     defer: (request: () => Promise<void>) => void deferredRequests.push(request),
+    /** Starts a request, and ignores its failure. The call's next request follows it, even if the call does not await it. */
+    runFirst: (request: () => Promise<void>): Promise<void> => {
+      const result = run(request).catch(() => undefined);
+      deferredRequests.push(() => result);
+      return result;
+    },
     runSoon: (check: () => void) =>
       track(currentCall.run(undefined, () => setImmediate().then(check))),
     /** Waits for the requests that the call did not await. */

@@ -1,3 +1,4 @@
+import { ownAdvisoryLocksSql } from "../../database/locks.ts";
 import { isCommand } from "../../sql/command.ts";
 import { describeStatement } from "../../sql/describe.ts";
 import { findSettingChanges, normalizeLevel } from "../../sql/settings.ts";
@@ -102,9 +103,7 @@ export async function holdsAdvisoryLock(channel: ProxyChannel): Promise<boolean>
   const { upstream, hasTakenSteps } = channel;
   if (!hasTakenSteps || upstream.isClosed()) return false;
   if (upstream.state() !== "none") return true;
-  const [response] = await upstream.run(
-    "select from pg_catalog.pg_locks where locktype = 'advisory' and pid = pg_catalog.pg_backend_pid()",
-  );
+  const [response] = await upstream.run(ownAdvisoryLocksSql);
   return "refused" in response || response.rows.length > 0;
 }
 
