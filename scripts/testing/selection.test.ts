@@ -60,14 +60,10 @@ test.for([
   "%s with a path and TEST_ALL=%s runs nightly cases: %s",
   ([script, TEST_ALL, expected]) => {
     const NODE_OPTIONS = `--import=data:text/javascript,${encodeURIComponent(probe)}`;
-    const { stdout } = spawnSync(
-      process.execPath,
-      [inRoot("scripts", script), "ledger/money/"],
-      {
-        encoding: "utf8",
-        env: { ...process.env, NODE_OPTIONS, TEST_ALL },
-      },
-    );
+    const { stdout } = spawnSync(process.execPath, [inRoot("scripts", script), "ledger/money/"], {
+      encoding: "utf8",
+      env: { ...process.env, NODE_OPTIONS, TEST_ALL },
+    });
     expect(stdout).toContain(`nightly cases: ${expected}`);
   },
 );
