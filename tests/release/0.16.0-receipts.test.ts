@@ -68,28 +68,16 @@ describe("a psql notebook of release 0.16.0", () => {
   });
 });
 
-describe("a job that prunes public downloads, as in release 0.16.0", () => {
-  test.for([
-    ["dated directories", "cat data/*/*.csv", "rm -r data/1", "", "5"],
-    [
-      "the newest file only",
-      "cat data/$(cat day)/a.csv",
-      "rm -r data/2; echo 3 >day; mkdir data/3; seq 7 >data/3/a.csv",
-      "--publish data/3/a.csv",
-      "7",
-    ],
-  ] as const)("accepts a run that reads %s", async ([, reader, pruning, flags, expected]) => {
-    const { inProject, receipts } = await openProject();
-    await runScript(
-      inProject("."),
-      `mkdir -p data/1 data/2; seq 3 >data/1/a.csv; seq 5 >data/2/a.csv; echo 2 >day; echo data/ >>.gitignore
-      echo '${reader} | wc -l >rows.txt' >rows.sh`,
-    );
-    const published = reader.includes("*") ? "--publish data/1/a.csv " : "";
-    receipts(`add rows ${published}--publish data/2/a.csv -- sh rows.sh`);
-    receipts("accept rows");
-    await runScript(inProject("."), pruning);
-    receipts(`accept rows ${flags}`.trim());
-    expect(readFileSync(inProject("accepted/rows/rows.txt"), "utf8").trim()).toBe(expected);
-  });
+test("a job may prune dated directories of public downloads, as in release 0.16.0", async () => {
+  const { inProject, receipts } = await openProject();
+  await runScript(
+    inProject("."),
+    `mkdir -p data/1 data/2; seq 3 >data/1/a.csv; seq 5 >data/2/a.csv; echo data/ >>.gitignore
+    echo 'cat data/*/*.csv | wc -l >rows.txt' >rows.sh`,
+  );
+  receipts("add rows --publish data/1/a.csv --publish data/2/a.csv -- sh rows.sh");
+  receipts("accept rows");
+  rmSync(inProject("data/1"), { recursive: true });
+  receipts("accept rows");
+  expect(readFileSync(inProject("accepted/rows/rows.txt"), "utf8").trim()).toBe("5");
 });

@@ -18,14 +18,14 @@ const rain = (stations: string, firstDay = 100) =>
 const split = 'awk -v year=$(cat year) \'{ print > ($2 "-" year ".csv") }\' rain.csv';
 const countRows = "wc -l < rain.csv > north-$(cat year).csv";
 const printFirstRow = "head -n 1 rain.csv > north-$(cat year).csv";
-const printSums = "seq -f 'Sum %g' 400 > north-$(cat year).csv; wc rain.csv";
-const splitOrDebug = `. ./local.cfg; ${split}; [ -z "$DEBUG" ] || cp rain.csv all.csv`;
+const printSums = "seq -f 'Station %g' 400 > north-$(cat year).csv; wc rain.csv";
+const splitOrDebug = `. ./local.csv; ${split}; [ -z "$DEBUG" ] || cp rain.csv all.csv`;
 
 /** The download is short at first, so its extracts become public without a flag. */
 const acceptJob = shareProject(async (script: string, stations: string, isIgnored: boolean) => {
   newRepository({
-    ".gitignore": isIgnored ? "rain.csv\nlocal.cfg\n" : "",
-    "local.cfg": "DEBUG=\n",
+    ".gitignore": isIgnored ? "rain.csv\nlocal.csv\n" : "",
+    "local.csv": "DEBUG=\n",
     "rain.csv": stations.replaceAll(/(\w+) ?/g, "S $1\n"),
     year: "2026",
     "job.sh": script,
@@ -56,7 +56,7 @@ test.for([
   ["it replaces a count, and every row is new", "withheld", { script: countRows }, newYear, "north-2027.csv"],
   ["it replaces a single row, and every row is new", "withheld", { script: printFirstRow }, newYear, "north-2027.csv"],
   ["it replaces a long summary, and every row is new", "withheld", { script: printSums }, newYear, "north-2027.csv"],
-  ["an edit of ignored settings adds it", "withheld", { script: splitOrDebug }, { "local.cfg": "DEBUG=1\n" }, "all.csv"],
+  ["an edit of ignored settings adds it", "withheld", { script: splitOrDebug }, { "local.csv": "DEBUG=1\n" }, "all.csv"],
   ["its source is withheld, but is no ignored download", "withheld", { isIgnored: false }, west, "west-2026.csv"],
 ] as const)("if %s, a job's new extract is %s", async ([, expected, job, edits, file]) => {
   const { script, stations, isIgnored, flags } = { ...usual, ...job };

@@ -1,4 +1,3 @@
-import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { findCopies, type SearchedFiles } from "../../disclosure/find-copies.ts";
 import { getFamily, type ListedOutput, listRunOutputs } from "../../paths/outputs.ts";
@@ -60,10 +59,14 @@ function listRedated(copies: readonly NewCopy[], searched: SearchedRun): readonl
   });
 }
 
-/** Returns false for a summary or an empty report: it starts with another word than the copy, or has less than half its size. */
+/** Returns whether a file has the first line of a copy, apart from digits, and at least half its size. A summary has not. */
 function resembles(former: Buffer, copy: Buffer): boolean {
-  const getFirstWord = (bytes: Buffer) => /\p{L}+/u.exec(bytes.toString("utf8", 0, 1000))?.[0];
-  return former.length * 2 >= copy.length && getFirstWord(former) === getFirstWord(copy);
+  const getHeading = (bytes: Buffer) =>
+    withoutDigits(bytes.subarray(0, bytes.indexOf("\n") + 1).toString());
+  const heading = getHeading(copy);
+  return (
+    /\p{L}/u.test(heading) && getHeading(former) === heading && former.length * 2 >= copy.length
+  );
 }
 
 /** Lists the copies that have several public extracts of their type beside them. */
@@ -106,11 +109,11 @@ function hasNewData(source: string, { run, runs, entry, entries }: SearchedRun):
   return former.length > 0 && former.every((input) => input.digest?.sha256 !== digest?.sha256);
 }
 
-/** Returns whether the author may have changed what the run writes. Only files like the copies' sources count as data. */
+/** Returns whether the author may have changed what the run writes. Only the copies' sources, under any date, count as data. */
 function isEdited({ run, entry, files }: SearchedRun, sources: readonly string[]): boolean {
   const digests = new Map(entry.materials.map(({ name, digest }) => [name, digest?.sha256]));
-  const types = new Set(sources.map((name) => path.posix.extname(name)));
-  const isData = (name: string) => files.withheld.has(name) && types.has(path.posix.extname(name));
+  const series = new Set(sources.map(withoutDigits));
+  const isData = (name: string) => files.withheld.has(name) && series.has(withoutDigits(name));
   const others = run.materials.filter(({ name, from }) => !from && !isData(name));
   return isUnaccepted(entry) || others.some((it) => it.digest?.sha256 !== digests.get(it.name));
 }

@@ -113,26 +113,20 @@ test("a job may prune its public downloads, but a clone without any of them is r
   expect(existsSync(inRoot("../site/deploy-manifest.json"))).toBe(false);
 });
 
-const [first, second] = ["data/1/a.csv", "data/2/a.csv"] as const;
-
-test.for([
-  ["a later download of a named series exists", "succeeds", "data/3/a.csv", 0],
-  ["only the other named file exists", "fails", second, 1],
-  ["only a file of another series exists", "fails", "data/3/b.csv", 1],
-] as const)("if %s, accept without a named download %s", async ([, , file, status]) => {
-  newRepository({
-    ".gitignore": "data/\n",
-    [first]: "1\n",
-    [second]: "2\n",
-    list: `${first} ${second}`,
-  });
-  await added("rows", count("$(cat list)", "rows"), { publish: [first, second] });
+test("a job that names its newest download may prune the others only once it declares a wildcard", async () => {
+  newRepository({ ".gitignore": "data/\n", "data/1.csv": "1\n", day: "1" });
+  const command = count("data/$(cat day).csv", "rows");
+  await added("rows", command, { publish: ["data/1.csv"] });
   await receipts("accept");
-  runInProject(`rm ${first}`);
-  write(file, "3\n");
-  if (status === 0) write("list", `${second} ${file}`);
-  await receipts(status === 0 ? `accept --publish ${file}` : "accept", status);
-  expect(read("accepted/rows/rows.txt")).toBe("2\n");
+  runInProject("rm data/1.csv; seq 2 > data/2.csv; echo 2 > day");
+  expect(await receipts("accept --publish data/2.csv", 2)).toContain("accept without the flag");
+  expect(await receipts("accept", 1)).toContain("rows needs the input data/1.csv");
+  expect(read("accepted/rows/rows.txt")).toBe("1\n");
+  await added("rows", command, { reads: ["data/*.csv"], publish: ["data/2.csv"] });
+  await receipts("accept");
+  runInProject("rm data/2.csv; seq 3 > data/3.csv; echo 3 > day");
+  await receipts("accept --publish data/3.csv");
+  expect(read("accepted/rows/rows.txt")).toBe("3\n");
 });
 
 test("a run with the glob ** passes without a file that git has stopped tracking", async () => {

@@ -7,14 +7,13 @@ import type { ProjectView } from "./project-view.ts";
 // A job deletes old downloads, which git ignores. A clone lacks those files too, but it has none of the later ones.
 
 /**
- * Returns a function that says whether a missing download was pruned. If the run listed its directory, any other download
- * of that wildcard or series shows that. If the run named the file, only one that is new to the run does.
+ * Returns a function that says whether a missing download was pruned. Another download of its wildcard shows that, or one
+ * whose path has other digits. A file that no wildcard covers is never pruned, because the command may still name it.
  */
 export function createPruningCheck(
-  { globs = [], materials }: Run,
+  { globs = [] }: Run,
   view: ProjectView,
 ): (name: string) => boolean {
-  const inputs = new Set(materials.map(({ name }) => name));
   const found = new Map<string, readonly string[]>();
   const listDownloads = (pattern: string) => {
     const isSource = (name: string) => view.getWriters(name).length === 0;
@@ -28,9 +27,7 @@ export function createPruningCheck(
     const wildcards = globs.filter((glob) => matchesGlob(glob, name));
     if (wildcards.some((glob) => listDownloads(glob).length > 0)) return true;
     const series = getSeries(name);
-    return listDownloads(series).some(
-      (other) => getSeries(other) === series && (wildcards.length > 0 || !inputs.has(other)),
-    );
+    return wildcards.length > 0 && listDownloads(series).some((it) => getSeries(it) === series);
   };
 }
 
