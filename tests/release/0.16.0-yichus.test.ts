@@ -29,6 +29,11 @@ async function withEndedClient(pool: pg.Pool, work: Work, { isDestroyed = false 
 
 const increment: Work = (client) => client.query("update t set n=n+1");
 
+const loseUpdate: Work = async (client) => {
+  const { rows } = await client.query("select n from t");
+  await client.query("update t set n=$1", [rows[0].n + 1]);
+};
+
 const compareAndSet: Work = async (client) => {
   const [{ n }] = (await client.query("select n from t")).rows;
   return (await client.query("update t set n=$1 where n=$2", [n + 1, n])).rowCount === 1;
@@ -62,6 +67,20 @@ const destroyThenEnd = (client: Client) => {
   void client.end();
 };
 
+const incrementInBranches = (pool: pg.Pool) => {
+  const twice = () => withEndedClient(pool, increment).then(() => withEndedClient(pool, increment));
+  return Promise.all([twice(), twice()]);
+};
+
+const incrementAfterOwnClient = async (pool: pg.Pool) => {
+  pool.on("connect", (client) => void client.query("set application_name = 'shop'"));
+  await pool.query("select");
+  const own: pg.Client = new (Reflect.get(pool, "Client"))();
+  await own.connect();
+  await own.end();
+  await pool.query("update t set n=n+1 where current_setting('application_name') = 'shop'");
+};
+
 const rule = async (pool: pg.Pool) => (await pool.query("table t")).rows[0].n === 2;
 
 test.for([
@@ -73,16 +92,39 @@ test.for([
   expect(await race(call, options)).toMatchObject({ orders });
 });
 
+test("a call that ends clients in parallel branches passes as in release 0.16.0", async () => {
+  const calls = {
+    ana: incrementInBranches,
+    ben: (pool: pg.Pool) => withEndedClient(pool, increment),
+  };
+  expect(await race(incrementInBranches, { calls })).toMatchObject({ orders: "5" });
+});
+
+test("a pool's connect listener sets up its clients although a separate client has ended", async () => {
+  await expect(race(incrementAfterOwnClient, { rule })).resolves.not.toHaveProperty("errors");
+});
+
+test.for([
+  ["ended", false],
+  ["destroyed", true],
+] as const)("pipelined queries keep their order after a client is %s", async ([, isDestroyed]) => {
+  const lockTooEarly = async (pool: pg.Pool) => {
+    const client = (await pool.connect()) as Client;
+    await withEndedClient(pool, (other) => other.query("select"), { isDestroyed });
+    await Promise.all([client.query("select pg_advisory_xact_lock(1)"), client.query("begin")]);
+    await loseUpdate(client);
+    await client.query("commit");
+    client.release();
+  };
+  await expect(race(lockTooEarly, { rule })).rejects.toThrow("Every serial order gives 2");
+});
+
 test.for([
   ["ended", false, "rc-a1b2a1-fa5-e551c2-e551c2"],
   ["ended and destroyed", true, "rc-a1b3a2-fa5-5e17d5-5e17d5"],
 ] as const)(
   "a schedule of release 0.16.0 replays a lost update on a client that is %s",
   async ([, isDestroyed, replay]) => {
-    const loseUpdate: Work = async (client) => {
-      const { rows } = await client.query("select n from t");
-      await client.query("update t set n=$1", [rows[0].n + 1]);
-    };
     const call = (pool: pg.Pool) => withEndedClient(pool, loseUpdate, { isDestroyed });
     await expect(race(call, { replay })).rejects.toThrow("no serial order has this outcome");
   },

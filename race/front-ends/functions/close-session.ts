@@ -6,6 +6,8 @@ import type { WatchedConnection } from "./pool-client.ts";
 type ClosingCall = {
   readonly runFirst: (request: () => Promise<void>) => Promise<void>;
   readonly defer: (request: () => Promise<void>) => void;
+  /** Keeps the scheduler from taking a step of another branch of the call, whose order would depend on timing. */
+  readonly whileBusy: <Result>(work: () => Promise<Result>) => Promise<Result>;
   readonly isEnded: () => boolean;
   readonly onDestroyed: () => void;
 };
@@ -29,9 +31,9 @@ export function createClosers(
   };
   const close = async () => {
     isReusable = false;
-    if (await connection.holdsLocks()) await takeStep();
+    if (await call.whileBusy(connection.holdsLocks)) await takeStep();
     // Reusing the session keeps a loop with one client for each attempt within the server's connections.
-    else isReusable = await connection.clear();
+    else isReusable = await call.whileBusy(connection.clear);
   };
   const releaseSlot = () => connection.release(!isReusable);
   return {

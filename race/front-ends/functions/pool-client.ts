@@ -71,6 +71,7 @@ export function createPoolEntry(driver: ClientDriver, first: WatchedConnection):
 export function createClientClass(
   driver: ClientDriver,
   openConnection: OpenConnection,
+  onClose: (sessionNumber: number) => void,
 ): new () => pg.Client {
   return class Client extends driver.Client {
     constructor() {
@@ -89,7 +90,10 @@ export function createClientClass(
         const connectionToClose = connectionPromise;
         connectionPromise = undefined;
         const connection = await connectionToClose?.catch(() => undefined);
-        if (connection !== undefined && closesSession) await endSession(this, connection);
+        if (connection !== undefined && closesSession) {
+          onClose(connection.number);
+          await endSession(this, connection);
+        }
         connection?.release(connection.isInTransaction());
       };
       routeQueries(driver, this, getConnection);

@@ -120,6 +120,16 @@ function startCall(
   const abortPromise = new Promise<never>((_, reject) => {
     abortCall = reject;
   });
+  let busyCount = 0;
+  const changeBusyCount = (change: number) => {
+    busyCount += change;
+    controls.setBusy(busyCount > 0);
+  };
+  const whileBusy = <Result>(work: () => Promise<Result>): Promise<Result> => {
+    changeBusyCount(1);
+    // The code that awaits the work must first send its next statement.
+    return work().finally(() => requests.runSoon(() => changeBusyCount(-1)));
+  };
   const open = async (): Promise<WatchedConnection> => {
     const connection = await requests.run(connect);
     const { number } = connection;
@@ -130,6 +140,7 @@ function startCall(
       ...createClosers(connection, {
         runFirst: requests.runFirst,
         defer: requests.defer,
+        whileBusy,
         isEnded: () => runningCall.isEnded,
         onDestroyed: () => sessions.delete(number),
       }),
@@ -187,14 +198,23 @@ function createRequestQueue(
     pendingRequests.add(promise);
     promise.then(forget, forget);
   };
+  /** Set while a session closes. Every request waits for it, so that none overtakes another. */
+  let hold: Promise<unknown> | undefined;
+  const holdRequests = (closing: Promise<void>) => {
+    const next = Promise.allSettled([hold, closing]);
+    hold = next;
+    track(next);
+    void next.then(() => {
+      if (hold === next) hold = undefined;
+    });
+  };
   /** Runs a request outside the call's context, so that the scheduler's own I/O is not attributed to it. */
   const run = <Result>(request: () => Promise<Result>): Promise<Result> =>
     currentCall.run(undefined, () => {
       onRequest();
       adjustCount(1);
-      const deferredResults = deferredRequests.splice(0).map((start) => start());
-      const result =
-        deferredResults.length === 0 ? request() : Promise.all(deferredResults).then(request);
+      for (const start of deferredRequests.splice(0)) holdRequests(start());
+      const result = hold === undefined ? request() : hold.then(request);
       const trackedResult = result.finally(() => adjustCount(-1));
       track(trackedResult);
       return trackedResult;
@@ -226,10 +246,10 @@ function createRequestQueue(
      * other work.
      */
     defer: (request: () => Promise<void>) => void deferredRequests.push(request),
-    /** Starts a request, and ignores its failure. The call's next request follows it, even if the call does not await it. */
+    /** Starts a request, and ignores its failure. The call's later requests follow it, even if the call does not await it. */
     runFirst: (request: () => Promise<void>): Promise<void> => {
       const result = run(request).catch(() => undefined);
-      deferredRequests.push(() => result);
+      holdRequests(result);
       return result;
     },
     runSoon: (check: () => void) =>
