@@ -26,6 +26,8 @@ export type SearchedRun = {
 /** A new output that is a certain copy of the withheld `source`. */
 export type NewCopy = { readonly output: ListedOutput; readonly source: string };
 
+type Input = Run["materials"][number];
+
 /** One public file with private rows is no series. */
 const extractsMin = 2;
 
@@ -40,7 +42,10 @@ export function listContinuedExtracts(
   if (extracts.length === 0) return [];
   const redated = listRedated(extracts, searched);
   const others = extracts.filter((copy) => !redated.includes(copy));
-  return [...redated, ...(isEdited(searched, sources) ? [] : listAdded(others, redated, searched))];
+  return [
+    ...redated,
+    ...(isEdited(searched, sources, getDigest) ? [] : listAdded(others, redated, searched)),
+  ];
 }
 
 /** Lists the copies that replace an extract whose name has other digits. */
@@ -52,8 +57,10 @@ function listRedated(copies: readonly NewCopy[], searched: SearchedRun): readonl
     const replaced = dated.filter(({ file }) => !outputs.has(file));
     if (replaced.length === 0) return false;
     const contents = replaced.flatMap(({ file }) => readAccepted(entry, file) ?? []);
-    if (findCopies(contents, files).some((match) => match?.name === source)) return true;
-    // The rows of last year's extract may have left the download.
+    const matches = findCopies(contents, files);
+    if (matches.some((match) => match?.isCertain && match.name === source)) return true;
+    // The rows of last year's extract may have left the download. A new year in a script does not change its size.
+    if (isEdited(searched, [source], getSize)) return false;
     const copy = outputs.get(output.file) ?? Buffer.of();
     return hasNewData(source, searched) && contents.some((former) => resembles(former, copy));
   });
@@ -110,12 +117,25 @@ function hasNewData(source: string, { run, runs, entry, entries }: SearchedRun):
 }
 
 /** Returns whether the author may have changed what the run writes. Only the copies' sources, under any date, count as data. */
-function isEdited({ run, entry, files }: SearchedRun, sources: readonly string[]): boolean {
-  const digests = new Map(entry.materials.map(({ name, digest }) => [name, digest?.sha256]));
+function isEdited(
+  { run, entry, files }: SearchedRun,
+  sources: readonly string[],
+  measure: (input: Input) => unknown,
+): boolean {
+  const former = new Map(entry.materials.map((input) => [input.name, measure(input)]));
   const series = new Set(sources.map(withoutDigits));
   const isData = (name: string) => files.withheld.has(name) && series.has(withoutDigits(name));
   const others = run.materials.filter(({ name, from }) => !from && !isData(name));
-  return isUnaccepted(entry) || others.some((it) => it.digest?.sha256 !== digests.get(it.name));
+  return isUnaccepted(entry) || others.some((input) => measure(input) !== former.get(input.name));
+}
+
+function getDigest({ digest }: Input): string | undefined {
+  return digest?.sha256;
+}
+
+/** A withheld input has no size, so its digest stands in. */
+function getSize(input: Input): number | string | undefined {
+  return input.bytes ?? getDigest(input);
 }
 
 function withoutDigits(name: string): string {
