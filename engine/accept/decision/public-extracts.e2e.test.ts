@@ -21,6 +21,7 @@ const printFirstRow = "head -n 1 rain.csv > north-$(cat year).csv";
 const printSums = "seq -f 'Station %g' 400 > north-$(cat year).csv; wc rain.csv";
 const printColumns = "grep north rain.csv | cut -d, -f2,3 > north-$(cat year).csv";
 const printZeros = "grep north rain.csv | tr 1-9 0 > north-$(cat year).csv";
+const printMasked = 'grep north rain.csv | sed "40s/coast/$(cat mask)/" > north-$(cat year).csv';
 const splitOrDebug = `. ./local.csv; ${split}; [ -z "$DEBUG" ] || cp rain.csv all.csv`;
 
 /** The download is short at first, so its extracts become public without a flag. */
@@ -30,6 +31,7 @@ const acceptJob = shareProject(async (script: string, stations: string, isIgnore
     "local.csv": "DEBUG=\n",
     "rain.csv": stations.replaceAll(/(\w+) ?/g, "S $1\n"),
     year: "2026",
+    mask: "XXXXX",
     "job.sh": script,
   });
   await added("job", ["sh", "job.sh"], { withhold: isIgnored ? [] : ["rain.csv"] });
@@ -60,6 +62,7 @@ test.for([
   ["it replaces a long summary, and every row is new", "withheld", { script: printSums }, newYear, "north-2027.csv"],
   ["an edit replaces some of its columns", "withheld", { script: printColumns }, { year: "2027", "job.sh": split }, "north-2027.csv"],
   ["an edit replaces masked rows, and every row is new", "withheld", { script: printZeros }, newYear, "north-2027.csv"],
+  ["every row is new, and it has a word that was not public", "withheld", { script: printMasked }, { year: "2027", mask: "woods", "rain.csv": newYear["rain.csv"] }, "north-2027.csv"],
   ["an edit of ignored settings adds it", "withheld", { script: splitOrDebug }, { "local.csv": "DEBUG=1\n" }, "all.csv"],
   ["its source is withheld, but is no ignored download", "withheld", { isIgnored: false }, west, "west-2026.csv"],
 ] as const)("if %s, a job's new extract is %s", async ([, expected, job, edits, file]) => {

@@ -66,14 +66,17 @@ function listRedated(copies: readonly NewCopy[], searched: SearchedRun): readonl
   });
 }
 
-/** Returns whether a file has the first line of a copy, apart from digits, and at least half its size. A summary has not. */
+/** Returns whether a copy has only words that a public file has, and at most twice its size. */
 function resembles(former: Buffer, copy: Buffer): boolean {
-  const getHeading = (bytes: Buffer) =>
-    withoutDigits(bytes.subarray(0, bytes.indexOf("\n") + 1).toString());
-  const heading = getHeading(copy);
-  return (
-    /\p{L}/u.test(heading) && getHeading(former) === heading && former.length * 2 >= copy.length
-  );
+  if (copy.length > former.length * 2) return false;
+  const [known, words] = [listWords(former), listWords(copy)];
+  return words.size > 0 && [...words].every((word) => known.has(word));
+}
+
+function listWords(bytes: Buffer): ReadonlySet<string> {
+  const words = new Set<string>();
+  for (const [word] of bytes.toString().matchAll(/\p{L}+/gu)) words.add(word);
+  return words;
 }
 
 /** Lists the copies that have several public extracts of their type beside them. */
