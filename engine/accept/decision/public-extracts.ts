@@ -1,5 +1,6 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { findCopies, type SearchedFiles } from "../../disclosure/find-copies.ts";
+import { decodedBytesMax } from "../../disclosure/packed-files.ts";
 import { getFamily, type ListedOutput, listRunOutputs } from "../../paths/outputs.ts";
 import { findGitIgnored } from "../../privacy/git-ignored.ts";
 import { hasPublishSetting } from "../../privacy/withheld-inputs.ts";
@@ -68,7 +69,8 @@ function listRedated(copies: readonly NewCopy[], searched: SearchedRun): readonl
 
 /** Returns whether a copy has only words that a public file has, and at most twice its size. */
 function resembles(former: Buffer, copy: Buffer): boolean {
-  if (copy.length > former.length * 2) return false;
+  if (copy.length > former.length * 2 || Math.max(copy.length, former.length) > decodedBytesMax)
+    return false;
   const [known, words] = [listWords(former), listWords(copy)];
   return words.size > 0 && [...words].every((word) => known.has(word));
 }
