@@ -38,8 +38,10 @@ beforeAll(async () => {
 afterAll(() => fs.rmSync(directory, { recursive: true, force: true }));
 
 function run([program = "", ...args]: readonly string[], variables = {}, cwd = directory) {
+  // As on a user's machine, because `receipts` behaves differently in CI.
+  const { CI: _ci, GITHUB_ACTIONS: _actions, ...inherited } = process.env;
   const env = {
-    ...process.env,
+    ...inherited,
     PATH: `${process.env["PATH"]}${path.delimiter}${binaries}`,
     NO_COLOR: "1",
     DENO_DIR: path.join(directory, "deno-cache"),
