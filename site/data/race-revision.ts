@@ -38,13 +38,13 @@ const originalDigests: Readonly<Record<string, string>> = {
 
 /** The earlier revision of each digest whose statements were only rewritten, with the same steps and interleavings. */
 const earlierRevisions: Readonly<Record<string, string>> = {
-  "race/ledger-corrected bb6d0e1d": "bf746405",
-  "race/ledger-delivered ba355efb": "dff39a8a",
-  "race/ledger-joined d55e33b6": "93c481b8",
-  "race/ledger-once bc1d4855": "ec5c17cb",
-  "race/ledger-ordered d72ab335": "a07ea250",
-  "race/ledger-rebuilt 782f0436": "ef77f82f",
-  "race/ledger-repaired 931a0ab3": "96bc93c2",
+  "race/ledger-corrected 43a4f2e4": "bf746405",
+  "race/ledger-delivered e3a30846": "dff39a8a",
+  "race/ledger-joined 9ea382a9": "93c481b8",
+  "race/ledger-once c742399a": "ec5c17cb",
+  "race/ledger-ordered 9c236498": "a07ea250",
+  "race/ledger-rebuilt ace1713a": "ef77f82f",
+  "race/ledger-repaired 5fee6caa": "96bc93c2",
 };
 
 /**
