@@ -5,6 +5,18 @@ import { inRoot } from "../../project.ts";
 import type { RunResult } from "../../runs/comparison/compare-run.ts";
 import { type InputContent, readContent } from "../../runs/inputs/content.ts";
 
+/** A run that is being accepted. */
+export type SearchedRun = {
+  readonly run: Run;
+  readonly runs: readonly Run[];
+  /** The versions in the manifest. */
+  readonly entry: Run;
+  readonly entries: readonly Run[];
+  /** The new content of its outputs, by name. */
+  readonly outputs: ReadonlyMap<string, Buffer>;
+  readonly files: SearchedFiles;
+};
+
 /** Lists the inputs of a run, and then those of all runs that it reads from. */
 export function listDependencies(run: Run, runs: readonly Run[]): Run["materials"] {
   const found = new Set([run]);

@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { newRepository } from "../../git/repository.testing.ts";
 import { inRoot } from "../../project.ts";
 import { added, shareProject, write } from "../../runs/discovery/project.testing.ts";
@@ -22,6 +22,9 @@ const printSums = "seq -f 'Station %g' 400 > north-$(cat year).csv; wc rain.csv"
 const printColumns = "grep north rain.csv | cut -d, -f2,3 > north-$(cat year).csv";
 const printZeros = "grep north rain.csv | tr 1-9 0 > north-$(cat year).csv";
 const printMasked = 'grep north rain.csv | sed "40s/coast/$(cat mask)/" > north-$(cat year).csv';
+const printMonthly = "grep north rain.csv > north-$(cut -c3- year).csv";
+const printFiltered = 'grep -e "^S " -e "day 1[0-$(cat limit)]" rain.csv > north-$(cat year).csv';
+const splitAndCopy = `${split}; [ $(wc -l < local.csv) = 1 ] || cp local.csv all.csv`;
 const splitOrDebug = `. ./local.csv; ${split}; [ -z "$DEBUG" ] || cp rain.csv all.csv`;
 
 /** The download is short at first, so its extracts become public without a flag. */
@@ -32,6 +35,7 @@ const acceptJob = shareProject(async (script: string, stations: string, isIgnore
     "rain.csv": stations.replaceAll(/(\w+) ?/g, "S $1\n"),
     year: "2026",
     mask: "XXXXX",
+    limit: "1",
     "job.sh": script,
   });
   await added("job", ["sh", "job.sh"], { withhold: isIgnored ? [] : ["rain.csv"] });
@@ -51,6 +55,11 @@ test.for([
   ["the data adds a station, and every row is new", "public", {}, { "rain.csv": rain("north south west", 500) }, "west-2026.csv"],
   ["the year changes", "public", {}, { year: "2027" }, "north-2027.csv"],
   ["the year and every row change", "public", {}, { year: "2027", "rain.csv": rain("north south", 500) }, "north-2027.csv"],
+  ["the year changes, and a row has a new word", "public", {}, { year: "2027", "rain.csv": `${rain("north south")}Station north estimated\n` }, "north-2027.csv"],
+  ["a number that is no year changes", "withheld", { script: printMonthly }, { year: "2027" }, "north-27.csv"],
+  ["a number changes to another than the next year", "withheld", {}, { year: "2017" }, "north-2017.csv"],
+  ["the year changes, and an edit widens its filter", "withheld", { script: printFiltered }, { year: "2027", limit: "3" }, "north-2027.csv"],
+  ["it copies another ignored file", "withheld", { script: splitAndCopy }, { "local.csv": rain("east") }, "all.csv"],
   ["an edit adds it", "withheld", {}, { "job.sh": `${split}; cp rain.csv all.csv` }, "all.csv"],
   ["an edit adds it under another year", "withheld", {}, { "job.sh": `${split}; cp rain.csv north-1.csv` }, "north-1.csv"],
   ["it appears beside files that --publish named", "withheld", { flags: named }, west, "west-2026.csv"],
@@ -62,7 +71,9 @@ test.for([
   ["it replaces a long summary, and every row is new", "withheld", { script: printSums }, newYear, "north-2027.csv"],
   ["an edit replaces some of its columns", "withheld", { script: printColumns }, { year: "2027", "job.sh": split }, "north-2027.csv"],
   ["an edit replaces masked rows, and every row is new", "withheld", { script: printZeros }, newYear, "north-2027.csv"],
-  ["every row is new, and it has a word that was not public", "withheld", { script: printMasked }, { year: "2027", mask: "woods", "rain.csv": newYear["rain.csv"] }, "north-2027.csv"],
+  ["every row is new, and one has a word that was not public", "withheld", {}, { year: "2027", "rain.csv": `${newYear["rain.csv"]}Station north estimated\n` }, "north-2027.csv"],
+  ["every row is new, and it is three times as long", "withheld", {}, { year: "2027", "rain.csv": [500, 600, 700].map((day) => rain("north", day)).join("") }, "north-2027.csv"],
+  ["every row is new, and an edit of the same size removes a mask", "withheld", { script: printMasked }, { year: "2027", mask: "woods", "rain.csv": newYear["rain.csv"] }, "north-2027.csv"],
   ["an edit of ignored settings adds it", "withheld", { script: splitOrDebug }, { "local.csv": "DEBUG=1\n" }, "all.csv"],
   ["its source is withheld, but is no ignored download", "withheld", { isIgnored: false }, west, "west-2026.csv"],
 ] as const)("if %s, a job's new extract is %s", async ([, expected, job, edits, file]) => {
@@ -74,3 +85,86 @@ test.for([
   expect(existsSync(inRoot(`accepted/job/${file}`))).toBe(expected === "public");
   expect(output).toContain(`${file} ${expected === "public" ? "repeats rows" : "is withheld"}`);
 });
+
+/** Accepts a job twice, first with short data, so that its extracts become public without a flag. */
+async function acceptTwice(writeData: (getRows: (station: string) => string) => void) {
+  writeData((station) => `S ${station}\n`);
+  await receipts("accept");
+  writeData(rain);
+  await receipts("accept");
+}
+
+test.for([
+  ["a file of the same series", "public", "rain-3.csv"],
+  ["an unrelated file", "withheld", "payroll.csv"],
+] as const)("if %s joins a directory of downloads, its copy is %s", async ([, expected, name]) => {
+  newRepository({
+    ".gitignore": "data/\n",
+    "data/rain-1.csv": "a\n",
+    "data/rain-2.csv": "b\n",
+    "job.sh": 'mkdir -p out; for f in data/*.csv; do sort "$f" > "out/$(basename "$f")"; done',
+  });
+  await added("job", ["sh", "job.sh"]);
+  await acceptTwice((getRows) => {
+    write("data/rain-1.csv", getRows("north"));
+    write("data/rain-2.csv", getRows("south"));
+  });
+  write(`data/${name}`, rain("west"));
+  await receipts("accept");
+  expect(existsSync(inRoot("accepted/job/out/rain-1.csv"))).toBe(true);
+  expect(existsSync(inRoot(`accepted/job/out/${name}`))).toBe(expected === "public");
+});
+
+test.for([
+  ["only the year", "public", "1"],
+  ["also a filter", "withheld", "3"],
+] as const)(
+  "if the environment changes %s, the next extract is %s",
+  async ([, expected, limit]) => {
+    newRepository({
+      ".gitignore": "rain.csv\n",
+      "rain.csv": "S north\n",
+      "job.sh": 'grep -e "^S " -e "day 1[0-$LIMIT]" rain.csv > north-$YEAR.csv',
+    });
+    vi.stubEnv("YEAR", "2026");
+    vi.stubEnv("LIMIT", "1");
+    await added("job", ["sh", "job.sh"], { env: ["YEAR", "LIMIT"] });
+    await acceptTwice((getRows) => write("rain.csv", getRows("north")));
+    vi.stubEnv("YEAR", "2027");
+    vi.stubEnv("LIMIT", limit);
+    expect(await receipts("accept")).toContain(
+      `north-2027.csv ${expected === "public" ? "repeats rows" : "is withheld"}`,
+    );
+  },
+);
+
+test.for([
+  ["reads no private file", "public", ""],
+  ["filters a private file", "withheld", "source.csv\n"],
+] as const)(
+  "if the source gains rows from an edited run that %s, the new extract is %s",
+  async ([, expected, ignored]) => {
+    newRepository({
+      ".gitignore": `/rain.csv\n${ignored}`,
+      "get.sh": "grep -v tsew source.csv | rev > rain.csv",
+      year: "2026",
+      "job.sh": split,
+    });
+    const writeSource = (rows: string) =>
+      write(
+        "source.csv",
+        rows.replaceAll(/.+/g, (row) => [...row].reverse().join("")),
+      );
+    writeSource("S north\nS south\n");
+    await added("get", ["sh", "get.sh"], { withhold: ["rain.csv"] });
+    await receipts("accept");
+    await added("job", ["sh", "job.sh"]);
+    await receipts("accept");
+    writeSource(rain("north south west"));
+    await receipts("accept");
+    write("get.sh", "rev source.csv > rain.csv");
+    expect(await receipts("accept")).toContain(
+      `west-2026.csv ${expected === "public" ? "repeats rows" : "is withheld"}`,
+    );
+  },
+);

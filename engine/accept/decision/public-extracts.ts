@@ -1,69 +1,57 @@
-import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { findCopies, type SearchedFiles } from "../../disclosure/find-copies.ts";
+import { findCopies } from "../../disclosure/find-copies.ts";
 import { decodedBytesMax } from "../../disclosure/packed-files.ts";
 import { getFamily, type ListedOutput, listRunOutputs } from "../../paths/outputs.ts";
 import { findGitIgnored } from "../../privacy/git-ignored.ts";
 import { hasPublishSetting } from "../../privacy/withheld-inputs.ts";
 import { root } from "../../project.ts";
 import { readAccepted } from "../../runs/comparison/accepted-files.ts";
-import { isUnaccepted } from "../../runs/comparison/compare.ts";
-import { listDependencies } from "./copy-search.ts";
+import { listDependencies, type SearchedRun } from "./copy-search.ts";
+import { isEdited, withoutDigits } from "./job-edits.ts";
 
 // A job can name its extracts of an ignored download after the data, with one file for each region or year. If those are
 // public without a flag, so is the next one. `--publish` is consent for the named file only, so it ends this rule.
 
-/** A run that is being accepted. */
-export type SearchedRun = {
-  readonly run: Run;
-  readonly runs: readonly Run[];
-  /** The versions in the manifest. */
-  readonly entry: Run;
-  readonly entries: readonly Run[];
-  /** The new content of its outputs, by name. */
-  readonly outputs: ReadonlyMap<string, Buffer>;
-  readonly files: SearchedFiles;
-};
-
 /** A new output that is a certain copy of the withheld `source`. */
 export type NewCopy = { readonly output: ListedOutput; readonly source: string };
 
-type Input = Run["materials"][number];
-
 /** One public file with private rows is no series. */
 const extractsMin = 2;
+
+const yearPattern = /(?<!\d)(?:19|20)\d\d(?!\d)/g;
 
 /** Returns the new copies that continue the public extracts of their run. */
 export function listContinuedExtracts(
   copies: readonly NewCopy[],
   searched: SearchedRun,
 ): readonly NewCopy[] {
-  const sources = copies.map(({ source }) => source);
-  const ignored = findGitIgnored(sources, root);
+  const ignored = findGitIgnored(
+    copies.map(({ source }) => source),
+    root,
+  );
   const extracts = copies.filter(({ source }) => ignored.has(source));
   if (extracts.length === 0) return [];
   const redated = listRedated(extracts, searched);
   const others = extracts.filter((copy) => !redated.includes(copy));
-  return [
-    ...redated,
-    ...(isEdited(searched, sources, getDigest) ? [] : listAdded(others, redated, searched)),
-  ];
+  return [...redated, ...listAdded(others, redated, searched)];
 }
 
-/** Lists the copies that replace an extract whose name has other digits. */
+/** Lists the copies that replace last year's extract. Another number in a name may select other rows, as an account's does. */
 function listRedated(copies: readonly NewCopy[], searched: SearchedRun): readonly NewCopy[] {
   const { entry, outputs, files } = searched;
   const series = groupUnflagged(searched, ({ file }) => withoutDigits(file));
-  return copies.filter(({ output, source }) => {
-    const dated = series.get(withoutDigits(output.file)) ?? [];
-    const replaced = dated.filter(({ file }) => !outputs.has(file));
-    if (replaced.length === 0) return false;
-    const contents = replaced.flatMap(({ file }) => readAccepted(entry, file) ?? []);
-    const matches = findCopies(contents, files);
-    if (matches.some((match) => match?.isCertain && match.name === source)) return true;
-    // The rows of last year's extract may have left the download. A new year in a script does not change its size.
-    if (isEdited(searched, [source], getSize)) return false;
-    const copy = outputs.get(output.file) ?? Buffer.of();
-    return hasNewData(source, searched) && contents.some((former) => resembles(former, copy));
+  return copies.filter(({ output: { file }, source }) => {
+    const years = new Set(file.match(yearPattern));
+    const toLastYear = (text: string) =>
+      text.replaceAll(yearPattern, (year) => (years.has(year) ? `${Number(year) - 1}` : year));
+    const replaced = toLastYear(file);
+    const isInSeries = series.get(withoutDigits(file))?.some((it) => it.file === replaced);
+    if (!isInSeries || outputs.has(replaced) || isEdited(searched, source, toLastYear))
+      return false;
+    const former = readAccepted(entry, replaced) ?? Buffer.of();
+    const [match] = findCopies([former], files);
+    if (match?.isCertain && match.name === source) return true;
+    // The rows of last year's extract may have left the download.
+    return hasNewData(source, searched) && resembles(former, outputs.get(file) ?? Buffer.of());
   });
 }
 
@@ -81,19 +69,24 @@ function listWords(bytes: Buffer): ReadonlySet<string> {
   return words;
 }
 
-/** Lists the copies that have several public extracts of their type beside them. */
+/** Lists the copies that new data has added beside several public extracts of the same download and type. */
 function listAdded(
   copies: readonly NewCopy[],
   redated: readonly NewCopy[],
   searched: SearchedRun,
 ): readonly NewCopy[] {
   const families = groupUnflagged(searched, getFamily);
-  return [...Map.groupBy(copies, ({ output }) => getFamily(output))].flatMap(([family, added]) => {
-    const accepted = families.get(family);
+  const getKey = ({ output, source }: NewCopy) => `${getFamily(output)}\0${withoutDigits(source)}`;
+  return [...Map.groupBy(copies, getKey)].flatMap(([key, added]) => {
+    const [first] = added;
+    if (first === undefined || isEdited(searched, first.source)) return [];
+    const accepted = families.get(getFamily(first.output));
     if (accepted === undefined) return [];
     const contents = accepted.flatMap(({ file }) => searched.outputs.get(file) ?? []);
-    const kept = findCopies(contents, searched.files).filter((match) => match?.isCertain);
-    const renamed = redated.filter(({ output }) => getFamily(output) === family);
+    const kept = findCopies(contents, searched.files).filter(
+      (match) => match?.isCertain && withoutDigits(match.name) === withoutDigits(first.source),
+    );
+    const renamed = redated.filter((copy) => getKey(copy) === key);
     return kept.length + renamed.length >= extractsMin ? added : [];
   });
 }
@@ -119,30 +112,4 @@ function hasNewData(source: string, { run, runs, entry, entries }: SearchedRun):
     (input) => input.digest && withoutDigits(input.name) === withoutDigits(source),
   );
   return former.length > 0 && former.every((input) => input.digest?.sha256 !== digest?.sha256);
-}
-
-/** Returns whether the author may have changed what the run writes. Only the copies' sources, under any date, count as data. */
-function isEdited(
-  { run, entry, files }: SearchedRun,
-  sources: readonly string[],
-  measure: (input: Input) => unknown,
-): boolean {
-  const former = new Map(entry.materials.map((input) => [input.name, measure(input)]));
-  const series = new Set(sources.map(withoutDigits));
-  const isData = (name: string) => files.withheld.has(name) && series.has(withoutDigits(name));
-  const others = run.materials.filter(({ name, from }) => !from && !isData(name));
-  return isUnaccepted(entry) || others.some((input) => measure(input) !== former.get(input.name));
-}
-
-function getDigest({ digest }: Input): string | undefined {
-  return digest?.sha256;
-}
-
-/** A withheld input has no size, so its digest stands in. */
-function getSize(input: Input): number | string | undefined {
-  return input.bytes ?? getDigest(input);
-}
-
-function withoutDigits(name: string): string {
-  return name.replaceAll(/\d+/g, "0");
 }
