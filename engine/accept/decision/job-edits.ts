@@ -6,48 +6,65 @@ import { listDependencies, type SearchedRun } from "./copy-search.ts";
 
 // Tells new data from an edit, which may change which rows a run writes.
 
-type Input = Run["materials"][number];
+/** `committed` has the runs of the last commit. Only they show an edit of the manifest, or one that is accepted already. */
+export type Job = SearchedRun & { readonly committed: readonly Run[] };
 
-/**
- * Returns whether a run differs from its accepted version in more than the download `source`, under any date.
- * `revert` undoes the one edit that is allowed in the other inputs and in the environment.
- */
-export function isEdited(
-  searched: SearchedRun,
-  source: string,
-  revert: (text: string) => string = (text) => text,
-): boolean {
-  const { run, entry, files } = searched;
-  const isData = ({ name }: Input) => withoutDigits(name) === withoutDigits(source);
-  const data = run.materials.filter(isData);
-  if (isUnaccepted(entry) || !entry.materials.some(isData)) return true;
-  if (!data.every((input) => isDownload(input, searched))) return true;
+/** Undoes the one edit that is allowed. */
+type Revert = (text: string) => string;
 
-  const values = new Map(entry.environment?.map(({ name, value }) => [name, value]));
-  const hasSameValues = (run.environment ?? []).every(({ name, value = "" }) =>
-    [value, revert(value)].includes(values.get(name) ?? ""),
+type Inputs = Run["materials"];
+
+/** Returns whether a run, or the one that downloads `source`, has changed in more than that file under any date. */
+export function isEdited(job: Job, source: string, revert: Revert = (text) => text): boolean {
+  const { run, entry, committed } = job;
+  const isData = ({ name }: Inputs[number]) => withoutDigits(name) === withoutDigits(source);
+  const listOthers = ({ materials }: Run) => materials.filter((input) => !isData(input));
+  const [data, formerData] = [run.materials.filter(isData), entry.materials.filter(isData)];
+  if (isUnaccepted(entry) || formerData.length === 0) return true;
+  const versions = [entry, ...committed.filter(({ id }) => id === run.id)];
+  const producers = job.runs.filter(({ id }) => data.some(({ from }) => from === id));
+  return !(
+    data.every(({ name }) => job.files.withheld.has(name)) &&
+    versions.every((former) => hasSameCommand(run, former, revert)) &&
+    hasSameInputs(listOthers(run), listOthers(entry), job, revert) &&
+    producers.every((producer) => isSameDownloader(producer, formerData, job, revert))
   );
-  const former = new Map(
-    entry.materials.filter((it) => !isData(it)).map(({ name, digest }) => [name, digest?.sha256]),
-  );
-  const isSame = ({ name, digest }: Input) => {
-    if (digest?.sha256 === former.get(name)) return true;
-    const bytes = getComparableBytes(files.published.get(name) ?? files.withheld.get(name));
-    if (bytes === undefined) return false;
-    // Latin-1 keeps every byte, whatever the file's encoding is.
-    return sha256(Buffer.from(revert(bytes.toString("latin1")), "latin1")) === former.get(name);
-  };
-  const others = run.materials.filter((input) => !isData(input));
-  return !hasSameValues || others.length !== former.size || !others.every(isSame);
 }
 
 export function withoutDigits(name: string): string {
   return name.replaceAll(/\d+/g, "0");
 }
 
-/** Returns whether an input is withheld, and no run derives it from a private file. An edit of that run could add rows unseen. */
-function isDownload({ name, from }: Input, { runs, files }: SearchedRun): boolean {
-  const producer = runs.find(({ id }) => id === from);
-  const origins = producer === undefined ? [] : listDependencies(producer, runs);
-  return files.withheld.has(name) && !origins.some((input) => files.withheld.has(input.name));
+/** Compares the command and its environment. */
+function hasSameCommand(run: Run, former: Run, revert: Revert): boolean {
+  const describe = ({ command, environment = [] }: Run) =>
+    JSON.stringify([command, environment.map(({ name, value }) => [name, value])]);
+  return [describe(run), revert(describe(run))].includes(describe(former));
+}
+
+function hasSameInputs(inputs: Inputs, former: Inputs, { files }: Job, revert: Revert): boolean {
+  const digests = new Map(former.map(({ name, digest }) => [name, digest?.sha256]));
+  const isSame = ({ name, digest }: Inputs[number]) => {
+    if (digest?.sha256 === digests.get(name)) return true;
+    const bytes = getComparableBytes(files.published.get(name) ?? files.withheld.get(name));
+    if (bytes === undefined) return false;
+    // Latin-1 keeps every byte, whatever the file's encoding is.
+    return sha256(Buffer.from(revert(bytes.toString("latin1")), "latin1")) === digests.get(name);
+  };
+  return inputs.length === former.length && inputs.every(isSame);
+}
+
+/** Returns whether a run reads no private file, and equals a known version of it that wrote the former data. */
+function isSameDownloader(run: Run, formerData: Inputs, job: Job, revert: Revert): boolean {
+  const digests = new Set(formerData.map(({ digest }) => digest?.sha256));
+  const former = [...job.committed, ...job.entries].find(
+    ({ id, products }) =>
+      id === run.id && products.some(({ digest }) => digests.has(digest?.sha256)),
+  );
+  return (
+    former !== undefined &&
+    !listDependencies(run, job.runs).some(({ name }) => job.files.withheld.has(name)) &&
+    hasSameCommand(run, former, revert) &&
+    hasSameInputs(run.materials, former.materials, job, revert)
+  );
 }

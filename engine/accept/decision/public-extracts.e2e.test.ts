@@ -1,6 +1,9 @@
+import { once } from "node:events";
 import { existsSync } from "node:fs";
-import { expect, test, vi } from "vitest";
-import { newRepository } from "../../git/repository.testing.ts";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { commit, editRuns, newRepository } from "../../git/repository.testing.ts";
 import { inRoot } from "../../project.ts";
 import { added, shareProject, write } from "../../runs/discovery/project.testing.ts";
 import { receipts } from "../pipeline.testing.ts";
@@ -138,33 +141,88 @@ test.for([
   },
 );
 
+test("if an edit of an earlier run adds private rows to the source, the new extract is withheld", async () => {
+  newRepository({
+    ".gitignore": "/rain.csv\nsource.csv\n",
+    "source.csv": "S north\nS south\n",
+    "get.sh": "grep -v west source.csv | tr , ';' > rain.csv",
+    year: "2026",
+    "job.sh": split,
+  });
+  await added("get", ["sh", "get.sh"]);
+  await receipts("accept");
+  await added("job", ["sh", "job.sh"]);
+  await receipts("accept");
+  write("source.csv", rain("north south west"));
+  await receipts("accept");
+  write("get.sh", "tr , ';' < source.csv > rain.csv");
+  expect(await receipts("accept")).toContain("west-2026.csv is withheld");
+});
+
 test.for([
-  ["reads no private file", "public", ""],
-  ["filters a private file", "withheld", "source.csv\n"],
+  ["the server adds a station", "public", { hasNewStation: true, isCommitted: true }],
+  ["its query is edited", "withheld", { hasNewStation: false, isCommitted: true }],
+  ["its earlier version is unknown", "withheld", { hasNewStation: true, isCommitted: false }],
 ] as const)(
-  "if the source gains rows from an edited run that %s, the new extract is %s",
-  async ([, expected, ignored]) => {
+  "if a run records the download and %s, the new extract is %s",
+  async ([, expected, { hasNewStation, isCommitted }]) => {
+    let rows = "S north\nS south\n";
+    const server = createServer(({ url }, response) =>
+      response.end(url === "/all" ? rain("north south west") : rows),
+    ).listen(0, "127.0.0.1");
+    onTestFinished(() => void server.close());
+    await once(server, "listening");
+    const { port } = server.address() as AddressInfo;
+    const download = (page: string) =>
+      `const response = await fetch("http://127.0.0.1:${port}/${page}");
+      (await import("node:fs")).writeFileSync("rain.csv", await response.text());`;
+    const record = async () => {
+      await receipts("accept get --record");
+      return receipts("accept job --record");
+    };
     newRepository({
-      ".gitignore": `/rain.csv\n${ignored}`,
-      "get.sh": "grep -v tsew source.csv | rev > rain.csv",
+      ".gitignore": "/rain.csv\n",
+      "get.mjs": download("open"),
       year: "2026",
       "job.sh": split,
     });
-    const writeSource = (rows: string) =>
-      write(
-        "source.csv",
-        rows.replaceAll(/.+/g, (row) => [...row].reverse().join("")),
-      );
-    writeSource("S north\nS south\n");
-    await added("get", ["sh", "get.sh"], { withhold: ["rain.csv"] });
+    await added("get", ["node", "get.mjs"], {
+      recorded: true,
+      network: true,
+      withhold: ["rain.csv"],
+    });
     await receipts("accept");
-    await added("job", ["sh", "job.sh"]);
+    await added("job", ["sh", "job.sh"], { recorded: true });
     await receipts("accept");
-    writeSource(rain("north south west"));
-    await receipts("accept");
-    write("get.sh", "rev source.csv > rain.csv");
-    expect(await receipts("accept")).toContain(
+    rows = rain("north south");
+    await record();
+    if (isCommitted) commit();
+    if (hasNewStation) rows = rain("north south west");
+    else write("get.mjs", download("all"));
+    expect(await record()).toContain(
       `west-2026.csv ${expected === "public" ? "repeats rows" : "is withheld"}`,
     );
+  },
+);
+
+test.for([
+  ["the data is the same", false, {}],
+  ["the data is new", true, { "rain.csv": rain("north south west", 500) }],
+] as const)(
+  "if the command is edited in the manifest and %s, the new extract is withheld",
+  async ([, isCommitted, edits]) => {
+    newRepository({
+      ".gitignore": "rain.csv\n",
+      "rain.csv": "S north\nS south\n",
+      "job.sh": 'for name; do grep "$name" rain.csv > "$name.csv"; done',
+    });
+    await added("job", ["sh", "job.sh", "north", "south"]);
+    await acceptTwice((getRows) =>
+      write("rain.csv", ["north", "south", "west"].map((name) => getRows(name)).join("")),
+    );
+    if (isCommitted) commit();
+    await editRuns((run) => ({ ...run, command: [...run.command, "west"] }));
+    for (const [name, text] of Object.entries(edits)) write(name, text);
+    expect(await receipts("accept")).toContain("west.csv is withheld");
   },
 );

@@ -5,8 +5,9 @@ import { findGitIgnored } from "../../privacy/git-ignored.ts";
 import { hasPublishSetting } from "../../privacy/withheld-inputs.ts";
 import { root } from "../../project.ts";
 import { readAccepted } from "../../runs/comparison/accepted-files.ts";
+import { readPublishedResults } from "../correction/published-results.ts";
 import { listDependencies, type SearchedRun } from "./copy-search.ts";
-import { isEdited, withoutDigits } from "./job-edits.ts";
+import { isEdited, type Job, withoutDigits } from "./job-edits.ts";
 
 // A job can name its extracts of an ignored download after the data, with one file for each region or year. If those are
 // public without a flag, so is the next one. `--publish` is consent for the named file only, so it ends this rule.
@@ -30,28 +31,28 @@ export function listContinuedExtracts(
   );
   const extracts = copies.filter(({ source }) => ignored.has(source));
   if (extracts.length === 0) return [];
-  const redated = listRedated(extracts, searched);
-  const others = extracts.filter((copy) => !redated.includes(copy));
-  return [...redated, ...listAdded(others, redated, searched)];
+  const job = { ...searched, committed: readPublishedResults("HEAD").runs };
+  const redated = listRedated(extracts, job);
+  const others = extracts.filter((copy) => !redated.includes(copy) && hasNewData(copy.source, job));
+  return [...redated, ...listAdded(others, redated, job)];
 }
 
 /** Lists the copies that replace last year's extract. Another number in a name may select other rows, as an account's does. */
-function listRedated(copies: readonly NewCopy[], searched: SearchedRun): readonly NewCopy[] {
-  const { entry, outputs, files } = searched;
-  const series = groupUnflagged(searched, ({ file }) => withoutDigits(file));
+function listRedated(copies: readonly NewCopy[], job: Job): readonly NewCopy[] {
+  const { entry, outputs, files } = job;
+  const series = groupUnflagged(job, ({ file }) => withoutDigits(file));
   return copies.filter(({ output: { file }, source }) => {
     const years = new Set(file.match(yearPattern));
     const toLastYear = (text: string) =>
       text.replaceAll(yearPattern, (year) => (years.has(year) ? `${Number(year) - 1}` : year));
     const replaced = toLastYear(file);
     const isInSeries = series.get(withoutDigits(file))?.some((it) => it.file === replaced);
-    if (!isInSeries || outputs.has(replaced) || isEdited(searched, source, toLastYear))
-      return false;
+    if (!isInSeries || outputs.has(replaced) || isEdited(job, source, toLastYear)) return false;
     const former = readAccepted(entry, replaced) ?? Buffer.of();
     const [match] = findCopies([former], files);
     if (match?.isCertain && match.name === source) return true;
     // The rows of last year's extract may have left the download.
-    return hasNewData(source, searched) && resembles(former, outputs.get(file) ?? Buffer.of());
+    return hasNewData(source, job) && resembles(former, outputs.get(file) ?? Buffer.of());
   });
 }
 
@@ -73,17 +74,17 @@ function listWords(bytes: Buffer): ReadonlySet<string> {
 function listAdded(
   copies: readonly NewCopy[],
   redated: readonly NewCopy[],
-  searched: SearchedRun,
+  job: Job,
 ): readonly NewCopy[] {
-  const families = groupUnflagged(searched, getFamily);
+  const families = groupUnflagged(job, getFamily);
   const getKey = ({ output, source }: NewCopy) => `${getFamily(output)}\0${withoutDigits(source)}`;
   return [...Map.groupBy(copies, getKey)].flatMap(([key, added]) => {
     const [first] = added;
-    if (first === undefined || isEdited(searched, first.source)) return [];
+    if (first === undefined || isEdited(job, first.source)) return [];
     const accepted = families.get(getFamily(first.output));
     if (accepted === undefined) return [];
-    const contents = accepted.flatMap(({ file }) => searched.outputs.get(file) ?? []);
-    const kept = findCopies(contents, searched.files).filter(
+    const contents = accepted.flatMap(({ file }) => job.outputs.get(file) ?? []);
+    const kept = findCopies(contents, job.files).filter(
       (match) => match?.isCertain && withoutDigits(match.name) === withoutDigits(first.source),
     );
     const renamed = redated.filter((copy) => getKey(copy) === key);
