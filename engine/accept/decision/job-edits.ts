@@ -16,16 +16,15 @@ type Inputs = Run["materials"];
 
 /** Returns whether a run, or the one that downloads `source`, has changed in more than that file under any date. */
 export function isEdited(job: Job, source: string, revert: Revert = (text) => text): boolean {
-  const { run, entry, committed } = job;
+  const { run, entry } = job;
   const isData = ({ name }: Inputs[number]) => withoutDigits(name) === withoutDigits(source);
   const listOthers = ({ materials }: Run) => materials.filter((input) => !isData(input));
   const [data, formerData] = [run.materials.filter(isData), entry.materials.filter(isData)];
   if (isUnaccepted(entry) || formerData.length === 0) return true;
-  const versions = [entry, ...committed.filter(({ id }) => id === run.id)];
   const producers = job.runs.filter(({ id }) => data.some(({ from }) => from === id));
   return !(
     data.every(({ name }) => job.files.withheld.has(name)) &&
-    versions.every((former) => hasSameCommand(run, former, revert)) &&
+    hasSameCommand(run, entry, job, revert) &&
     hasSameInputs(listOthers(run), listOthers(entry), job, revert) &&
     producers.every((producer) => isSameDownloader(producer, formerData, job, revert))
   );
@@ -35,11 +34,13 @@ export function withoutDigits(name: string): string {
   return name.replaceAll(/\d+/g, "0");
 }
 
-/** Compares the command and its environment. */
-function hasSameCommand(run: Run, former: Run, revert: Revert): boolean {
+/** Compares the command and its environment with those of a former version, and of the committed one. */
+function hasSameCommand(run: Run, former: Run, { committed }: Job, revert: Revert): boolean {
   const describe = ({ command, environment = [] }: Run) =>
     JSON.stringify([command, environment.map(({ name, value }) => [name, value])]);
-  return [describe(run), revert(describe(run))].includes(describe(former));
+  const allowed = [describe(run), revert(describe(run))];
+  const versions = [former, ...committed.filter(({ id }) => id === run.id)];
+  return versions.every((version) => allowed.includes(describe(version)));
 }
 
 function hasSameInputs(inputs: Inputs, former: Inputs, { files }: Job, revert: Revert): boolean {
@@ -64,7 +65,7 @@ function isSameDownloader(run: Run, formerData: Inputs, job: Job, revert: Revert
   return (
     former !== undefined &&
     !listDependencies(run, job.runs).some(({ name }) => job.files.withheld.has(name)) &&
-    hasSameCommand(run, former, revert) &&
+    hasSameCommand(run, former, job, revert) &&
     hasSameInputs(run.materials, former.materials, job, revert)
   );
 }

@@ -2,10 +2,10 @@ import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { commit, editRuns, newRepository } from "../../git/repository.testing.ts";
 import { inRoot } from "../../project.ts";
-import { added, shareProject, write } from "../../runs/discovery/project.testing.ts";
+import { added, read, shareProject, write } from "../../runs/discovery/project.testing.ts";
 import { receipts } from "../pipeline.testing.ts";
 
 const rain = (stations: string, firstDay = 100) =>
@@ -159,51 +159,65 @@ test("if an edit of an earlier run adds private rows to the source, the new extr
   expect(await receipts("accept")).toContain("west-2026.csv is withheld");
 });
 
-test.for([
-  ["the server adds a station", "public", { hasNewStation: true, isCommitted: true }],
-  ["its query is edited", "withheld", { hasNewStation: false, isCommitted: true }],
-  ["its earlier version is unknown", "withheld", { hasNewStation: true, isCommitted: false }],
-] as const)(
-  "if a run records the download and %s, the new extract is %s",
-  async ([, expected, { hasNewStation, isCommitted }]) => {
-    let rows = "S north\nS south\n";
-    const server = createServer(({ url }, response) =>
-      response.end(url === "/all" ? rain("north south west") : rows),
-    ).listen(0, "127.0.0.1");
-    onTestFinished(() => void server.close());
-    await once(server, "listening");
-    const { port } = server.address() as AddressInfo;
-    const download = (page: string) =>
-      `const response = await fetch("http://127.0.0.1:${port}/${page}");
-      (await import("node:fs")).writeFileSync("rain.csv", await response.text());`;
-    const record = async () => {
-      await receipts("accept get --record");
-      return receipts("accept job --record");
-    };
-    newRepository({
-      ".gitignore": "/rain.csv\n",
-      "get.mjs": download("open"),
-      year: "2026",
-      "job.sh": split,
-    });
-    await added("get", ["node", "get.mjs"], {
-      recorded: true,
-      network: true,
-      withhold: ["rain.csv"],
-    });
-    await receipts("accept");
-    await added("job", ["sh", "job.sh"], { recorded: true });
-    await receipts("accept");
-    rows = rain("north south");
-    await record();
-    if (isCommitted) commit();
-    if (hasNewStation) rows = rain("north south west");
-    else write("get.mjs", download("all"));
-    expect(await record()).toContain(
-      `west-2026.csv ${expected === "public" ? "repeats rows" : "is withheld"}`,
+/** Records a download from a local server, and a job that splits it. Only the page `all` has the western station at first. */
+async function recordDownload() {
+  const pages = { open: "S north\nS south\n", all: rain("north south west") };
+  const server = createServer(({ url }, response) =>
+    response.end(url === "/all" ? pages.all : pages.open),
+  ).listen(0, "127.0.0.1");
+  onTestFinished(() => void server.close());
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo;
+  const script = `const response = await fetch("http://127.0.0.1:${port}/" + process.argv[2]);
+    (await import("node:fs")).writeFileSync("rain.csv", await response.text());`;
+  newRepository({ ".gitignore": "/rain.csv\n", "get.mjs": script, year: "2026", "job.sh": split });
+  const options = { recorded: true, network: true, withhold: ["rain.csv"] };
+  await added("get", ["node", "get.mjs", "open"], options);
+  await receipts("accept");
+  await added("job", ["sh", "job.sh"], { recorded: true });
+  await receipts("accept");
+  pages.open = rain("north south");
+  await receipts("accept get job --record");
+  return pages;
+}
+
+async function recordInTurn() {
+  await receipts("accept get --record");
+  return receipts("accept job --record");
+}
+
+describe("a job whose download is recorded", () => {
+  test("publishes the extract of a station that the server adds", async () => {
+    const pages = await recordDownload();
+    commit();
+    pages.open = pages.all;
+    expect(await recordInTurn()).toContain("west-2026.csv repeats rows");
+  });
+
+  test("withholds that extract if the former version of the download's run is unknown", async () => {
+    const pages = await recordDownload();
+    pages.open = pages.all;
+    expect(await recordInTurn()).toContain("west-2026.csv is withheld");
+  });
+
+  test("withholds an extract that an edit of the download's script adds", async () => {
+    await recordDownload();
+    commit();
+    write("get.mjs", read("get.mjs").replace("process.argv[2]", '"all"'));
+    expect(await recordInTurn()).toContain("west-2026.csv is withheld");
+  });
+
+  test("withholds an extract that an edit of the download's command adds after an uncommitted recording", async () => {
+    const pages = await recordDownload();
+    commit();
+    pages.open = rain("north south", 500);
+    await receipts("accept get job --record");
+    await editRuns((run) =>
+      run.id === "get" ? { ...run, command: ["node", "get.mjs", "all"] } : run,
     );
-  },
-);
+    expect(await receipts("accept get job --record")).toContain("west-2026.csv is withheld");
+  });
+});
 
 test.for([
   ["the data is the same", false, {}],
