@@ -108,7 +108,9 @@ test("a job may prune its public downloads, but a clone without any of them is r
   await receipts("accept");
   expect(read("accepted/rows/rows.txt")).toBe("2\n");
   runInProject("rm data/2.csv");
-  expect(await receipts("accept", 1)).toContain("rows needs the input data/2.csv");
+  const refusal = await receipts("accept", 1);
+  expect(refusal).toContain("rows needs the input data/2.csv");
+  expect(refusal).not.toContain("--reads");
   await receipts("publish ../site --allow-unavailable", 1);
   expect(existsSync(inRoot("../site/deploy-manifest.json"))).toBe(false);
 });
@@ -120,7 +122,7 @@ test("a job that names its newest download may prune the others only once it dec
   await receipts("accept");
   runInProject("rm data/1.csv; seq 2 > data/2.csv; echo 2 > day");
   expect(await receipts("accept --publish data/2.csv", 2)).toContain("accept without the flag");
-  expect(await receipts("accept", 1)).toContain("rows needs the input data/1.csv");
+  expect(await receipts("accept", 1)).toMatch(/rows needs the input data\/1\.csv.*pass --reads/);
   expect(read("accepted/rows/rows.txt")).toBe("1\n");
   await added("rows", command, { reads: ["data/*.csv"], publish: ["data/2.csv"] });
   await receipts("accept");
