@@ -59,7 +59,7 @@ test("every test that reads the built site or its artifacts says so in its name 
     return siteImportPattern.test(text) || artifactCopyPattern.test(text);
   });
   expect(siteTestFiles).toEqual(
-    expect.arrayContaining(["tests/site/pages.test.ts", "tests/release/addresses.site.test.ts"]),
+    expect.arrayContaining(["tests/site/pages.test.ts", "tests/release/take-home.site.test.ts"]),
   );
   expect(siteTestFiles.filter((file) => !needsBuiltSite(file))).toEqual([]);
 });
