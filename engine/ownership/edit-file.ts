@@ -2,14 +2,12 @@ import { readUtf8 } from "@receipts/disk/read.ts";
 import { writeFileAtomic } from "@receipts/disk/write.ts";
 import { inRoot } from "../project.ts";
 import { UnusableFileError } from "../unusable-file.ts";
-import { deferSignals } from "./defer-signals.ts";
 
 /**
  * Saves a project file that the user also edits: the manifest or a Markdown file. The write is atomic, so an
  * interrupted command never truncates it.
  */
 export function saveUserFile(name: string, text: string): void {
-  deferSignals();
   const reason = writeFileAtomic(inRoot(name), [text]);
   if (reason !== undefined) throw new UnusableFileError(`${name}: cannot be written: ${reason}.`);
 }

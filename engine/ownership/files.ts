@@ -1,16 +1,6 @@
-import {
-  lstatSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmdirSync,
-  rmSync,
-  unlinkSync,
-  writeFileSync,
-} from "node:fs";
+import { lstatSync, readdirSync, readFileSync, rmdirSync, unlinkSync } from "node:fs";
 import path from "node:path";
-import { deferSignals } from "./defer-signals.ts";
+import { replaceFiles } from "@receipts/disk/write.ts";
 
 // File operations below a base directory. The base may be a symbolic link; no link below it is followed.
 
@@ -18,8 +8,6 @@ import { deferSignals } from "./defer-signals.ts";
 export type PathState =
   | { readonly kind: "nothing" | "file" }
   | { readonly kind: "blocked"; readonly by: string; readonly isLink: boolean };
-
-const temporaryPrefix = ".receipts-unfinished-";
 
 /** Returns whether a path is relative, has forward slashes and cannot leave its base directory. */
 export function isInside(name: string): boolean {
@@ -46,19 +34,7 @@ export function readInside(base: string, name: string): Buffer | undefined {
 
 /** Writes a file atomically. Other hard links to a replaced file keep their content. */
 export function replaceFile(base: string, name: string, bytes: Uint8Array | string): void {
-  const [temporary, target] = [
-    path.join(base, temporaryPrefix + process.pid),
-    path.join(base, name),
-  ];
-  deferSignals();
-  mkdirSync(path.dirname(target), { recursive: true });
-  rmSync(temporary, { force: true });
-  try {
-    writeFileSync(temporary, bytes, { flag: "wx" });
-    renameSync(temporary, target);
-  } finally {
-    rmSync(temporary, { force: true });
-  }
+  replaceFiles(base, [[name, bytes]]);
 }
 
 /** Deletes a file, and then its parent directories below the base if that leaves them empty. */
@@ -67,26 +43,5 @@ export function deleteFile(base: string, name: string): void {
   for (let parent = path.dirname(name); parent !== "."; parent = path.dirname(parent)) {
     if (readdirSync(path.join(base, parent)).length > 0) return;
     rmdirSync(path.join(base, parent));
-  }
-}
-
-/** Deletes the temporary files that killed processes left in the base directory. */
-export function deleteTemporaryFiles(base: string): void {
-  if (lstatSync(base, { throwIfNoEntry: false }) === undefined) return;
-  for (const entry of readdirSync(base, { withFileTypes: true })) {
-    const pid = entry.name.startsWith(temporaryPrefix)
-      ? entry.name.slice(temporaryPrefix.length)
-      : "";
-    if (entry.isFile() && /^\d+$/.test(pid) && !isRunning(Number(pid))) {
-      rmSync(path.join(base, entry.name), { force: true });
-    }
-  }
-}
-
-export function isRunning(pid: number): boolean {
-  try {
-    return process.kill(pid, 0);
-  } catch (error) {
-    return Object(error).code === "EPERM";
   }
 }

@@ -1,18 +1,13 @@
 import { existsSync, lstatSync, readdirSync, rmSync } from "node:fs";
 import path from "node:path";
 import { describeFsError } from "@receipts/disk/fs-error.ts";
+import { deleteAbandonedStaging } from "@receipts/disk/staging.ts";
+import { replaceFiles } from "@receipts/disk/write.ts";
 import { withoutCarriageReturns } from "../audit/standalone/index.ts";
 import { sha256 } from "../bytes.ts";
 import { foldCase, isCaseAlias } from "../paths/letter-case.ts";
 import { UnusableFileError } from "../unusable-file.ts";
-import {
-  deleteFile,
-  deleteTemporaryFiles,
-  inspectPath,
-  isInside,
-  readInside,
-  replaceFile,
-} from "./files.ts";
+import { deleteFile, inspectPath, isInside, readInside, replaceFile } from "./files.ts";
 import {
   appendToRecord,
   applyLine,
@@ -73,10 +68,10 @@ export function changeFiles(directory: OwnedDirectory, change: FileChanges): rea
     // Adopted files are logged too, because the document that lists them may be replaced next.
     log([...adopted, ...digests.map((each): RecordLine => ["writing", ...each])]);
     log([...unchanged].map((name): RecordLine => ["deleting", "", name]));
-    deleteTemporaryFiles(base);
+    deleteAbandonedStaging(base);
     // The record may have two names of one file.
     for (const name of unchanged) if (existsSync(path.join(base, name))) deleteFile(base, name);
-    for (const [name, bytes] of write) replaceFile(base, name, bytes);
+    replaceFiles(base, write);
     log(digests.map((each): RecordLine => ["written", ...each]));
     if (remove !== undefined && existsSync(record)) {
       const present = [...entries].filter(([name]) => inspectPath(base, name).kind === "file");

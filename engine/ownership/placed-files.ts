@@ -1,13 +1,13 @@
 import { mkdirSync, rmdirSync } from "node:fs";
 import path from "node:path";
 import { describeFsError } from "@receipts/disk/fs-error.ts";
+import { deleteAbandonedStaging } from "@receipts/disk/staging.ts";
 import { writeFilesAtomic } from "@receipts/disk/write.ts";
 import { sha256 } from "../bytes.ts";
 import { isWithin, listParents } from "../paths/globs.ts";
 import { resolveRealPath } from "../paths/real-path.ts";
 import { artifactsDirectory, inRoot } from "../project.ts";
 import { UnusableFileError } from "../unusable-file.ts";
-import { deferSignals } from "./defer-signals.ts";
 import { appendToRecord, readRecord, readRecordLines } from "./record.ts";
 
 // Writes outputs to their places among the user's files, and keeps a local record of their content.
@@ -65,7 +65,8 @@ export function placeFiles(files: readonly PlacedFile[]): void {
     }
   }
   recordPlaced(files, "writing");
-  deferSignals();
+  for (const directory of new Set(files.map(({ realPath }) => path.dirname(realPath))))
+    deleteAbandonedStaging(directory);
   const error = writeFilesAtomic(
     files.map(({ realPath, bytes }) => ({ path: realPath, chunks: [bytes] })),
   );

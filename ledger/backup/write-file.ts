@@ -1,9 +1,10 @@
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
-import { link, open, rename, rm } from "node:fs/promises";
+import { link, open, rename } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import { describeFsError } from "@receipts/disk/fs-error.ts";
+import { createStagingDirectory, deleteStagingDirectory } from "@receipts/disk/staging.ts";
 import { resolveWriteTarget } from "@receipts/disk/write-target.ts";
 import { encodeDigest } from "./format.ts";
 import { BackupError } from "./problem.ts";
@@ -30,7 +31,7 @@ export async function writeBackupFile<Value>(
   }
   if (target.kind === "file" && !overwrite) throw createExistsError(file);
   const directory = dirname(target.path);
-  const staging = await onDisk(() => createTemporaryDirectory(join(directory, ".unfinished-")));
+  const staging = await onDisk(() => createStagingDirectory(directory, createTemporaryDirectory));
   const staged = join(staging, "backup");
   try {
     const handle = await onDisk(() => open(staged, "wx", 0o600));
@@ -56,7 +57,7 @@ export async function writeBackupFile<Value>(
     await flushDirectory(directory);
     return value;
   } finally {
-    await rm(staging, { recursive: true, force: true });
+    deleteStagingDirectory(staging);
   }
 }
 

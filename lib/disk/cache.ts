@@ -1,6 +1,7 @@
-import { createHash, randomUUID } from "node:crypto";
-import { mkdir, readFile, rename, writeFile } from "node:fs/promises";
+import { createHash } from "node:crypto";
+import { readFile } from "node:fs/promises";
 import path from "node:path";
+import { replaceFiles } from "./write.ts";
 
 /** Returns the cached bytes for these inputs, and calls `compute` only on a cache miss. */
 export type DiskCache = (
@@ -16,14 +17,11 @@ export function openDiskCache(directory: string): DiskCache {
   return async (inputs, compute) => {
     const key = createHash("sha256").update(process.version);
     for (const input of inputs) key.update(`\n${Buffer.byteLength(input)}\n`).update(input);
-    const file = path.join(directory, key.digest("hex"));
-    const cached = await readFile(file).catch(() => undefined);
+    const name = key.digest("hex");
+    const cached = await readFile(path.join(directory, name)).catch(() => undefined);
     if (cached !== undefined) return cached;
     const bytes = Buffer.from(await compute());
-    const temporaryFile = `${file}.${randomUUID()}`;
-    await mkdir(directory, { recursive: true });
-    await writeFile(temporaryFile, bytes);
-    await rename(temporaryFile, file);
+    replaceFiles(directory, [[name, bytes]]);
     return bytes;
   };
 }

@@ -2,14 +2,13 @@ import type { BigIntStats, PathLike } from "node:fs";
 import {
   existsSync,
   lstatSync,
-  mkdtempSync,
   readlinkSync,
   realpathSync,
-  rmSync,
   statSync,
   writeFileSync,
 } from "node:fs";
 import { basename, dirname, isAbsolute, join } from "node:path";
+import { createStagingDirectory, deleteStagingDirectory } from "./staging.ts";
 
 /** The destination of a path after all symbolic links are resolved. */
 export type WriteTarget =
@@ -82,12 +81,12 @@ function foldName(name: string): string {
  * vary by directory.
  */
 function areNamesEquivalent(directory: string, name: string, otherName: string): boolean {
-  const probeDirectory = mkdtempSync(join(directory, ".unfinished-"));
+  const probeDirectory = createStagingDirectory(directory);
   try {
-    writeFileSync(join(probeDirectory, name), "");
-    return existsSync(join(probeDirectory, otherName));
+    writeFileSync(join(probeDirectory, `_${name}`), "");
+    return existsSync(join(probeDirectory, `_${otherName}`));
   } finally {
-    rmSync(probeDirectory, { recursive: true });
+    deleteStagingDirectory(probeDirectory);
   }
 }
 

@@ -2,14 +2,16 @@ import {
   closeSync,
   copyFileSync,
   linkSync,
-  mkdtempSync,
+  mkdirSync,
   openSync,
   renameSync,
   rmSync,
   writeFileSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
+import { deferSignals } from "./defer-signals.ts";
 import { describeFsError } from "./fs-error.ts";
+import { createStagingDirectory, deleteStagingDirectory } from "./staging.ts";
 import { resolveWriteTarget, type WriteTarget } from "./write-target.ts";
 
 /** A file to be written. Its content comes in chunks, since it may be too long for one string. */
@@ -26,7 +28,8 @@ export function writeFileAtomic(path: string, chunks: Iterable<string>): string 
 /**
  * Writes either all of the files or none of them. Each file is first written to a temporary file, and the temporary
  * files are renamed into place once all of them are complete. Links are followed, and devices and pipes are written
- * directly. If iterating over the chunks throws, the error is rethrown and no file changes.
+ * directly. If iterating over the chunks throws, the error is rethrown and no file changes. Ctrl-C waits for the last
+ * rename.
  */
 export function writeFilesAtomic(files: readonly FileToWrite[]): WriteError | undefined {
   const stagedFiles: StagedFile[] = [];
@@ -42,23 +45,52 @@ export function writeFilesAtomic(files: readonly FileToWrite[]): WriteError | un
   };
   try {
     const devices: FileToWrite[] = [];
+    const regularFiles: (FileToWrite & { readonly destination: FileTarget })[] = [];
     forEachFile(files, (file) => {
       const destination = resolveWriteTarget(file.path);
       if (destination.kind === "device") devices.push(file);
-      else stagedFiles.push(stageFile(file, destination));
+      else regularFiles.push({ ...file, destination });
     });
+    // A pipe can block forever, so a write to one must remain interruptible.
+    if (devices.length === 0) deferSignals();
+    forEachFile(regularFiles, (file) => stagedFiles.push(stageFile(file, file.destination)));
     forEachFile(stagedFiles, ({ temporaryPath, mode, chunks }) =>
       writeChunks(temporaryPath, chunks, mode),
     );
     // A write to a device cannot be undone, so it waits until all temporary files are complete.
     forEachFile(devices, (file) => writeChunks(file.path, file.chunks));
+    deferSignals();
     forEachFile(stagedFiles, (staged) => moveIntoPlace(staged, stagedFiles.length > 1));
     return undefined;
   } catch (error) {
     for (const staged of stagedFiles) staged.undo();
     return { path: currentPath, reason: describeFsError(error) };
   } finally {
-    for (const { directory } of stagedFiles) rmSync(directory, { recursive: true, force: true });
+    for (const { directory } of stagedFiles) deleteStagingDirectory(directory);
+  }
+}
+
+/**
+ * Replaces files below `base` one by one, each atomically, and creates their directories. Unlike `writeFilesAtomic`, it
+ * replaces a link instead of following it, does not keep permissions, and throws on failure.
+ */
+export function replaceFiles(
+  base: string,
+  files: Iterable<readonly [name: string, content: string | Uint8Array]>,
+  mode?: number,
+): void {
+  let directory: string | undefined;
+  try {
+    for (const [name, content] of files) {
+      const target = join(base, name);
+      mkdirSync(dirname(target), { recursive: true });
+      if (directory === undefined) deferSignals();
+      directory ??= createStagingDirectory(base);
+      writeChunks(join(directory, "new"), [content], mode);
+      renameSync(join(directory, "new"), target);
+    }
+  } finally {
+    if (directory !== undefined) deleteStagingDirectory(directory);
   }
 }
 
@@ -73,11 +105,8 @@ type StagedFile = FileToWrite & {
   undo: () => void;
 };
 
-function stageFile(
-  file: FileToWrite,
-  { path: target, ...destination }: Exclude<WriteTarget, DeviceTarget>,
-): StagedFile {
-  const directory = mkdtempSync(join(dirname(target), ".unfinished-"));
+function stageFile(file: FileToWrite, { path: target, ...destination }: FileTarget): StagedFile {
+  const directory = createStagingDirectory(dirname(target));
   const mode = destination.kind === "file" ? Number(destination.stat.mode) & 0o777 : undefined;
   return {
     ...file,
@@ -89,7 +118,7 @@ function stageFile(
   };
 }
 
-type DeviceTarget = { readonly kind: "device" };
+type FileTarget = Exclude<WriteTarget, { readonly kind: "device" }>;
 
 function moveIntoPlace(staged: StagedFile, needsRollback: boolean): void {
   const { directory, target, mode } = staged;

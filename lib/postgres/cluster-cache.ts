@@ -10,15 +10,14 @@ import {
   openSync,
   readdirSync,
   readFileSync,
-  renameSync,
-  rmSync,
   type Stats,
   statSync,
   writeFileSync,
 } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, isAbsolute, join } from "node:path";
-import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
+import { deleteAbandonedStaging } from "@receipts/disk/staging.ts";
+import { replaceFiles } from "@receipts/disk/write.ts";
 
 // A cached cluster is one file: a digest, a line of JSON that lists the entries, and the contents of the files.
 
@@ -62,15 +61,10 @@ export function restoreCluster(
 /** Stores a cluster that no server has used, atomically. Throws if there is no private, writable cache directory. */
 export function saveCluster(key: ClusterKey, dataDirectory: string): void {
   const cacheDirectory = openCacheDirectory();
-  const staging = createTemporaryDirectory(join(cacheDirectory, "new-"));
-  try {
-    const archive = packCluster(dataDirectory);
-    const file = join(staging, key.name);
-    writeFileSync(file, Buffer.concat([computeDigest(key, archive), archive]), { mode: 0o600 });
-    renameSync(file, join(cacheDirectory, key.name));
-  } finally {
-    rmSync(staging, { recursive: true, force: true });
-  }
+  const archive = packCluster(dataDirectory);
+  const content = Buffer.concat([computeDigest(key, archive), archive]);
+  deleteAbandonedStaging(cacheDirectory);
+  replaceFiles(cacheDirectory, [[key.name, content]], 0o600);
 }
 
 /** Returns this user's cache directory, and creates it if necessary. */

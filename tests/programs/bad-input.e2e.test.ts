@@ -6,6 +6,7 @@ import {
   mkdtempSync,
   readdirSync,
   readFileSync,
+  realpathSync,
   rmSync,
   writeFileSync,
 } from "node:fs";
@@ -14,6 +15,7 @@ import path from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
 import { includesNightly, nightly } from "../support/nightly.ts";
+import { signalBeforeRename } from "../support/signal-before-rename.ts";
 
 import {
   admitCommand,
@@ -116,7 +118,8 @@ describe("when the result cannot be written", () => {
     import { syncBuiltinESMExports } from "node:module";
     const { writeFileSync } = fs;
     fs.writeFileSync = (file, text) => {
-      if (file === 1 || file === 2) return writeFileSync(file, text);
+      if (file === 1 || file === 2 || String(file).endsWith(".gitignore"))
+        return writeFileSync(file, text);
       writeFileSync(file, text.slice(0, Math.ceil(text.length / 2)));
       process.kill(process.pid, "SIGKILL");
     };
@@ -148,3 +151,27 @@ describe("when the result cannot be written", () => {
     },
   );
 });
+
+test.each(["SIGINT", "SIGTERM"] as const)(
+  "%s between the renames of admit's queue and next state waits for both, and leaves no temporary directory",
+  (signal) => {
+    const rules = {
+      operations: { transfer: { takes: ["source"], adds: ["target"], amount: "amount" } },
+      limits: { "no overdraft": { atLeast: 0 } },
+    };
+    write("rules.json", JSON.stringify(rules));
+    write("state.csv", "account,balance\nann,200\nbo,60\n");
+    write("batch.csv", "id,source,target,amount\nrent,ann,bo,150\n");
+    const [next, queue] = [`${signal}.csv`, `${signal}.json`];
+    const words = `admit rules.json --batch batch.csv --state state.csv --next-state ${next} --carry ${queue}`;
+    const args = [
+      signalBeforeRename(signal, path.join(realpathSync(directory), next)),
+      programs.get("yichus") ?? "",
+      ...words.split(" "),
+    ];
+    expect(spawnSync(process.execPath, args, { cwd: directory }).signal).toBe(signal);
+    expect(readFileSync(path.join(directory, next), "utf8")).toContain("ann,50");
+    expect(readFileSync(path.join(directory, queue), "utf8")).toContain("rent");
+    expect(globSync(".unfinished-*", { cwd: directory })).toEqual([]);
+  },
+);
