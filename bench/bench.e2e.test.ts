@@ -12,7 +12,6 @@ import packageJson from "../package.json" with { type: "json" };
 import { nightly } from "../tests/support/nightly.ts";
 import { runInProcess } from "../tests/support/run-in-process.ts";
 import { benchCommand } from "./command.ts";
-import { formerBenchmarks, selectBenchmarks } from "./harness/subjects.ts";
 
 const directory = mkdtempSync(path.join(os.tmpdir(), "receipts-bench-"));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
@@ -69,26 +68,6 @@ function writeScaledResults(factor: number): string {
   writeFileSync(file, encodeBenchmark(scaled));
   return file;
 }
-
-test("the name of a removed benchmark selects a current one, and npm run bench says which", async () => {
-  expect(await selectBenchmarks([...formerBenchmarks.values()].flat())).toMatchObject({ ok: true });
-  const { status, stderr } = await runBench("interleaving/race-size", "--quick");
-  expect(stderr).toContain(
-    "race-size was removed. Measuring interleaving/isolationtester instead.",
-  );
-  expect(status).toBe(0);
-});
-
-test("the former name of a hand-written batch selects both benchmarks that measure its figures", async () => {
-  const file = toTempPath("loop.json");
-  await runBench("admission/postgres-loop-counter", "--quick", "--out", file);
-  expect(decodeBenchmark(readFileSync(file, "utf8")).figures.map(({ id }) => id)).toEqual(
-    expect.arrayContaining([
-      "admission/postgres-loop-counter-100",
-      "admission/postgres-loop-counter-1000",
-    ]),
-  );
-});
 
 describe("npm run bench with invalid arguments", () => {
   writeFileSync(toTempPath("old.json"), '{"schema": "receipts.benchmark/1"}');

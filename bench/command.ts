@@ -22,7 +22,7 @@ import { measureAll } from "./harness/measure.ts";
 import { mergeResults } from "./harness/merge-results.ts";
 import { createProgressReporter } from "./harness/progress.ts";
 import { isPublishedFile, omitRecorded } from "./harness/result-files.ts";
-import { formerBenchmarks, type SubjectSelection, selectBenchmarks } from "./harness/subjects.ts";
+import { type SubjectSelection, selectBenchmarks } from "./harness/subjects.ts";
 import { formatFigureTable, formatTally } from "./harness/table.ts";
 
 type BenchArgs = {
@@ -102,7 +102,7 @@ async function runBenchCommand(args: BenchArgs): Promise<number> {
     return fail(`--out ${args.out} is not writable`);
   }
   // This check comes last because it imports the benchmarks.
-  const selection = await selectBenchmarks(args.names.flatMap(replaceFormerName));
+  const selection = await selectBenchmarks(args.names);
   if (!selection.ok) return fail(selection.error);
   const missingLabels = findMissingLabels(selection.value.flatMap(({ benchmarks }) => benchmarks));
   if (missingLabels !== undefined) return fail(missingLabels);
@@ -121,13 +121,6 @@ async function runBenchCommand(args: BenchArgs): Promise<number> {
     compareWith: compareWith?.value,
     mergeInto: mergeInto?.value,
   });
-}
-
-function replaceFormerName(name: string): readonly string[] {
-  const current = formerBenchmarks.get(name);
-  if (current !== undefined)
-    printError(`bench: ${name} was removed. Measuring ${current.join(" and ")} instead.`);
-  return current ?? [name];
 }
 
 async function measureAndReport(

@@ -17,40 +17,6 @@ const loaders: Readonly<
   site: () => import("../site/benchmarks.ts"),
 };
 
-/** The benchmarks that earlier releases had, each with the closest current ones, which its name now selects. */
-export const formerBenchmarks: ReadonlyMap<string, readonly string[]> = new Map([
-  ["language/compiling", ["language/starting"]],
-  ["language/typing", ["language/starting"]],
-  ["language/running", ["language/starting"]],
-  ["admission/contested", ["admission/batch"]],
-  ["admission/million", ["admission/payouts"]],
-  ["admission/search", ["admission/batch"]],
-  ["admission/postgres-sale", ["admission/postgres-rules-hot"]],
-  [
-    "admission/postgres-loop-history",
-    ["admission/postgres-history-uniform", "admission/postgres-history-hot"],
-  ],
-  [
-    "admission/postgres-loop-counter",
-    ["admission/postgres-counter-uniform", "admission/postgres-counter-hot"],
-  ],
-  [
-    "admission/postgres-loop-shared",
-    ["admission/postgres-shared-uniform", "admission/postgres-shared-hot"],
-  ],
-  ["interleaving/racing", ["interleaving/isolationtester"]],
-  ["interleaving/race-size", ["interleaving/isolationtester"]],
-  ["interleaving/race-reference-data", ["interleaving/isolationtester"]],
-  ["interleaving/race-rows", ["interleaving/isolationtester"]],
-  ["interleaving/race-proxy", ["interleaving/race-scan"]],
-  ["interleaving/race-suite", ["interleaving/race-scan"]],
-  ["ledger/handing", ["ledger/relaying"]],
-  ["ledger/importing", ["ledger/adding"]],
-  ["manifest/overhead", ["manifest/steps"]],
-  ["site/weighing", ["site/building"]],
-  ["site/using", ["site/opening"]],
-]);
-
 export async function loadBenchmarks(
   subject: BenchmarkSubject,
 ): Promise<readonly BenchmarkDefinition[]> {

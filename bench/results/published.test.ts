@@ -4,7 +4,6 @@ import { benchmarkSubjects, decodeBenchmark } from "@receipts/formats/site/bench
 import { expect, test } from "vitest";
 import packageJson from "../../package.json" with { type: "json" };
 import { createRate } from "../../site/data/benchmark.testing.ts";
-import { formerAnchors } from "../../site/data/benchmark-anchors.ts";
 import { rankResults } from "../../site/data/benchmark-headlines.ts";
 import { omitRecorded } from "../harness/result-files.ts";
 import { loadBenchmarks } from "../harness/subjects.ts";
@@ -40,11 +39,6 @@ test("every published figure and curve is still measured, and the results of thi
     .flatMap((benchmark) => benchmark.curves ?? [])
     .map(({ id }) => id);
   expect(plannedCurveIds).toEqual(expect.arrayContaining(curves.map(({ id }) => id)));
-});
-
-test("no figure takes the anchor of a removed one", () => {
-  const former = Object.values(formerAnchors).flat();
-  expect(plannedIds.filter((id) => former.includes(id.replace("/", "-")))).toEqual([]);
 });
 
 test.for([

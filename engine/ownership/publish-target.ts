@@ -41,14 +41,10 @@ export function checkTarget(directory: string): void {
 
 /**
  * Replaces the previous copy in a directory with these files, or throws `UnusableFileError` and changes nothing.
- * `unsummed` are the project's own files that are not in `SHA256SUMS`. `finishPublishing` must follow.
+ * `finishPublishing` must follow.
  */
-export function replacePublished(
-  base: string,
-  write: ReadonlyMap<string, Buffer>,
-  unsummed: Iterable<string>,
-): void {
-  const directory = getPublishTarget(base, [...unsummed]);
+export function replacePublished(base: string, write: ReadonlyMap<string, Buffer>): void {
+  const directory = getPublishTarget(base);
   // The old `execution.json` is deleted too, so an unfinished copy fails its audit.
   const remove = () => true;
   // Left in place, an output or input that was withdrawn would stay public as if it were a page.
@@ -72,7 +68,7 @@ export function finishPublishing(directory: string, execution: Buffer): void {
 export function listReplacedFiles(base: string): ReadonlySet<string> {
   if (!existsSync(base)) return new Set();
   const files = [
-    ...listPublishedFiles(base, metadata),
+    ...listPublishedFiles(base),
     ...(readRecord(path.join(base, publishRecord)) ?? []),
   ];
   return new Set(files.map(([name]) => path.join(base, name)));
@@ -93,27 +89,24 @@ function checkCompressedLeftovers(base: string, write: ReadonlyMap<string, Buffe
   );
 }
 
-function getPublishTarget(base: string, unsummed: readonly string[] = []): OwnedDirectory {
+function getPublishTarget(base: string): OwnedDirectory {
   return {
     base,
     record: path.join(base, publishRecord),
-    listed: () => listPublishedFiles(base, [...metadata, ...unsummed]),
+    listed: () => listPublishedFiles(base),
     advice:
       "Move what is in the way, or publish to another directory. If a build step such as a minifier changed these files, build again and publish after that step, or exclude them from it.",
   };
 }
 
 /** Returns the names and digests of the files that the previous publish wrote. */
-function listPublishedFiles(
-  base: string,
-  own: readonly string[],
-): readonly (readonly [string, string])[] {
+function listPublishedFiles(base: string): readonly (readonly [string, string])[] {
   const bytes = readInside(base, "execution.json");
   const execution = bytes && executionSchema.safeParse(tryParseJson(bytes.toString())).data;
   if (bytes === undefined || execution === undefined) return [];
   const listed = new Map(
     execution.files
-      .filter(({ name }) => own.includes(name))
+      .filter(({ name }) => metadata.includes(name))
       .map(({ name, digest }) => [name, digest.sha256]),
   );
   const sums = String(readInside(base, "SHA256SUMS")).replaceAll("\r\n", "\n");

@@ -16,7 +16,6 @@ const own: ProjectFiles = {
       ([name, text]) => [name, Buffer.from(text)] as const,
     ),
   ]),
-  formerFiles: new Map(),
   packages: ["zod"],
 };
 

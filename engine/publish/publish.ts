@@ -57,11 +57,6 @@ export type ProjectFiles = {
   readonly name: string;
   /** Reproducible files, which are listed in `SHA256SUMS`. */
   readonly files: ReadonlyMap<string, Buffer>;
-  /**
-   * Files kept at URLs that an earlier release published. Like pages, they are listed in `execution.json`: the
-   * audit rejects a file under `sources/` that is in `SHA256SUMS` but belongs to no run.
-   */
-  readonly formerFiles?: ReadonlyMap<string, Buffer>;
   /** The files that describe one build, if it has them. A comparison with a rebuild leaves them out. */
   readonly records?: readonly string[];
   /** The npm packages whose versions `execution.json` records. */
@@ -99,7 +94,6 @@ export async function publish(
   const execution = createExecutionReport(executed, sha256(manifest), { startedOn, packages });
   const settings = describeSettings(directory, location);
   const files = new Map([
-    ...(own.formerFiles ?? []),
     ...reproducible,
     ["SHA256SUMS", Buffer.from(sums.join(""))] as const,
     ...createVolatileFiles(executed, execution, { since, own }),
@@ -110,7 +104,7 @@ export async function publish(
   ]);
   for (const warning of checkWithheldCopies(top, directory, rerun, reproducible)) warn(warning);
   if (copyPath !== "") checkSiteLink(top);
-  replacePublished(directory, files, own.formerFiles?.keys() ?? []);
+  replacePublished(directory, files);
   if (copyPath !== "") writeSiteLink(top, copyPath);
 
   const listed = [];

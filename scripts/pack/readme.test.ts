@@ -26,13 +26,6 @@ test("assembleReadme demotes headings, turns links between the pages into anchor
   ]);
 });
 
-test("an HTML anchor can be linked to, and leaves its name to a heading of a later page", () => {
-  const guide = { file: "docs/g.md", text: '# G\n\n<a id="options"></a>[here](#options)\n' };
-  const readme = assembleReadme("tool", [guide, ...pages.slice(1)], undefined);
-  expect(readme).toContain('<a id="options-1"></a>[here](#options-1)');
-  expect(readme).toContain("[mine](#options)");
-});
-
 test.each([
   ["https://git.example/r", "[**C**](https://git.example/r/blob/HEAD/other/c.md#top)"],
   [undefined, "**C**"],

@@ -33,24 +33,15 @@ export function assembleReadme(
       return [file, new Map([["", pairs[0]?.[1] ?? ""], ...pairs])];
     }),
   );
-  // These are named last, because a Markdown renderer numbers equal headings without regard to them.
-  for (const { file, htmlAnchors } of outlinedPages) {
-    for (const { anchor } of htmlAnchors) anchors.get(file)?.set(anchor, slugger.slug(anchor));
-  }
-  const sections = outlinedPages.map(({ file, text, headings, htmlAnchors, links }) => {
+  const sections = outlinedPages.map(({ file, text, headings, links }) => {
     const demotions = headings
       .filter(({ depth }) => addsTitle && depth < 6)
       .map(({ start }) => {
         if (text[start] !== "#") throw new Error(`${file}: start every heading with "#".`);
         return { start, end: start, text: "#" };
       });
-    const anchorEdits = htmlAnchors.map(({ anchor, start, end }) => ({
-      start,
-      end,
-      text: `<a id="${anchors.get(file)?.get(anchor)}">`,
-    }));
     const linkEdits = links.flatMap((link) => rewriteLink(file, link, anchors, repository));
-    return applyEdits(text, [...demotions, ...anchorEdits, ...linkEdits]).trim();
+    return applyEdits(text, [...demotions, ...linkEdits]).trim();
   });
   return `${[...(addsTitle ? [`# ${title}`] : []), ...sections].join("\n\n")}\n`;
 }

@@ -129,7 +129,8 @@ test("checkSite finds no problem in a valid site", () => {
 });
 
 test("checkSite accepts the redirect of a moved demo, which shows no run", () => {
-  expect(findProblems({ "en/demos/break-it/index.html": "moved" })).toEqual([]);
+  const redirect = '<!doctype html><title>Redirecting</title><meta http-equiv="refresh">';
+  expect(findProblems({ "en/demos/break-it/index.html": redirect })).toEqual([]);
 });
 
 test.each(cases)("checkSite reports %s, and names the file", (_, changes, problem) => {

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { languages } from "@receipts/formats/site/languages.ts";
-import { movedPages } from "@receipts/formats/site/moved-pages.ts";
+import { isRedirect } from "@receipts/formats/site/redirect.ts";
 import { type BuiltPage, listBuiltFiles, readBuiltPages } from "./built-pages.ts";
 
 /** A problem in a built site: the file that contains it, and a message. */
@@ -18,7 +18,7 @@ type Site = {
 
 const languagePattern = `(?:${languages.join("|")})`;
 const runPagePattern = new RegExp(`^${languagePattern}/runs/(.+)/index\\.html$`);
-const resultsPagePattern = new RegExp(`^${languagePattern}/((?:blog|demos)/[^/]+)/index\\.html$`);
+const resultsPagePattern = new RegExp(`^${languagePattern}/(?:blog|demos)/[^/]+/index\\.html$`);
 
 /**
  * Returns the problems of a built site, sorted by file: broken links, anchors and assets, duplicate ids, files loaded
@@ -155,7 +155,9 @@ function checkRunPages({ base, pages }: Site, runs: readonly RunPages[]): readon
         ...findUnlistedPages(runIdsByFile, language, run),
       ]),
     ),
-    ...[...runIdsByFile].flatMap(([file, linkedRuns]) => checkPageHasRun(file, linkedRuns, ids)),
+    ...[...runIdsByFile]
+      .filter(([file]) => !isRedirect(pages.get(file)?.html ?? ""))
+      .flatMap(([file, linkedRuns]) => checkPageHasRun(file, linkedRuns, ids)),
   ];
 }
 
@@ -219,9 +221,7 @@ function checkPageHasRun(
   if (id !== undefined && !ids.has(id)) {
     return [{ file, message: `is the page of ${id}, which is not in the manifest` }];
   }
-  const page = resultsPagePattern.exec(file)?.[1];
-  const describesResults = page !== undefined && !movedPages.has(page);
-  if (!describesResults || linkedRuns.size > 0) return [];
+  if (!resultsPagePattern.test(file) || linkedRuns.size > 0) return [];
   return [{ file, message: "describes results, but shows no run" }];
 }
 

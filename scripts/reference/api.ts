@@ -15,19 +15,14 @@ type Anchors = ReadonlyMap<string, string>;
 
 const linkTag = /\{@link\s+([^\s}]+)\s*\}/g;
 
-/**
- * Returns the API reference of a module from its self-contained declaration file: values, then types, then the
- * deprecated names in a fold.
- */
+/** Returns the API reference of a module from its self-contained declaration file: values, then types. */
 export function renderApiReference(module: string, text: string): string {
   const entries = [...Map.groupBy(parseDeclarations(text), ({ name }) => name)].map(
     ([name, declarations]): Entry => ({ name, declarations }),
   );
-  const { values = [], types = [], deprecated = [] } = Object.groupBy(entries, getSection);
+  const { values = [], types = [] } = Object.groupBy(entries, getSection);
   const slugger = new GithubSlugger();
-  const anchors = new Map(
-    [...values, ...types, ...deprecated].map(({ name }) => [name, slugger.slug(name)]),
-  );
+  const anchors = new Map([...values, ...types].map(({ name }) => [name, slugger.slug(name)]));
   const current = [...values, ...types].flatMap(({ declarations }) => declarations);
   const renderSection = (title: string, members: readonly Entry[]) =>
     members.length === 0
@@ -37,22 +32,13 @@ export function renderApiReference(module: string, text: string): string {
     `This page lists the exports of the \`${module}\` module, and the types that they refer to. In a table of options, \`?\` marks an optional field.`,
     ...renderSection("Functions and values", values),
     ...renderSection("Types", types),
-    ...renderDeprecated(deprecated, current, anchors),
   ]);
 }
 
-function getSection({ declarations }: Entry): "values" | "types" | "deprecated" {
-  // A value and a type of the same name may share the comment of the first.
-  const isOld = declarations.slice(0, 1).some(isDeprecated);
-  if (isOld && declarations.every((it) => isDeprecated(it) || it.comment === ""))
-    return "deprecated";
+function getSection({ declarations }: Entry): "values" | "types" {
   // A value that is not exported is declared only because a type refers to it.
   const isValue = declarations.some(({ isType, code }) => !isType && code.startsWith("export"));
   return isValue ? "values" : "types";
-}
-
-function isDeprecated({ comment }: { readonly comment: string }): boolean {
-  return /^@deprecated\b/m.test(comment);
 }
 
 function renderEntry(
@@ -62,7 +48,7 @@ function renderEntry(
 ): readonly string[] {
   const heading = `### \`${name}\``;
   const comments = [...new Set(declarations.map(({ comment }) => comment))].flatMap((comment) =>
-    renderComment(comment.replaceAll(/^@deprecated /gm, "\nDeprecated. "), anchors),
+    renderComment(comment, anchors),
   );
   // A type that only describes options is not repeated after their table.
   const users = all.filter(({ references }) => references.includes(name));
@@ -90,13 +76,11 @@ function renderCode(declarations: readonly Declaration[], anchors: Anchors): str
 }
 
 function renderOptions(options: readonly Option[], anchors: Anchors): readonly string[] {
-  const rows = options
-    .filter((option) => !isDeprecated(option))
-    .map(({ name, isOptional, type, comment }) => [
-      `\`${name}${isOptional ? "?" : ""}\``,
-      renderType(type, anchors),
-      renderInlineComment(comment, anchors),
-    ]);
+  const rows = options.map(({ name, isOptional, type, comment }) => [
+    `\`${name}${isOptional ? "?" : ""}\``,
+    renderType(type, anchors),
+    renderInlineComment(comment, anchors),
+  ]);
   if (rows.length === 0) return [];
   const lines = [["Option", "Type", "Description"], ["---", "---", "---"], ...rows].map(
     (cells) => `| ${cells.map((cell) => cell.replaceAll("|", "\\|")).join(" | ")} |`,
@@ -114,36 +98,6 @@ function renderType(type: string, anchors: Anchors): string {
       : toInlineMarkdown(part),
   );
   return `<code>${linked.join("")}</code>`;
-}
-
-/** Renders a folded list of the deprecated exports, which keep their anchors, and of the deprecated options. */
-function renderDeprecated(
-  entries: readonly Entry[],
-  current: readonly Declaration[],
-  anchors: Anchors,
-): readonly string[] {
-  const renderAdvice = (comment = "") =>
-    renderInlineComment(comment.replace(/^@deprecated\b/m, ""), anchors);
-  const items = [
-    ...entries.map(
-      ({ name, declarations }) =>
-        `- <code id="${anchors.get(name)}">${name}</code>: ${renderAdvice(declarations[0]?.comment)}`,
-    ),
-    ...current.flatMap(({ name, options }) =>
-      options
-        .filter(isDeprecated)
-        .map(
-          (it) => `- \`${it.name}\` in ${renderLink(name, anchors)}: ${renderAdvice(it.comment)}`,
-        ),
-    ),
-  ];
-  if (items.length === 0) return [];
-  return [
-    "## Deprecated names",
-    '<details class="fold"><summary>Names from earlier releases, which still work</summary>',
-    items.join("\n"),
-    "</details>",
-  ];
 }
 
 /** Renders a doc comment. A `{@link name}` tag becomes code, which links to the name's entry where Markdown allows it. */

@@ -119,24 +119,18 @@ export declare const add: Write<{ title: string }>;`,
   expect(page).toContain("| `title` | `string` |  |");
 });
 
-test("the API reference folds deprecated exports and options, and does not repeat the type of a table", () => {
+test("the API reference does not repeat the type of a table", () => {
   const page = renderApiReference(
     "tool",
-    `export type Options = {\n/** @deprecated Use \`size\`. */\nlength?: number; size?: number };
-export declare function open(options: Options): void;
-/** @deprecated Use {@link open}. */
-export declare const start: typeof open;`,
+    `export type Options = { size?: number };
+export declare function open(options: Options): void;`,
   );
   expect(page.slice(page.indexOf("| Option"))).toBe(
     [
       "| Option | Type | Description |\n| --- | --- | --- |\n| `size?` | `number` |  |",
       "## Types",
       "### `Options`",
-      "Its fields are listed under [`open`](#open).",
-      "## Deprecated names",
-      '<details class="fold"><summary>Names from earlier releases, which still work</summary>',
-      '- <code id="start">start</code>: Use [`open`](#open).\n- `length` in [`open`](#open): Use `size`.',
-      "</details>\n",
+      "Its fields are listed under [`open`](#open).\n",
     ].join("\n\n"),
   );
 });

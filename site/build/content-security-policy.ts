@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { isRedirect } from "@receipts/formats/site/redirect.ts";
 import type { AstroIntegration } from "astro";
 
 /**
@@ -30,8 +31,9 @@ function isPage(name: string): boolean {
   return name.endsWith(".html") && !/^_astro[\\/]rerun-frame-/.test(name);
 }
 
-/** Inserts the content security policy into a page, right after its `<meta charset>` tag. */
+/** Inserts the content security policy into a page, right after its `<meta charset>` tag. A redirect loads nothing. */
 export function insertPolicy(html: string): string {
+  if (isRedirect(html)) return html;
   const charset = /<meta charset="?utf-8"?\s*\/?>/i;
   if (!charset.test(html))
     throw new Error("a page without <meta charset> has no place for a policy");

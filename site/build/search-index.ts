@@ -2,7 +2,6 @@ import { readdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { defaultLanguage, languages } from "@receipts/formats/site/languages.ts";
-import { movedPages } from "@receipts/formats/site/moved-pages.ts";
 import type { AstroIntegration } from "astro";
 import type { SearchSection } from "../search/search.ts";
 import { extractSections } from "./sections.ts";
@@ -34,12 +33,7 @@ export function searchIndex(): AstroIntegration {
 async function readSections(languageDirectory: string): Promise<readonly SearchSection[]> {
   const names = (await readdir(languageDirectory, { recursive: true }))
     .map((name) => name.split(path.sep).join("/"))
-    .filter(
-      (name) =>
-        name.endsWith("index.html") &&
-        !/^(search\/|runs\/index)/.test(name) &&
-        !movedPages.has(path.posix.dirname(name)),
-    )
+    .filter((name) => name.endsWith("index.html") && !/^(search\/|runs\/index)/.test(name))
     .sort();
   const pages = await Promise.all(
     names.map(async (name) => {

@@ -66,7 +66,7 @@ type SectionDraft = {
   isLinkList?: boolean;
   /** Extra search terms for the section, which are not displayed. */
   readonly also?: string | undefined;
-  /** The former names of the next heading, which become its extra search terms. */
+  /** The English anchors of the next heading, which become its extra search terms. */
   nextHeadingAliases?: string | undefined;
 };
 
@@ -153,7 +153,7 @@ function collectSections(node: Node, collector: SectionCollector, ancestry: Ance
     });
     return;
   }
-  // An element with the class "formerly" keeps an earlier anchor of the next heading working.
+  // An element with the class "formerly" gives a translated heading its English anchor.
   if (node.attributes["class"] === "formerly" && currentSection !== undefined) {
     currentSection.nextHeadingAliases = [
       currentSection.nextHeadingAliases,

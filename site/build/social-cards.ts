@@ -5,7 +5,6 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { ledgerSnapshotV1Schema } from "@receipts/formats/ledger/snapshot.ts";
 import { languages } from "@receipts/formats/site/languages.ts";
-import { movedPages } from "@receipts/formats/site/moved-pages.ts";
 import { admissionSchema } from "@receipts/formats/solver/admission.ts";
 import { decodeRace } from "@receipts/formats/solver/race.ts";
 import { renderAsync } from "@resvg/resvg-js";
@@ -49,25 +48,11 @@ export function socialCards(): AstroIntegration {
             if (card !== undefined && (card.isOwnCard || !cards.has(card.name)))
               cards.set(card.name, card.card);
           }
-          addMovedCards(cards, language);
         }
         await renderCards(cards, directory);
       },
     },
   };
-}
-
-/**
- * Keeps the address of each moved article's card, because link previews may still request it. It serves the new
- * page's card, or the home page's if that page has none.
- */
-function addMovedCards(cards: Map<string, SocialCard>, language: string): void {
-  const getName = (page: string) =>
-    `cards/${language}/${page.replace(/#.*/, "").replaceAll("/", "-")}.png`;
-  for (const [page, target] of movedPages) {
-    const card = cards.get(getName(target)) ?? cards.get(getName("home"));
-    if (card !== undefined && /^(blog|demos|notes)\//.test(page)) cards.set(getName(page), card);
-  }
 }
 
 /** Reads the recorded program outputs that the cards illustrate. */

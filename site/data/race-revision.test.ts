@@ -9,12 +9,12 @@ const race = decodeRace(
 );
 const { statements, transactions } = race;
 
-test.for<[string, Partial<Race>, RegExp]>([
-  ["no change", {}, /^$/],
-  ["another title", { title: "nurses" }, /^$/],
-  ["an edited statement", { statements: statements.with(0, { text: "select 1" }) }, /^\w{8}$/],
-  ["reordered statements", { statements: statements.toReversed() }, /^\w{8}$/],
-  ["swapped transactions", { transactions: transactions.toReversed() }, /^\w{8}$/],
-])("the revision of a race after %s", ([, change, expected]) => {
-  expect(getRaceRevision(run, { ...race, ...change })).toMatch(expected);
+test.for<[string, Partial<Race>, boolean]>([
+  ["no change", {}, true],
+  ["another title", { title: "nurses" }, true],
+  ["an edited statement", { statements: statements.with(0, { text: "select 1" }) }, false],
+  ["reordered statements", { statements: statements.toReversed() }, false],
+  ["swapped transactions", { transactions: transactions.toReversed() }, false],
+])("the revision of a race after %s", ([, change, isKept]) => {
+  expect(getRaceRevision({ ...race, ...change }) === getRaceRevision(race)).toBe(isKept);
 });

@@ -10,17 +10,10 @@ export type SourcePage = {
   readonly runs: readonly Run[];
 };
 
-/** Files that an earlier release of the site quoted. Their pages are kept, so that links to them still work. */
-const formerlyQuoted = [
-  "ledger/README.md",
-  "ledger/migrations/0001_journals_and_postings.sql",
-  "lib/formats/ledger/ledger-values.ts",
-];
-
 /** Returns every file that has a page, by path. */
 export async function listSourcePages(): Promise<readonly SourcePage[]> {
   const runs = new Map<string, readonly Run[]>();
-  for (const path of [...formerlyQuoted, ...(await listQuotedFiles())]) runs.set(path, []);
+  for (const path of await listQuotedFiles()) runs.set(path, []);
   for (const { run } of getRuns()) {
     // A recorded run's inputs can change or disappear, so they get no lasting address.
     if (run.recorded) continue;

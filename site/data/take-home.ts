@@ -60,11 +60,6 @@ export function getNpxCommand(program: string, siteUrl: string): string | undefi
   return digest && `${formatNpxCommand(siteUrl, { file, digest })} ${program}`;
 }
 
-/** Returns the total size of the copies of packages under old names, which the browser audit skips. */
-export function getFormerDownloadBytes(): number {
-  return JSON.parse(readRepositoryFile("build/deploy/former-download-bytes.json") ?? "0");
-}
-
 function readDigests(): Readonly<Record<string, string>> {
   return JSON.parse(readRepositoryFile("build/deploy/take-home.json") ?? "{}");
 }

@@ -27,7 +27,6 @@ const inlineValue = /(?<!`` )`\{(?:psql|python|js|ts|sh|bash)\} [^`]+`/g;
 export function conceptToMarkdown(mdx: string, resolvers: ConceptResolvers): string {
   const replaceComponent = (tag: string, name: string): string => {
     const getAttribute = (key: string) => new RegExp(` ${key}="([^"]*)"`).exec(tag)?.[1] ?? "";
-    if (name === "Formerly") return "";
     if (name === "Figure")
       return resolvers.figure(
         getAttribute("run"),

@@ -131,13 +131,11 @@ test.for([
 });
 
 test.for([
-  ["the same headings", "## 一\n\n## 二", "top one 一 two old 二"],
-  ["its own copy of an anchor", '## One\n\n## 二\n\n<a id="old"></a>文', "top one two 二 old"],
-  ["other headings", "## 一", "top one two old 一"],
+  ["the same headings", "## 一\n\n## 二", "one 一 two 二"],
+  ["its own copy of an anchor", "## One\n\n## 二", "one two 二"],
+  ["other headings", "## 一", "one two 一"],
 ] as const)("a translation with %s gets each English anchor once", async ([, body, ids]) => {
-  const original = parseOutline(
-    '# T\n\n<a id="top"></a>A\n\n## One\n\n## Two\n\nB <a id="old"></a>C',
-  );
+  const original = parseOutline("# T\n\n## One\n\n## Two");
   const html = addOriginalAnchors(await renderMarkdown(`# 題\n\n${body}`), original);
   expect(listIds(html).join(" ")).toBe(ids);
 });
@@ -206,7 +204,7 @@ test("the names in a code block's `links` become links, and its text is unchange
 
 test.for([
   ["begins with a section", "## A\n\nA detail.", ""],
-  ["begins with an anchor", '<a id="old"></a>A `<b>` tag.', "A <b> tag."],
+  ["has a tag in code", "A `<b>` tag.", "A <b> tag."],
   ["introduces a code block", "Run this:", "Run this."],
 ] as const)("a page that %s gets no misleading description", async ([, body, description]) => {
   expect((await renderMarkdown(`# T\n\n${body}`)).description).toBe(description);
@@ -221,12 +219,7 @@ test("converting a concept page to Markdown replaces components outside code blo
     resolve: (url: string) => `https://x.example/${url.slice(3)}`,
   };
   const code = '```mdx\n<Receipt run="a" />\n```';
-  const mdx = [
-    '<Formerly names="a" />',
-    "[b](../b/)",
-    '<Receipt run="a" />',
-    `<Fold title="f">\n\n${code}\n\n</Fold>`,
-  ];
+  const mdx = ["[b](../b/)", '<Receipt run="a" />', `<Fold title="f">\n\n${code}\n\n</Fold>`];
   expect(
     conceptToMarkdown([...mdx, '<Excerpt file="c.ts" from="d" to="e" />'].join("\n\n"), resolvers),
   ).toBe(["[b](https://x.example/b/)", "Run a", code, "```ts\nc.ts d e\n```"].join("\n\n"));

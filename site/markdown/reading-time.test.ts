@@ -25,7 +25,7 @@ const fourMinutes = { type: "text", value: "word ".repeat(960) };
 test.for<readonly [string, TreeNode[], number]>([
   ["adds half a minute for each diagram", [component("Race"), component("Schedule")], 5],
   ["adds half a minute for each code block", [{ type: "code" }, { type: "code" }], 5],
-  ["ignores receipts and anchors", [component("Receipt"), component("Formerly")], 4],
+  ["ignores receipts", [component("Receipt")], 4],
   ["ignores what is folded", [component("Fold", [fourMinutes, component("Transcript")])], 4],
 ])("a page's reading time %s", ([, children, minutes]) => {
   const frontmatter = {};

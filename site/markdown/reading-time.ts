@@ -6,7 +6,7 @@ import { type TreeFile, type TreeNode, walk } from "./tree.ts";
 const minutesPerExhibit = 0.5;
 
 /** The components that take no time to read, unless the reader opens them. */
-const unreadComponents = new Set(["Fold", "Formerly", "Origins", "Receipt"]);
+const unreadComponents = new Set(["Fold", "Origins", "Receipt"]);
 
 /**
  * Estimates the reading time in minutes, with a minimum of one. Scripts without spaces, such as Japanese, are counted

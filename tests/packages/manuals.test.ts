@@ -2,7 +2,6 @@ import { execFileSync } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
 import { parseOutline } from "@receipts/formats/site/markdown-outline.ts";
 import { expect, test } from "vitest";
-import { listAnchors } from "../support/list-anchors.ts";
 import { getPackage } from "./packed.ts";
 
 test.for([
@@ -17,7 +16,7 @@ test.for([
   const titles = outline.headings.filter(({ depth }) => depth === 2).map(({ text }) => text);
   expect(titles.sort()).toEqual(globSync(pages).map(readTitle).sort());
 
-  const targets = listAnchors(outline).map((anchor) => `#${anchor}`);
+  const targets = outline.headings.map(({ anchor }) => `#${anchor}`);
   expect(targets).toEqual([...new Set(targets)]);
   const links = outline.links.map(({ url }) => url).filter((url) => !URL.canParse(url));
   expect(links).not.toEqual([]);

@@ -1,32 +1,23 @@
 // biome-ignore-all lint/performance/noBarrelFile: these tests import the repository through this file only.
 
-import { readFileSync } from "node:fs";
-import { parseOutline } from "@receipts/formats/site/markdown-outline.ts";
-import { decodeRace } from "@receipts/formats/solver/race.ts";
 import { receipts } from "../../engine/command-line.ts";
 import { evenlyInShell } from "../../ledger/shell-commands.ts";
 import { parseArguments } from "../../lib/command-line/parse-arguments.ts";
 import { findClientPrograms } from "../../scripts/servers/client-programs.ts";
 import { startServer } from "../../scripts/servers/postgres.ts";
-import { getRaceRevision } from "../../site/data/race-revision.ts";
-import { addOriginalAnchors, listIds } from "../../site/docs/original-anchors.ts";
-import { getOriginalFile } from "../../site/docs/paths.ts";
 import { shellProgram } from "../../solver/shell-commands.ts";
 
 // The only file in this directory that imports from the rest of the repository. When code moves, change this file
 // and leave the tests as they are.
 
 export { createTemporaryDirectory } from "../../lib/disk/cleanup-on-exit.ts";
-export { decodeFragment } from "../../site/islands/workbench/fragment.ts";
 export { createAstroProject } from "../packages/astro-project.ts";
 export { installSite } from "../packages/install-site.ts";
 export { getPackage, type PackageName } from "../packages/packed.ts";
 export { runScript, runWorkflow } from "../packages/pages-runner.ts";
 export { shareInstall } from "../packages/shared-install.ts";
-export { createSharedTab } from "../site/support/shared-tab.ts";
-export { setUpSite } from "../site/support/site-fixture.ts";
 export { serveSite } from "../site/support/static-server.ts";
-export { base, listSiteFiles, readSiteFile } from "../support/built-site.ts";
+export { readSiteFile } from "../support/built-site.ts";
 
 export type ProgramName = "yichus" | "evenly" | "receipts";
 
@@ -40,21 +31,6 @@ export function usageError(commandLine: readonly string[]): string | undefined {
 export function getHelp(command: readonly string[]): string | undefined {
   const parsed = parse([...command, "--help"]);
   return parsed.action === "text" ? parsed.text : undefined;
-}
-
-/** Renders a file of docs/ as the site does, and lists its anchors. */
-export async function listManualAnchors(file: string): Promise<readonly string[]> {
-  // Importing the renderer loads the syntax highlighter, which the other tests do not need.
-  const { renderMarkdown } = await import("../../site/docs/render.ts");
-  const rendered = await renderMarkdown(readFileSync(file, "utf8"));
-  const original = getOriginalFile(file);
-  if (original === file) return listIds(rendered.html);
-  return listIds(addOriginalAnchors(rendered, parseOutline(readFileSync(original, "utf8"))));
-}
-
-/** Returns the revision that share links into a race of the site must carry. */
-export function readRaceRevision(run: string): string {
-  return getRaceRevision(run, decodeRace(readFileSync(`accepted/${run}/race.json`, "utf8")));
 }
 
 /** A superuser's URL of a database, and a function that runs a psql script in it. */

@@ -17,7 +17,7 @@ function install(archive: Uint8Array) {
     path.join(modules, "yichus"),
   ];
   unpackPackage(archive, archiveDirectory);
-  unpackPackage(readSiteFile("programs/yichus-0.1.0.tgz"), programDirectory);
+  unpackPackage(readSiteFile("programs/yichus.tgz"), programDirectory);
   // A rerun that differs leaves its output in the temporary directory.
   return {
     home: archiveDirectory,

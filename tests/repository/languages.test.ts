@@ -72,13 +72,13 @@ const japaneseVariants = [
 ] as const;
 
 test("Japanese articles, messages and run titles use the terms of the manuals", () => {
-  // Search synonyms and former anchors keep the variants on purpose.
+  // Search synonyms keep the variants on purpose.
   const files = listFiles("content/*/ja/*.mdx", "site/i18n/ja/*.ts", "deploy-manifest.json").filter(
     (file) => !file.endsWith("search-terms.ts"),
   );
   expect(files.length).toBeGreaterThan(1);
   const problems = files.flatMap((file) => {
-    const text = read(file).replaceAll(/<Formerly [^>]*>|<span id="[^"]*" \/>/g, "");
+    const text = read(file);
     return japaneseVariants.flatMap(([variant, term]) =>
       (text.match(new RegExp(variant, "g")) ?? []).map((it) => `${file}: write ${term}, not ${it}`),
     );

@@ -7,7 +7,6 @@ import {
 } from "@receipts/formats/site/markdown-outline.ts";
 import { expect, test } from "vitest";
 import { findCloneProblem } from "../../scripts/common/git-checks.ts";
-import { listAnchors } from "../support/list-anchors.ts";
 
 /** Returns the relative links in `pages` whose file is not among `files`, or whose heading does not exist. */
 function findBrokenLinks(
@@ -24,7 +23,7 @@ function findBrokenLinks(
       const hasAnchor =
         target.anchor === "" ||
         outline === undefined ||
-        listAnchors(outline).includes(target.anchor);
+        outline.headings.some(({ anchor }) => anchor === target.anchor);
       return exists && hasAnchor ? [] : [`${page}: ${url}`];
     }),
   );
@@ -34,10 +33,7 @@ test("the link check reports a missing file or heading, and ignores code and abs
   const good =
     "[a](#a-title) [b](../src) [c](../src/b.ts#L1) [d](https://example.com/x) `[e](x.md)`";
   const pages = new Map([
-    [
-      "docs/a.md",
-      parseOutline(`# A title\n\n${good} <a id="old"></a>[h](#old) [f](b.md) [g](a.md#b)`),
-    ],
+    ["docs/a.md", parseOutline(`# A title\n\n${good} [f](b.md) [g](a.md#b)`)],
   ]);
   expect(findBrokenLinks(pages, ["docs/a.md", "src/b.ts"])).toEqual([
     "docs/a.md: b.md",

@@ -2,6 +2,7 @@ import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { nightly } from "../support/nightly.ts";
+import { toRaceLink } from "./support/race-link.ts";
 import { createSharedTab, openIsolatedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
@@ -83,7 +84,9 @@ test.for(cases)(
 
 test("on the home page, passing through the fixes during a replay still reaches a verdict", async () => {
   const page = await openFreshTab({ reducedMotion: "no-preference" });
-  await page.goto(site.url("en/#r1:run=race/last-ticket&level=read-committed&turns=10111000"));
+  await page.goto(
+    site.url(`en/${toRaceLink("last-ticket", "level=read-committed&turns=10111000")}`),
+  );
   const player = findPlayer(page, "last-ticket");
   await expect.poll(async () => (await readSteps(player))[0]).toBe("Ben: sees 1");
   for (const fix of ["repeatable read", "serializable", "for update"])
@@ -171,7 +174,9 @@ test.for([390, 1280])(
   "at %i px, a read's line turns dashed where it turns stale",
   async (width) => {
     const page = await openFreshTab({ viewport: { width, height: 844 }, reducedMotion: "reduce" });
-    await page.goto(site.url("en/#r1:run=race/last-ticket&level=read-committed&turns=011110"));
+    await page.goto(
+      site.url(`en/${toRaceLink("last-ticket", "level=read-committed&turns=011110")}`),
+    );
     const segments = findPlayer(page, "last-ticket").locator(".actor-0 .carry");
     await expect.poll(() => segments.count()).toBe(6);
     const areDashed = await segments.evaluateAll((all) =>
@@ -225,14 +230,4 @@ test("a link that is copied from a changed race restores its steps", async () =>
   await expect.poll(() => page.url()).toMatch(/&turns=10&revision=\w{8}$/);
   await page.reload();
   await expect.poll(() => player.locator(".turn:not(.ahead)").count()).toBe(2);
-});
-
-test("a link to a step of a model that the outbox article showed continues on the model's page", async () => {
-  const page = await openFreshTab();
-  const fragment = "#schedule-interleaving-overtaking:4";
-  await page.goto(site.url(`en/${outboxArticle}${fragment}`));
-  await page.waitForURL(site.url(`en/runs/interleaving/overtaking/${fragment}`));
-  await expect
-    .poll(() => page.locator("tr[aria-current=step]").getAttribute("data-step"))
-    .toBe("4");
 });

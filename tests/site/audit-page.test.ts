@@ -6,7 +6,6 @@ import {
   encodeManifest,
   type Manifest,
 } from "@receipts/formats/engine/manifest.ts";
-import { isFormerDownload } from "@receipts/formats/site/former-downloads.ts";
 import type { Locator, Page } from "playwright-core";
 import { addressPlace, audit } from "receipts/audit/standalone/index.ts";
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from "vitest";
@@ -195,7 +194,7 @@ test("the page states the size of the download before the audit starts", async (
     return response;
   });
   onTestFinished(() => spy.mockRestore());
-  await audit(addressPlace(fullSite.origin + base), { skip: isFormerDownload });
+  await audit(addressPlace(fullSite.origin + base));
   expect(downloaded / announced).toBeCloseTo(1, 1);
 });
 
@@ -215,21 +214,6 @@ test("the audit waits after HTTP 429, says so, and passes", async () => {
   resume.resolve();
   expect(await status).toMatch(/^\W*passed /);
   expect(requests).toBeGreaterThan(3);
-});
-
-test("the audit reads a package only under its current name, and says so", async () => {
-  const names = ["programs/yichus-0.7.0.tgz", "programs/bosatsu-0.1.0.vsix", "programs/yichus.tgz"];
-  editSiteFiles(
-    ["SHA256SUMS"],
-    (text) => text + names.map((name) => `${"0".repeat(64)}  ${name}\n`).join(""),
-  );
-  const requested = new Set<string>();
-  page.on("request", (request) => requested.add(new URL(request.url()).pathname));
-  await openAndAudit();
-  expect(names.filter((name) => requested.has(base + name))).toEqual(["programs/yichus.tgz"]);
-  const gaps = await page.locator("audit-here .not-checked").textContent();
-  expect(gaps).toContain("under old names");
-  expect(gaps).not.toContain("you excluded");
 });
 
 // The next test changes an artifact too, and a later one changes a file on the host.

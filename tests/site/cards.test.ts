@@ -18,11 +18,6 @@ test("the pages that open with an image have a social card in each language", ()
   }
 });
 
-test("the former address of a moved article's card serves the article's card", () => {
-  const card = readSiteFile("cards/en/blog-races.png");
-  expect(readSiteFile("cards/en/demos-races.png").equals(card)).toBe(true);
-});
-
 test.each(cards)("the social card %s is light, not blank and not cut off", (name) => {
   const pixels = renderPixels(name);
   const counts = new Map<number, number>();

@@ -1,6 +1,5 @@
 import { globSync, readFileSync } from "node:fs";
 import { parseOutline } from "@receipts/formats/site/markdown-outline.ts";
-import { movedPages } from "@receipts/formats/site/moved-pages.ts";
 import { describe, expect, test } from "vitest";
 import { receipts } from "../../engine/command-line.ts";
 import { evenlyInShell } from "../../ledger/shell-commands.ts";
@@ -34,9 +33,9 @@ function listLinkedFiles(text: string): string[] {
 }
 
 describe("the built documentation", () => {
-  const paths = [...files]
-    .flatMap((file) => /^en\/(docs\/.+|notes\/.+)\/index\.html$/.exec(file)?.[1] ?? [])
-    .filter((path) => !movedPages.has(path));
+  const paths = [...files].flatMap(
+    (file) => /^en\/(docs\/.+|notes\/.+)\/index\.html$/.exec(file)?.[1] ?? [],
+  );
 
   test("has a separate page for each file in docs/", () => {
     const ownPaths = sources.filter((file) => file === getOriginalFile(file)).map(getPagePath);
@@ -61,24 +60,6 @@ describe("the built documentation", () => {
     );
     expect(linkedNames).toContain("ja/docs/install.md");
     expect([...linkedNames].filter((name) => !files.has(name))).toEqual([]);
-  });
-
-  test.each(["en", "ja"])("redirects each moved %s page, and its Markdown version", (language) => {
-    expect(movedPages.size).toBeGreaterThan(0);
-    for (const [former, target] of movedPages) {
-      const [path, anchor] = target.split("#");
-      const url = `${base}${language}/${path}/${anchor === undefined ? "" : `#${anchor}`}`;
-      expect(readBuiltText(`${language}/${former}/index.html`), former).toContain(
-        `http-equiv="refresh" content="0; url=${url}"`,
-      );
-      const html = readBuiltText(`${language}/${path}/index.html`);
-      expect(html, target).not.toContain('http-equiv="refresh"');
-      if (anchor !== undefined) expect(html, target).toContain(`id="${anchor}"`);
-      if (!former.startsWith("docs/")) continue;
-      expect(readBuiltText(`${language}/${former}.md`), former).toBe(
-        readBuiltText(`${language}/${path}.md`),
-      );
-    }
   });
 
   test("marks exactly the untranslated Japanese pages as English", () => {
@@ -216,7 +197,7 @@ describe.each(globSync("content/{posts,notes}/*/*.mdx", { exclude: ["**/en/*"] }
     test("has the headings, components and values of its original, unless it is outdated", () => {
       // The order is ignored, because the values in a sentence can change places.
       const listParts = (text: string) =>
-        text.match(/^#+ |<(?!Formerly)[A-Z]\w*|\b(?:run|at|file)="[^"]*"/gm)?.sort();
+        text.match(/^#+ |<[A-Z]\w*|\b(?:run|at|file)="[^"]*"/gm)?.sort();
       if (isUpToDate) expect(listParts(translation)).toEqual(listParts(original));
     });
   },

@@ -108,18 +108,9 @@ test.each(schedulePaths)(
   },
 );
 
-test.each([
-  ["#schedule-interleaving-overtaking", "interleaving/overtaking", "figure:target"],
-  ["#outbox.bosatsu-L12", "interleaving/outbox-by-id", ":target"],
-  ["#r1:run=race/ledger-once&level=read-committed&turns=0", "race/ledger-once", "race-here"],
-])("the link %s continues on the page of %s", async (fragment, run, selector) => {
-  const page = await open("en", { fragment, fixture: unrenderedSite });
-  await page.waitForURL(unrenderedSite.url(`en/runs/${run}/${fragment}`));
-  await page.locator(selector).first().waitFor();
-});
-
-test("a link to a step of a moved schedule opens that step and highlights the handler's line, and Previous goes back one step", async () => {
+test("a link to a step of a schedule opens that step and highlights the handler's line, and Previous goes back one step", async () => {
   const page = await open("en", {
+    path: getRunPath("lost-update"),
     fragment: "#schedule-interleaving-lost-update:4",
     fixture: unrenderedSite,
   });
@@ -283,8 +274,6 @@ test("the scenario editor runs an edit that breaks a property, and its URL resto
   const { hash } = new URL(page.url());
   expect(hash).toContain("#i1:demo=interleaving/lost-update-mended&");
 
-  // `share-links.test.ts` restores the same state from a stored link.
-  if (!includesNightly) return;
   const restoredPage = await open("ja", { fragment: hash });
   const lab = getLab(restoredPage);
   await lab.status.getByText("破れた性質：「出金は失われない」").waitFor();

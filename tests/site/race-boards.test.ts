@@ -1,5 +1,6 @@
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { toRaceLink } from "./support/race-link.ts";
 import { createSharedTab, type TabSettings } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
@@ -106,7 +107,7 @@ test("on a phone, Undo stays under the finger while the board shrinks", async ()
 });
 
 test("on a phone, the playback of a failure ends with its verdict in the window", async () => {
-  const path = "en/#r1:run=race/last-ticket&level=read-committed&turns=";
+  const path = `en/${toRaceLink("last-ticket", "level=read-committed&turns=")}`;
   const settings = {
     viewport: { width: 390, height: 500 },
     reducedMotion: "no-preference",
@@ -119,7 +120,7 @@ test("on a phone, the playback of a failure ends with its verdict in the window"
 });
 
 test('a double click on the last step does not press "Your turn"', async () => {
-  const path = "en/#r1:run=race/last-ticket&level=read-committed&turns=0111100";
+  const path = `en/${toRaceLink("last-ticket", "level=read-committed&turns=0111100")}`;
   const { page, board, button, steps } = await open(path, "last-ticket", { viewport: desktop });
   await click(page, button("go 0"));
   await click(page, button("play"), 2);
@@ -131,8 +132,8 @@ test('a double click on the last step does not press "Your turn"', async () => {
 test.for([
   ["#race-lost-update", "load"],
   ["#race-lost-update", "hashchange"],
-  ["#r1:run=race/lost-update&level=read-committed&turns=01", "load"],
-  ["#r1:run=race/lost-update&level=read-committed&turns=01", "hashchange"],
+  [toRaceLink("lost-update", "level=read-committed&turns=01"), "load"],
+  [toRaceLink("lost-update", "level=read-committed&turns=01"), "hashchange"],
 ] as const)("the link %s opens the fold around its board on %s", async ([fragment, event]) => {
   const path = `en/blog/races/${event === "load" ? fragment : ""}`;
   const { page, board, steps } = await open(path, "lost-update");

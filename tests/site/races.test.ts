@@ -6,6 +6,7 @@ import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { readSiteFile } from "../support/built-site.ts";
 import { includesNightly, nightly } from "../support/nightly.ts";
 import { tabThroughElement } from "./support/keyboard-walk.ts";
+import { toRaceLink } from "./support/race-link.ts";
 import { recordRequests } from "./support/requests.ts";
 import { createSharedTab, openIsolatedTab, type TabSettings } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
@@ -212,19 +213,6 @@ test.for(["en", "ja"])(
   },
 );
 
-test.for([
-  ["#r1:run=race/voucher&level=read-committed&turns=01", "voucher", ".turn.now"],
-  ["#race-shop-last-ticket", "shop/last-ticket", "figure:target"],
-  ["#server.cjs-L3", "shop/scan", ":target"],
-])(
-  "the race article's link %s continues on the page of race/%s",
-  async ([fragment, run, selector]) => {
-    const page = await open(`en/blog/races/${fragment}`);
-    await page.waitForURL(site.url(`en/runs/race/${run}/${fragment}`));
-    await page.locator(`${selector}`).first().waitFor();
-  },
-);
-
 describe("the race of the Node application", () => {
   test("fails in as many interleavings as the SQL file, and can be played", async () => {
     const { race, button, status } = getRaceWidget(
@@ -269,7 +257,7 @@ describe("a share link of a race", () => {
   });
 
   test.for(["&turns=", ""])("with no steps (%j) opens an empty board", async (field) => {
-    const page = await open(`en/#r1:run=race/last-ticket&level=read-committed${field}`);
+    const page = await open(`en/${toRaceLink("last-ticket", `level=read-committed${field}`)}`);
     const { status, boxes } = getRaceWidget(page, "last-ticket");
     await expect.poll(() => boxes.count()).toBe(0);
     expect(await status.textContent()).toContain("Choose Ana or Ben.");
@@ -279,7 +267,7 @@ describe("a share link of a race", () => {
     "with the invalid fields %s shows an error",
     async (fields) => {
       const level = fields.startsWith("level") ? "" : "level=read-committed&";
-      const page = await open(`en/blog/races/#r1:run=race/last-ticket&${level}${fields}`);
+      const page = await open(`en/blog/races/${toRaceLink("last-ticket", level + fields)}`);
       const { status, boxes } = getRaceWidget(page, "last-ticket");
       await expect.poll(() => status.textContent()).toContain("not valid for this race");
       expect(await boxes.count()).toBe(0);
@@ -300,7 +288,7 @@ test("a race with many interleavings has a slider that works by keyboard", async
 });
 
 test("a cell of the anomaly table replays that anomaly at that isolation level, whatever its board showed", async () => {
-  const page = await open("en/blog/races/#r1:run=race/g2&level=read-committed&turns=");
+  const page = await open(`en/blog/races/${toRaceLink("g2", "level=read-committed&turns=")}`);
   const cells = page.locator(".race-table td a");
   expect(await cells.count()).toBe(33);
   const { race, status, boxes } = getRaceWidget(page, "g2");
@@ -330,21 +318,15 @@ test("three transactions show their whole statements on a phone", async () => {
   ).toEqual([false, false, false]);
 });
 
-test.for(["#otv-observed-transaction-vanishes", "#r1:run=race/otv&level=serializable&turns=0"])(
-  "the link %s to the former anomalies page shows only that anomaly, and says that no interleaving fails",
+test.for(["#otv-observed-transaction-vanishes", toRaceLink("otv", "level=serializable&turns=0")])(
+  "the link %s into the table of anomalies shows only that anomaly, and says that no interleaving fails",
   async (fragment) => {
-    const page = await open(`en/demos/anomalies/${fragment}`);
+    const page = await open(`en/blog/races/${fragment}`);
     const visibleRace = page.locator(".race-case race-here:visible");
     await expect.poll(() => visibleRace.getAttribute("data-run")).toBe("race/otv");
     expect(await visibleRace.locator("[data-part=ways] p").textContent()).toContain("None fails.");
   },
 );
-
-test("a link to a section at the article's former address opens that section", async () => {
-  const page = await open("en/demos/races/#why-begin-does-not-help");
-  await page.waitForURL(site.url("en/blog/races/#why-begin-does-not-help"));
-  expect(await page.locator(":target").textContent()).toContain("does not help");
-});
 
 test("without JavaScript, the simplest failing interleaving is shown complete and the widget is hidden", async () => {
   const page = await open("en/blog/races/", { javaScriptEnabled: false });

@@ -40,8 +40,6 @@ const englishCases: readonly SearchCase[] = [
   ["soundness rules", "notes/how-admission-decides/#soundness-rules"],
   ["deferred constraint trigger", `${ledgerPost}#try-to-forge-the-history`],
   ["kuwaiti dinar", `${ledgerPost}#amounts-are-integers-of-minor-units`],
-  // These words occur only in a former heading of that section.
-  ["letting go", `${ledgerPost}#a-write-off-is-not-a-payment`],
   ["lost update", "blog/races/"],
   ["changelog", "docs/changelog/"],
   ["wattermark", watermarkPost],

@@ -13,7 +13,7 @@ import { stressTestMessages } from "../../site/i18n/en/stress-tests.ts";
 import { describeStressTests } from "../../site/views/stress-tests.ts";
 import { FAULTS } from "../faults/fault-catalog.ts";
 import { subjects } from "../fuzz/subjects.ts";
-import { base, readSiteFile } from "../support/built-site.ts";
+import { readSiteFile } from "../support/built-site.ts";
 
 const files = {
   fuzz: "tests/results/fuzz.json",
@@ -50,15 +50,6 @@ describe.each(["en", "ja"] as const)(
     test("follows the description of the stress tests", () => {
       expect(method.split("<h2").at(-1)).toMatch(/^ id="robustness"/);
     });
-
-    test.each(["hard-use", "fuzz", "faults", "mutation"])(
-      "receives the links to #%s on the benchmarks page",
-      (id) => {
-        expect(getPageHtml("bench")).toContain(
-          `id="${id}" data-forward="${base}${language}/docs/benchmarks/"`,
-        );
-      },
-    );
 
     const sentences = describeStressTests(
       { fuzz, faults, mutation, outdated: [] },

@@ -17,9 +17,6 @@ type Heading = Span & {
   readonly anchor: string;
 };
 
-/** The opening tag of `<a id="name"></a>`, which keeps the anchor of a heading that was renamed or moved. */
-type HtmlAnchor = Span & { readonly anchor: string };
-
 export type MarkdownLink = Span & {
   readonly kind: "link" | "image" | "definition";
   readonly url: string;
@@ -29,15 +26,13 @@ export type MarkdownLink = Span & {
 
 export type MarkdownOutline = {
   readonly headings: readonly Heading[];
-  readonly htmlAnchors: readonly HtmlAnchor[];
   readonly links: readonly MarkdownLink[];
 };
 
-/** Finds the headings, anchors and links of a Markdown text. Anything inside code is ignored. */
+/** Finds the headings and links of a Markdown text. Anything inside code is ignored. */
 export function parseOutline(markdown: string): MarkdownOutline {
   const slugger = new GithubSlugger();
   const headings: Heading[] = [];
-  const htmlAnchors: HtmlAnchor[] = [];
   const links: MarkdownLink[] = [];
   for (const node of descendants(fromMarkdown(markdown))) {
     if (node.type === "heading") {
@@ -45,8 +40,6 @@ export function parseOutline(markdown: string): MarkdownOutline {
         .map((part) => (part.type === "text" || part.type === "inlineCode" ? part.value : ""))
         .join("");
       headings.push({ ...getSpan(node), depth: node.depth, text, anchor: slugger.slug(text) });
-    } else if (node.type === "html") {
-      htmlAnchors.push(...readHtmlAnchor(node.value, getSpan(node)));
     } else if (node.type === "link") {
       const label = markdown.slice(
         getSpan(node.children[0]).start,
@@ -58,7 +51,7 @@ export function parseOutline(markdown: string): MarkdownOutline {
       links.push({ ...getSpan(node), kind: node.type, url: node.url, label });
     }
   }
-  return { headings, htmlAnchors, links };
+  return { headings, links };
 }
 
 /**
@@ -87,11 +80,6 @@ export function applyEdits(text: string, edits: readonly TextEdit[]): string {
 function* descendants(node: Node): Generator<Node> {
   yield node;
   if ("children" in node) for (const child of node.children) yield* descendants(child);
-}
-
-function readHtmlAnchor(tag: string, span: Span): readonly HtmlAnchor[] {
-  const anchor = /^<a id="([^"]+)">$/.exec(tag)?.[1];
-  return anchor === undefined ? [] : [{ ...span, anchor }];
 }
 
 function getSpan(node: Node | undefined): Span {

@@ -126,8 +126,6 @@ const messages = {
     "kept by the host": () =>
       "_headers or 404.html: like many hosts, this one does not serve the file, so it cannot be compared.",
     pages: () => "Pages, scripts and styles: their digest list is missing.",
-    "former downloads": () =>
-      "Copies of the packages under old names in programs/. The command-line audit checks them.",
     skipped: () => "Pages, scripts and styles: you excluded them.",
   },
   copyText: "Copy the report as text",

@@ -12,7 +12,6 @@ const messages = {
   generated: "This page is generated from the program’s source at build time.",
   untranslated: "This page has not been translated yet.",
   outdated: "The English page has changed since this translation was made.",
-  moved: "This page has moved",
   readOriginal: "Read the English page",
   callouts: { warning: "Warning", note: "Note" },
 };

@@ -4,7 +4,6 @@ import { withFallback } from "../fallback.ts";
 const messages = {
   lostEvent: {
     fix: "watermark",
-    formerAnchors: "lose-an-event one-line-of-sql-loses-an-event a-table-that-others-read",
   },
 };
 

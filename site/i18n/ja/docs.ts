@@ -11,7 +11,6 @@ export const messages: DocsMessages = {
   generated: "このページは、ビルド時にプログラムのソースから生成しています。",
   untranslated: "このページはまだ翻訳されていないため、英語版を表示しています。",
   outdated: "翻訳後に英語版が更新されたため、このページの内容は古い可能性があります。",
-  moved: "このページは移動しました",
   readOriginal: "英語版を読む",
   callouts: { warning: "警告", note: "補足" },
 };

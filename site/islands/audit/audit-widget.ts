@@ -35,7 +35,7 @@ const messages = auditMessages[pageLanguage];
 const limitMilliseconds = 120_000;
 
 /**
- * `<audit-here data-base="…" data-skipped-bytes="…" data-titles="…">` checks the published files and repeats every
+ * `<audit-here data-base="…" data-titles="…">` checks the published files and repeats every
  * run that a browser can repeat.
  */
 defineWidget("audit-here", (host) => {
@@ -58,7 +58,7 @@ defineWidget("audit-here", (host) => {
   const notice = element("p", "soft notice", messages.downloadNotice(undefined, form.databaseSize));
   void fetchSiteSize(base).then((bytes) => {
     if (bytes === undefined) return;
-    const size = formatMegabytes(bytes - Number(host.dataset["skippedBytes"] ?? 0));
+    const size = formatMegabytes(bytes);
     setContent(notice, messages.downloadNotice(size, form.databaseSize));
   });
   setContent(

@@ -1,10 +1,4 @@
-import { isFormerDownload } from "@receipts/formats/site/former-downloads.ts";
-import type {
-  AuditReport,
-  NotChecked,
-  Problem,
-  PublishedCopy,
-} from "receipts/audit/standalone/index.ts";
+import type { AuditReport, Problem, PublishedCopy } from "receipts/audit/standalone/index.ts";
 import { rerun } from "../rerun/rerun.ts";
 import { createRerunPlan } from "../rerun/rerun-plan.ts";
 import type { runInWorker } from "../rerun/run-in-worker.ts";
@@ -74,11 +68,6 @@ export type BrowserAuditContext = {
 
 const progressUpdatesMax = 50;
 
-const formerDownloadsGap: NotChecked = {
-  gap: "former downloads",
-  sentence: "Copies of the packages under old names in programs/. node audit.mjs checks them.",
-};
-
 /**
  * Checks the published files against the checksum lists, then repeats every run that a browser can repeat. A file
  * that cannot be fetched is reported as a problem, and does not reject the promise.
@@ -100,7 +89,7 @@ export async function runBrowserAudit(
   const report = await module.audit(site, {
     ...(options.manifest === undefined ? {} : { manifest: options.manifest }),
     ...(options.execution === undefined ? {} : { execution: options.execution }),
-    skip: options.withPages ? isFormerDownload : isPageFile,
+    ...(options.withPages ? {} : { skip: isPageFile }),
     onFile: (name, total) => {
       if (signal.aborted) return;
       filesRead.push(name);
@@ -114,11 +103,6 @@ export async function runBrowserAudit(
   // Each cancelled download is reported as a problem. Before the first file, even the lists of digests may be incomplete.
   if (signal.aborted)
     return { differences: filesRead.length === 0 ? [] : report.problems.filter(isConclusive) };
-  // The audit program attributes every skipped file to the reader.
-  if (options.withPages)
-    report.notChecked = report.notChecked.map((each) =>
-      each.gap === "skipped" ? formerDownloadsGap : each,
-    );
   const files = checkServedFiles(
     report,
     [...filesRead, ...getUnreportedFiles(report, filesRead)],

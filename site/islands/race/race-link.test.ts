@@ -1,23 +1,19 @@
 import { expect, test } from "vitest";
 import { decodeRaceLink, encodeRaceLink } from "./race-link.ts";
 
-test.each([
-  ["", ""],
-  ["1f2e3d4c", "&revision=1f2e3d4c"],
-])(
-  'a share link round-trips the run, the level, the steps and the revision "%s"',
-  (revision, field) => {
-    const link = {
-      run: "race/last-ticket",
-      revision,
-      level: "read committed",
-      choices: [0, 1, 11, 0],
-    };
-    const fragment = encodeRaceLink(link);
-    expect(fragment).toBe(`r1:run=race/last-ticket&level=read-committed&turns=01b0${field}`);
-    expect(decodeRaceLink(fragment ?? "")).toEqual({ tag: "link", link });
-  },
-);
+test("a share link round-trips the run, the level, the steps and the revision", () => {
+  const link = {
+    run: "race/last-ticket",
+    revision: "1f2e3d4c",
+    level: "read committed",
+    choices: [0, 1, 11, 0],
+  };
+  const fragment = encodeRaceLink(link);
+  expect(fragment).toBe(
+    "r1:run=race/last-ticket&level=read-committed&turns=01b0&revision=1f2e3d4c",
+  );
+  expect(decodeRaceLink(fragment ?? "")).toEqual({ tag: "link", link });
+});
 
 // The second column is the expected error, or "none" if the fragment is not a race link.
 test.each([

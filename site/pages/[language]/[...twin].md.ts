@@ -1,5 +1,4 @@
 import { languages } from "@receipts/formats/site/languages.ts";
-import { movedPages } from "@receipts/formats/site/moved-pages.ts";
 import type { APIRoute } from "astro";
 import { listMarkdownVersions } from "../../docs/markdown-versions.ts";
 
@@ -9,12 +8,10 @@ import { listMarkdownVersions } from "../../docs/markdown-versions.ts";
  */
 export async function getStaticPaths() {
   const routes = languages.map(async (language) =>
-    (await listMarkdownVersions(language)).flatMap(({ path, text }) =>
-      [path, ...listFormerPaths(path)].map((twin) => ({
-        params: { language, twin },
-        props: { text },
-      })),
-    ),
+    (await listMarkdownVersions(language)).map(({ path, text }) => ({
+      params: { language, twin: path },
+      props: { text },
+    })),
   );
   return (await Promise.all(routes)).flat();
 }
@@ -22,9 +19,3 @@ export async function getStaticPaths() {
 /** Serves the Markdown version of a documentation page. */
 export const GET: APIRoute<{ text: string }> = ({ props }) =>
   new Response(props.text, { headers: { "content-type": "text/markdown; charset=utf-8" } });
-
-function listFormerPaths(path: string): readonly string[] {
-  return [...movedPages].flatMap(([former, target]) =>
-    target.split("#")[0] === path ? former : [],
-  );
-}
