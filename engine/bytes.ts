@@ -1,9 +1,7 @@
 import { isUtf8 } from "node:buffer";
-import { createHash } from "node:crypto";
 
-export function sha256(bytes: Buffer): string {
-  return createHash("sha256").update(bytes).digest("hex");
-}
+// biome-ignore lint/performance/noBarrelFile: the engine has its helpers for bytes in one module.
+export { sha256 } from "@receipts/formats/text/sync-digest.ts";
 
 /** Parses JSON. Returns undefined if the text is malformed. */
 export function tryParseJson(text: string): unknown {

@@ -1,12 +1,8 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import {
-  type Problem,
-  type PublishedCopy,
-  sha256Of,
-  withoutCarriageReturns,
-} from "./standalone/index.ts";
+import { sha256Hex } from "@receipts/formats/text/digest.ts";
+import { type Problem, type PublishedCopy, withoutCarriageReturns } from "./standalone/index.ts";
 
 type Bytes = Uint8Array<ArrayBuffer>;
 
@@ -18,9 +14,9 @@ export async function readPublished(
 ): Promise<Bytes | undefined> {
   const bytes = await copy.read(name).catch(() => undefined);
   if (bytes === undefined || digest === undefined) return bytes;
-  if ((await sha256Of(bytes)) === digest.sha256) return bytes;
+  if ((await sha256Hex(bytes)) === digest.sha256) return bytes;
   const original = withoutCarriageReturns(bytes);
-  return (await sha256Of(original)) === digest.sha256 ? original : bytes;
+  return (await sha256Hex(original)) === digest.sha256 ? original : bytes;
 }
 
 /** Returns the path of a run's result in a published copy. */

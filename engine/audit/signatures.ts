@@ -1,4 +1,5 @@
 import { readFile } from "node:fs/promises";
+import { sha256Hex } from "@receipts/formats/text/digest.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { checksumFiles, provenanceType, type Subject } from "../attest/statements.ts";
 import {
@@ -10,7 +11,7 @@ import {
 } from "../attest/verify-bundle.ts";
 import { createProblem } from "./published-copy.ts";
 import { readEach, readOrReport } from "./standalone/copy.ts";
-import { type Problem, type PublishedCopy, type Signature, sha256Of } from "./standalone/index.ts";
+import type { Problem, PublishedCopy, Signature } from "./standalone/index.ts";
 
 /** Where a deploy leaves the bundles of its signatures, one a statement. */
 const publishedBundles = [
@@ -111,7 +112,7 @@ async function checkSubject(
   if (bytes === undefined) {
     return [createProblem("missing", name, `${name} is signed in ${bundle}, but it is missing.`)];
   }
-  const actual = await sha256Of(bytes);
+  const actual = await sha256Hex(bytes);
   if (actual === sha256) return [];
   const message = `${name} is not the file that was signed: sha256 expected ${sha256} in ${bundle}; found ${actual}.`;
   return [createProblem("changed", name, message)];

@@ -1,5 +1,5 @@
-import { createHash } from "node:crypto";
 import type { CommandContext } from "@receipts/command-line/context.ts";
+import { sha256 } from "@receipts/formats/text/sync-digest.ts";
 import { useServer } from "../../race/database/use-server.ts";
 import { raceCalls } from "../../race/front-ends/functions/race-calls.ts";
 import { encodeResult } from "../../race/result/stored-result.ts";
@@ -32,9 +32,13 @@ export async function raceClaim(
     return 2;
   }
   const { title, rule } = selected;
-  const sha256 = createHash("sha256").update(source.value).digest("hex");
+  const digest = sha256(source.value);
   const { race, untested } = await useServer((directory) =>
-    raceCalls(directory, toRaceOptions(selected), { title, rule, source: { path, sha256 } }),
+    raceCalls(directory, toRaceOptions(selected), {
+      title,
+      rule,
+      source: { path, sha256: digest },
+    }),
   );
   if (untested !== undefined) {
     error(`${untested.message}\n`);

@@ -1,6 +1,6 @@
-import { hash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { sha256 } from "@receipts/formats/text/sync-digest.ts";
 import type { Database } from "../store/database.ts";
 import { getText } from "../store/row.ts";
 
@@ -12,7 +12,7 @@ export const storedBackup = readFileSync(storedBackupFile, "utf8");
 /** Returns the stored backup with edited content and a matching digest, so that only the later checks can reject it. */
 export function editStoredBackup(edit: (content: string) => string): string {
   const content = edit(storedBackup.slice(0, storedBackup.lastIndexOf('{"sha256"')));
-  return `${content}{"sha256":"${hash("sha256", content)}"}\n`;
+  return `${content}{"sha256":"${sha256(content)}"}\n`;
 }
 
 /** Reads the sorted rows of every table in the current schema. It shares no code or table list with a backup. */

@@ -1,5 +1,5 @@
-import { createHash } from "node:crypto";
 import { getOutgoingSteps, getPasses } from "@receipts/formats/solver/race-graph.ts";
+import { sha256 } from "@receipts/formats/text/sync-digest.ts";
 import { expect } from "vitest";
 import { connect, isServerError, textTypeParsers } from "../database/session.ts";
 import type { RaceServer } from "../database/start-server.ts";
@@ -155,7 +155,7 @@ function summarizeRace(race: RaceResult) {
       next: getDigest(nextNode),
     }));
     const text = JSON.stringify(steps.length > 0 ? steps : race.nodes[node]);
-    digests.set(node, createHash("sha256").update(text).digest("hex"));
+    digests.set(node, sha256(text));
     return getDigest(node);
   };
   return race.levels

@@ -1,4 +1,3 @@
-import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import {
   decodeMutation,
@@ -6,6 +5,7 @@ import {
   encodeMutation,
   encodeMutationInputs,
 } from "@receipts/formats/site/stress-tests.ts";
+import { sha256 } from "@receipts/formats/text/sync-digest.ts";
 import packageJson from "../../package.json" with { type: "json" };
 import { inRoot } from "../common/paths.ts";
 import type { MutationOutcome } from "./outcome.ts";
@@ -18,10 +18,7 @@ type FileDigests = Readonly<Record<string, string>>;
 
 /** Returns the SHA-256 digest of each source and test file of a target, by path. */
 export function digestInputs({ files, tests }: LoadedTarget): FileDigests {
-  const digest = (file: string) =>
-    createHash("sha256")
-      .update(readFileSync(inRoot(file)))
-      .digest("hex");
+  const digest = (file: string) => sha256(readFileSync(inRoot(file)));
   return Object.fromEntries([...files, ...tests].map((file) => [file, digest(file)]));
 }
 

@@ -1,8 +1,8 @@
-import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
 import { defaultLanguage, languages } from "@receipts/formats/site/languages.ts";
+import { sha256 } from "@receipts/formats/text/sync-digest.ts";
 import { inRoot } from "../common/paths.ts";
 import type { FigureProps } from "./post-run.ts";
 
@@ -86,7 +86,7 @@ async function planPages(
   fillPage: (language: string) => Promise<string>,
 ): Promise<readonly (readonly [string, string])[]> {
   const original = await fillPage(defaultLanguage);
-  const digest = createHash("sha256").update(original).digest("hex");
+  const digest = sha256(original);
   const pages = templateLanguages.map(async (language) => {
     const text =
       language === defaultLanguage

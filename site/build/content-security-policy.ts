@@ -1,8 +1,8 @@
-import { createHash } from "node:crypto";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { isRedirect } from "@receipts/formats/site/redirect.ts";
+import { sha256 } from "@receipts/formats/text/sync-digest.ts";
 import type { AstroIntegration } from "astro";
 
 /**
@@ -59,6 +59,6 @@ function buildPolicy(html: string): string {
 function hashInlineElements(html: string, element: "script" | "style"): readonly string[] {
   const inline = new RegExp(`<${element}(?![^>]*\\ssrc=)[^>]*>([\\s\\S]*?)</${element}>`, "gi");
   const texts = [...html.matchAll(inline)].map((match) => match[1] ?? "");
-  const hashes = texts.map((text) => createHash("sha256").update(text).digest("base64"));
+  const hashes = texts.map((text) => sha256(text, "base64"));
   return [...new Set(hashes)].sort().map((hash) => `'sha256-${hash}'`);
 }

@@ -1,7 +1,7 @@
 import { isUtf8 } from "node:buffer";
-import { hash } from "node:crypto";
 import { posix } from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { sha256 } from "@receipts/formats/text/sync-digest.ts";
 import { failBuild } from "./fail-build.ts";
 import { memoize } from "./memoize.ts";
 import { readArtifactBytes } from "./outputs.ts";
@@ -12,7 +12,7 @@ import { getRun } from "./runs.ts";
  * Returns the SHA-256 of a text. It must be synchronous: Astro places a component's script beside whichever instance
  * finishes rendering first, so asynchronous hashing would make the page's HTML depend on thread timing.
  */
-export const computeDigest = memoize((text) => hash("sha256", text));
+export const computeDigest = memoize((text) => sha256(text));
 
 /** An input or output file of a run, with its SHA-256 digest and its size. */
 export type DigestedFile = {
@@ -61,5 +61,5 @@ function toDigestedFile(name: string, bytes: Buffer): DigestedFile {
 function digest(bytes: Buffer): Omit<DigestedFile, "name"> {
   const isBinary = !isUtf8(bytes) || bytes.includes(0);
   const text = isBinary ? "" : bytes.toString();
-  return { text, isBinary, sha256: hash("sha256", bytes), bytes: bytes.length };
+  return { text, isBinary, sha256: sha256(bytes), bytes: bytes.length };
 }

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { sha256 } from "@receipts/formats/text/sync-digest.ts";
 
 /** Matches the last line of a translation: a comment in Markdown or in MDX, with the SHA-256 of the English text. */
 export const digestLinePattern =
@@ -11,5 +11,5 @@ export function findOriginalDigest(translation: string): string | undefined {
 
 /** Returns whether a translation was made from this text. One that records no digest is not current. */
 export function isTranslationCurrent(translation: string, original: string): boolean {
-  return findOriginalDigest(translation) === createHash("sha256").update(original).digest("hex");
+  return findOriginalDigest(translation) === sha256(original);
 }

@@ -1,5 +1,5 @@
 import type { InterleavingResult } from "@receipts/formats/solver/interleaving.ts";
-import { sha256OfText } from "@receipts/formats/text/digest.ts";
+import { sha256Hex } from "@receipts/formats/text/digest.ts";
 import { type Compilation, type CompileOptions, compile } from "../bosatsu/compile.ts";
 import type { MeterOptions } from "../bosatsu/evaluate/step-meter.ts";
 import type { Problem } from "../bosatsu/tree/problem.ts";
@@ -115,7 +115,7 @@ async function hashInputs(
 ): Promise<InterleavingFiles> {
   const hashFile = async ({ path, text }: Source): Promise<InterleavingFiles["scenario"]> => ({
     path,
-    sha256: await sha256OfText(text),
+    sha256: await sha256Hex(text),
   });
   return { sources: await Promise.all(sources.map(hashFile)), scenario: await hashFile(scenario) };
 }

@@ -1,7 +1,8 @@
 import path from "node:path";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { SchemaMismatch } from "@receipts/formats/json/schema-problems.ts";
-import { audit, sha256Of } from "receipts/audit/standalone/index.ts";
+import { sha256Hex } from "@receipts/formats/text/digest.ts";
+import { audit } from "receipts/audit/standalone/index.ts";
 import { markAttribute, markFigure } from "receipts/results/marks.ts";
 import { compareFigure } from "../../engine/audit/standalone/compare-figure.ts";
 import { findFigures } from "../../engine/audit/standalone/find-figures.ts";
@@ -58,7 +59,7 @@ const damagedCopySubject: FuzzSubject = {
   inputs: mutatedTexts([manifestText]),
   testRunCount: 300,
   check: async (text) => {
-    const sums = `${await sha256Of(toBytes(manifestText))}  deploy-manifest.json\n`;
+    const sums = `${await sha256Hex(toBytes(manifestText))}  deploy-manifest.json\n`;
     const files = new Map([
       ["deploy-manifest.json", text],
       ["SHA256SUMS", sums],

@@ -1,10 +1,10 @@
+import { sha256Hex } from "@receipts/formats/text/digest.ts";
 import {
   type AuditReport,
   addressPlace,
   audit,
   folderPlace,
   type PublishedCopy,
-  sha256Of,
 } from "receipts/audit/standalone/index.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { base, dist, listSiteFiles, readSiteFile } from "../support/built-site.ts";
@@ -53,7 +53,7 @@ test.for(
     const execution = JSON.parse(readSiteFile("execution.json").toString());
     Object.assign(
       execution.files.find(({ name }: { name: string }) => name === page),
-      { digest: { sha256: await sha256Of(forged) }, bytes: forged.length },
+      { digest: { sha256: await sha256Hex(forged) }, bytes: forged.length },
     );
     const copy = new Map([
       ...files,

@@ -1,4 +1,5 @@
-import { type Bytes, sha256Of } from "../standalone/bytes.ts";
+import { sha256Hex } from "@receipts/formats/text/digest.ts";
+import type { Bytes } from "../standalone/bytes.ts";
 import type { PublishedCopy } from "../standalone/copy.ts";
 
 /** The answer at a page's address. `errorDigest` is that of the body of an HTTP 404. */
@@ -20,7 +21,7 @@ export type DigestedCopy = PublishedCopy & {
 export function rememberDigests(copy: PublishedCopy): DigestedCopy {
   const digests = new Map<string, string | undefined>();
   const responses = new Map<string, AddressResponse>();
-  const toDigest = async (bytes: Bytes | undefined) => bytes && (await sha256Of(bytes));
+  const toDigest = async (bytes: Bytes | undefined) => bytes && (await sha256Hex(bytes));
   const read = async (name: string) => {
     const bytes = await copy.read(name);
     if (!digests.has(name)) digests.set(name, await toDigest(bytes));

@@ -1,5 +1,5 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
-import { sha256Of } from "../standalone/bytes.ts";
+import { sha256Hex } from "@receipts/formats/text/digest.ts";
 import { attestations } from "../standalone/check-files.ts";
 import { folderPlace, type PublishedCopy } from "../standalone/copy.ts";
 import { isHtml } from "../standalone/find-figures.ts";
@@ -64,14 +64,14 @@ export async function openRebuild(directory: string): Promise<Rebuild> {
         `${name} in ${directory} is a symbolic link to a directory or to nothing. Replace it with a copy.`,
       );
     }
-    digests.set(name, await sha256Of(bytes));
+    digests.set(name, await sha256Hex(bytes));
   }
   const runs = manifestRows(manifest);
   return {
     address: copy.address,
     copy,
     digests,
-    executionDigest: await sha256Of(execution),
+    executionDigest: await sha256Hex(execution),
     record,
     executedRuns: runs.filter((run) => !run.recorded && !record.notRun.includes(run.id)).length,
     recordedRuns: new Set(runs.flatMap((run) => (run.recorded ? run.id : []))),

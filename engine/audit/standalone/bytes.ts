@@ -1,20 +1,6 @@
 export type Bytes = Uint8Array<ArrayBuffer>;
 export type JsonObject = Record<string, unknown>;
 
-/** Returns the SHA-256 digest in lowercase hexadecimal. */
-export async function sha256Of(bytes: Bytes): Promise<string> {
-  // Node's WebCrypto copies the bytes to another thread, which costs more than hashing a small file.
-  const nodeCrypto = globalThis.process?.getBuiltinModule?.("node:crypto");
-  if (nodeCrypto !== undefined) return nodeCrypto.createHash("sha256").update(bytes).digest("hex");
-  if (globalThis.crypto?.subtle === undefined) {
-    throw new Error(
-      "WebCrypto is not available. Use Node 20 or newer, or a page on https or localhost.",
-    );
-  }
-  const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
-  return [...digest].map((byte) => byte.toString(16).padStart(2, "0")).join("");
-}
-
 /** Returns the bytes with each CRLF replaced by LF. */
 export function withoutCarriageReturns(bytes: Uint8Array): Bytes {
   const kept = new Uint8Array(bytes.length);

@@ -1,4 +1,4 @@
-import { sha256Of } from "./bytes.ts";
+import { sha256Hex } from "@receipts/formats/text/digest.ts";
 import type { Claims } from "./claims.ts";
 import { type PublishedCopy, readEach, readOrReport } from "./copy.ts";
 import { formatNames } from "./names.ts";
@@ -28,7 +28,7 @@ export async function checkPageAddresses(
   const addresses = { read: copy.readPage };
   const readAddress = async (address: string, target: Pick<AuditReport, "problems">) => {
     const response = await readOrReport(addresses, address, target);
-    return response && { ...response, digest: response.bytes && (await sha256Of(response.bytes)) };
+    return response && { ...response, digest: response.bytes && (await sha256Hex(response.bytes)) };
   };
   const reported = new Set(report.problems.map(({ name }) => name));
   const skipped = new Map<string, string[]>();

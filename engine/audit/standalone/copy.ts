@@ -1,5 +1,6 @@
+import { sha256Hex } from "@receipts/formats/text/digest.ts";
 import { type Backoff, createBackoff, printPause } from "./backoff.ts";
-import { type Bytes, sha256Of } from "./bytes.ts";
+import type { Bytes } from "./bytes.ts";
 import { type Download, download } from "./download.ts";
 import { isGeneratorDotfile, isHostConfiguration } from "./names.ts";
 import type { AuditReport } from "./report.ts";
@@ -95,7 +96,7 @@ function openAddress(
   /** Some hosts refuse a file that they do not serve, and others answer with the home page. */
   const isDeclined = async ({ status, bytes }: Download) => {
     if (status !== 200 || !new TextDecoder().decode(bytes).includes("<")) return status === 403;
-    return (await sha256Of(bytes)) === (await sha256Of((await request("index.html")).bytes));
+    return (await sha256Hex(bytes)) === (await sha256Hex((await request("index.html")).bytes));
   };
   return {
     address: base,

@@ -1,4 +1,5 @@
-import { type JsonObject, parseObject, sha256Of, toObjectList } from "./bytes.ts";
+import { sha256Hex } from "@receipts/formats/text/digest.ts";
+import { type JsonObject, parseObject, toObjectList } from "./bytes.ts";
 import { addClaim, type Claims } from "./claims.ts";
 import { type PublishedCopy, readOrReport } from "./copy.ts";
 import { type ManifestRun, parseFileList } from "./manifest.ts";
@@ -24,7 +25,7 @@ export async function addExecutionClaims(
     addProblem(report, "missing", from, `${from} is missing: ${consequence}.`);
     return undefined;
   }
-  report.execution = await sha256Of(bytes);
+  report.execution = await sha256Hex(bytes);
   const execution = parseObject(bytes);
   if (execution?.["schema"] !== executionSchema) {
     addProblem(

@@ -3,8 +3,9 @@
 // The modules in this directory run in Node 20 and in a browser, and import no package.
 // `node scripts/generate/auditor.ts` bundles them into ../audit.mjs.
 
+export { sha256Hex as sha256Of } from "@receipts/formats/text/digest.ts";
 export { audit } from "./audit.ts";
-export { sha256Of, withoutCarriageReturns } from "./bytes.ts";
+export { withoutCarriageReturns } from "./bytes.ts";
 export { addressPlace, folderPlace, type PublishedCopy, placeOf } from "./copy.ts";
 export { manifestRows } from "./manifest.ts";
 export { manifestName } from "./names.ts";

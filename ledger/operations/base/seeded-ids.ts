@@ -1,4 +1,4 @@
-import { digestShortText } from "./digest-text.ts";
+import { sha256Hex } from "@receipts/formats/text/digest.ts";
 
 /**
  * Returns a function that derives version 8 UUIDs (RFC 9562, 5.8) from the digest of the seed and a label, `purpose`.
@@ -6,7 +6,7 @@ import { digestShortText } from "./digest-text.ts";
  */
 export function createSeededIdSource(seed: string): (purpose: string) => Promise<string> {
   return async (purpose) => {
-    const hex = await digestShortText(`${seed}\n${purpose}`);
+    const hex = await sha256Hex(`${seed}\n${purpose}`);
     const variant = "89ab"[Number.parseInt(hex.slice(16, 17), 16) % 4];
     return [
       hex.slice(0, 8),

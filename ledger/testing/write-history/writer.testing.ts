@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { sha256 } from "@receipts/formats/text/sync-digest.ts";
 import * as evenly from "../../index.ts";
 import { registerDatabase } from "../../operations/base/result.ts";
 import type { Database, SqlParameter } from "../../store/database.ts";
@@ -74,7 +74,7 @@ export function digest(value: unknown): string {
   const text = JSON.stringify(value, (_key, each) =>
     typeof each === "bigint" ? `${each}n` : each,
   );
-  return `#${createHash("sha256").update(text).digest("hex").slice(0, 10)}`;
+  return `#${sha256(text).slice(0, 10)}`;
 }
 
 /** Returns the start of an outcome's text, to make the transcript readable. */

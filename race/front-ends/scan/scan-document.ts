@@ -1,6 +1,6 @@
-import { createHash } from "node:crypto";
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import type { Scan, ScanEntry } from "@receipts/formats/solver/scan.ts";
+import { sha256 } from "@receipts/formats/text/sync-digest.ts";
 import { getRaceNotes } from "../../result/text/notes.ts";
 import { countErrors, getWorstKind } from "../../result/verdict.ts";
 import { createRedactor, listStoredSecrets } from "./redact.ts";
@@ -90,6 +90,6 @@ function toEntryRequest(
   return {
     number,
     route,
-    variant: createHash("sha256").update(words).digest("hex").slice(0, variantLength),
+    variant: sha256(words).slice(0, variantLength),
   };
 }

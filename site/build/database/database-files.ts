@@ -1,10 +1,10 @@
 import { execFile } from "node:child_process";
-import { createHash } from "node:crypto";
 import { globSync, readFileSync } from "node:fs";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
+import { sha256 } from "@receipts/formats/text/sync-digest.ts";
 import type { AstroIntegration } from "astro";
 import { gzipSync } from "fflate";
 import type { Plugin } from "vite";
@@ -92,7 +92,7 @@ async function buildFiles(eventsPath: string, baseUrl: string): Promise<BuiltFil
     const compressed = await cached(["fflate 7", bytes], () =>
       gzipSync(bytes, { level: 7, mtime: 0 }),
     );
-    const digest = createHash("sha256").update(compressed).digest("hex");
+    const digest = sha256(compressed);
     const name = `${kind}-${digest.slice(0, 12)}.packed`;
     contents.set(name, compressed);
     return { address: `${baseUrl}${name}`, bytes: compressed.length, inflated: bytes.length };

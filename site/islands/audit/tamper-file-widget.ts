@@ -1,4 +1,4 @@
-import { sha256OfText } from "@receipts/formats/text/digest.ts";
+import { sha256Hex } from "@receipts/formats/text/digest.ts";
 import { tamperMessages } from "../../i18n/en/tamper-file.ts";
 import { renderDigestDigits, renderDigestStatus } from "../../views/digest-comparison.ts";
 import { defineWidget, pageLanguage, queryRequired } from "../widget/define.ts";
@@ -19,7 +19,7 @@ defineWidget("forge-file", (host) => {
     const { value: text } = field;
     const insecureMessage = getInsecureContextMessage();
     if (insecureMessage !== undefined) return setContent(indicator, insecureMessage);
-    const digest = await sha256OfText(text);
+    const digest = await sha256Hex(text);
     // Drop a digest that further typing has made stale.
     if (text !== field.value) return;
     setContent(indicator, renderDigestStatus({ text, digest, accepted }, messages));

@@ -1,4 +1,4 @@
-import { sha256OfText } from "@receipts/formats/text/digest.ts";
+import { sha256Hex } from "@receipts/formats/text/digest.ts";
 import type { RerunOptions } from "../rerun/rerun.ts";
 import { runInWorker } from "../rerun/run-in-worker.ts";
 import { type DemoDrafts, getDraftText, type InterleavingDemo } from "./demo.ts";
@@ -26,6 +26,6 @@ export async function runDrafts(
   const { stderr, files: outputFiles } = await runInWorker("solver", request, options);
   const output = outputs.find(({ name }) => outputFiles.some((file) => file.name === name));
   const result = outputFiles.find(({ name }) => name === output?.name)?.text;
-  const matchesPublished = result !== undefined && (await sha256OfText(result)) === output?.sha256;
+  const matchesPublished = result !== undefined && (await sha256Hex(result)) === output?.sha256;
   return { result, matchesPublished, problems: stderr };
 }

@@ -1,7 +1,7 @@
 import { CannotRunError, type CommandContext } from "@receipts/command-line/context.ts";
 import { encodeDeferred } from "@receipts/formats/solver/deferred.ts";
 import type { LazyAdmission } from "@receipts/formats/solver/encode-admission.ts";
-import { sha256OfText } from "@receipts/formats/text/digest.ts";
+import { sha256Hex } from "@receipts/formats/text/digest.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import {
@@ -168,7 +168,7 @@ async function buildResult(
     problem.keys.map(({ key, initial }) => [key, String(initial)]),
   );
   const keys = countRowsRead(decisions);
-  const sha256 = await sha256OfText(JSON.stringify(balancesRead));
+  const sha256 = await sha256Hex(JSON.stringify(balancesRead));
   const { sources, batch, carried } = await digestInputFiles(inputs);
   const listed = [...files.operations.keys()].filter((entry) => !outcome.alreadyApplied.has(entry));
   const failed = listed.flatMap((entry, index) => {

@@ -1,5 +1,5 @@
 import { failure, type Result, success } from "@receipts/formats/result.ts";
-import { sha256OfText } from "@receipts/formats/text/digest.ts";
+import { sha256Hex } from "@receipts/formats/text/digest.ts";
 import { compile } from "../../bosatsu/compile.ts";
 import type { Source } from "../../bosatsu/tree/source.ts";
 import type { InputFile } from "../input-file.ts";
@@ -36,7 +36,7 @@ export async function convertRules(
   if (clash !== undefined && compile([generated], { lints: "error" }).failed) {
     return failure(`${path}:${clash}.`);
   }
-  return success({ ...generated, sha256: await sha256OfText(text), rules: rules.value });
+  return success({ ...generated, sha256: await sha256Hex(text), rules: rules.value });
 }
 
 /** Returns an error message if the rules contain SQL, which needs a database. */

@@ -4,7 +4,7 @@ import {
   encodeDeferred,
   type QueueState,
 } from "@receipts/formats/solver/deferred.ts";
-import { sha256OfText } from "@receipts/formats/text/digest.ts";
+import { sha256Hex } from "@receipts/formats/text/digest.ts";
 import type { Source } from "../../bosatsu/tree/source.ts";
 import { createInputError, type InputError } from "../../program/input-error.ts";
 import { isUndecided } from "../decide/question.ts";
@@ -129,7 +129,7 @@ async function getQueueStateAfter({ before, next }: WriteStates): Promise<QueueS
   const previousStateField = before && { spent: before.sha256 };
   return next === undefined
     ? previousStateField
-    : { next: await sha256OfText(next), ...previousStateField };
+    : { next: await sha256Hex(next), ...previousStateField };
 }
 
 /**

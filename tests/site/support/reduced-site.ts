@@ -7,7 +7,7 @@ import {
   encodeManifest,
   type Manifest,
 } from "@receipts/formats/engine/manifest.ts";
-import { sha256OfText } from "@receipts/formats/text/digest.ts";
+import { sha256Hex } from "@receipts/formats/text/digest.ts";
 import { dist, listSiteFiles, readSiteFile } from "../../support/built-site.ts";
 
 /** A copy of the built site with fewer runs, in its own directory. */
@@ -37,8 +37,8 @@ export async function createReducedSite(ids: readonly string[]): Promise<Reduced
     (name.startsWith("sources/") && !keptInputs.has(name.slice("sources/".length)));
 
   const texts = new Map([[manifestName, encodeManifest(manifest)]]);
-  const digest = await sha256OfText(encodeManifest(manifest));
-  const originalDigest = await sha256OfText(readBuiltText(manifestName));
+  const digest = await sha256Hex(encodeManifest(manifest));
+  const originalDigest = await sha256Hex(readBuiltText(manifestName));
   for (const name of filesWithManifestDigest) {
     const lines = readBuiltText(name).replaceAll(originalDigest, digest).split("\n");
     texts.set(name, lines.filter((line) => !isOmitted(line.slice(66))).join("\n"));
@@ -57,7 +57,7 @@ export async function createReducedSite(ids: readonly string[]): Promise<Reduced
         if (text === undefined) return file;
         return {
           name: file.name,
-          digest: { sha256: await sha256OfText(text) },
+          digest: { sha256: await sha256Hex(text) },
           bytes: Buffer.byteLength(text),
         };
       }),
