@@ -1,6 +1,7 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import type { BenchmarkDefinition, Measurements } from "../harness/definition.ts";
 import { bundleCommand } from "../harness/programs.ts";
 import { measureCommandCpuTime } from "../harness/timing.ts";
@@ -30,7 +31,7 @@ export const payoutsBenchmark: BenchmarkDefinition = {
   ],
   async measure(rounds): Promise<Measurements> {
     const bundle = await bundleCommand("yichus");
-    const directory = mkdtempSync(join(tmpdir(), "yichus-payouts-"));
+    const directory = createTemporaryDirectory(join(tmpdir(), "yichus-payouts-"));
     const [small, large] = [join(directory, "small"), join(directory, "large")];
     const measureCommand = (commandLine: string) => {
       const command = [process.execPath, bundle, ...commandLine.split(" ")];

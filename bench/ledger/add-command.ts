@@ -1,6 +1,7 @@
-import { mkdtempSync, rmSync } from "node:fs";
+import { rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import { inRoot } from "../../scripts/common/paths.ts";
 import type { BenchmarkDefinition, Measurements } from "../harness/definition.ts";
 import { bundleCommand } from "../harness/programs.ts";
@@ -32,7 +33,7 @@ export const addCommandBenchmark: BenchmarkDefinition = {
   ],
   async measure(rounds): Promise<Measurements> {
     const bundle = await bundleCommand("evenly");
-    const directory = mkdtempSync(join(tmpdir(), "evenly-adding-"));
+    const directory = createTemporaryDirectory(join(tmpdir(), "evenly-adding-"));
     const timeNode = (...args: readonly string[]) =>
       measureCommandCpuTime([process.execPath, ...args], inRoot());
     const timeEvenly = (commandLine: string) =>

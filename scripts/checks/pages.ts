@@ -1,7 +1,8 @@
 import { spawnSync } from "node:child_process";
-import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { printError } from "@receipts/command-line/terminal.ts";
+import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import { sync } from "astro";
 import { inRoot } from "../common/paths.ts";
 import { type ConvertedFile, convertPage, mapDiagnosticsToPages } from "./convert-page.ts";
@@ -15,7 +16,7 @@ import { compilerPath, singleCheckerArgs } from "./static-checks.ts";
 process.env["ASTRO_TELEMETRY_DISABLED"] = "1";
 // Packages are resolved upwards from a converted file, so it must be inside the repository.
 mkdirSync(inRoot("build"), { recursive: true });
-const directory = mkdtempSync(inRoot("build", "typed-pages-"));
+const directory = createTemporaryDirectory(inRoot("build", "typed-pages-"));
 try {
   const errors = await findTypeErrors();
   for (const error of errors) printError(error);

@@ -1,9 +1,9 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { killOnExit, removeOnExit } from "@receipts/disk/cleanup-on-exit.ts";
+import { createTemporaryDirectory, killOnExit } from "@receipts/disk/cleanup-on-exit.ts";
 import { inRoot } from "../common/paths.ts";
 import { findFreePort } from "./free-port.ts";
 
@@ -34,8 +34,7 @@ export async function serveWithNginx(
   site: string,
   base: string,
 ): Promise<{ readonly origin: string; readonly stop: () => Promise<void> }> {
-  const directory = mkdtempSync(join(tmpdir(), "receipts-nginx-"));
-  removeOnExit(directory);
+  const directory = createTemporaryDirectory(join(tmpdir(), "receipts-nginx-"));
   const port = await findFreePort();
   // This directory is the document root, and the site is linked into it at its base path.
   if (base !== "/") symlinkSync(site, join(directory, base.slice(1, -1)));

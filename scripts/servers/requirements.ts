@@ -1,7 +1,7 @@
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import { removeOnExit } from "@receipts/disk/cleanup-on-exit.ts";
+import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import {
   getNpmRequirements,
   needsPostgres,
@@ -70,8 +70,9 @@ function isProvided(name: string): boolean {
 
 /** Writes files into a new temporary directory, and returns it. */
 function writeToTemporaryDirectory(files: ReadonlyMap<string, Buffer>): string {
-  const directory = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-packages-")));
-  removeOnExit(directory);
+  const directory = realpathSync(
+    createTemporaryDirectory(path.join(os.tmpdir(), "receipts-packages-")),
+  );
   for (const [name, bytes] of files) {
     const file = path.join(directory, name);
     mkdirSync(path.dirname(file), { recursive: true });

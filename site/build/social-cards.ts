@@ -1,19 +1,20 @@
-import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import { ledgerSnapshotV1Schema } from "@receipts/formats/ledger/snapshot.ts";
 import { languages } from "@receipts/formats/site/languages.ts";
 import { admissionSchema } from "@receipts/formats/solver/admission.ts";
 import { decodeRace } from "@receipts/formats/solver/race.ts";
 import { renderAsync } from "@resvg/resvg-js";
 import type { AstroIntegration } from "astro";
+import { decodeHTMLStrict } from "entities";
 import subsetFont from "subset-font";
 import { renderCard, type SocialCard } from "../cards/card.ts";
 import { buildScenes, type CardScene, type RecordedResults } from "../cards/scenes.ts";
 import { cached } from "./cache.ts";
-import { decodeEntities } from "./entities.ts";
 
 const fontFileSpecifiers = [
   "@fontsource-variable/source-serif-4/files/source-serif-4-latin-wght-normal.woff2",
@@ -88,7 +89,7 @@ function parseCard(
   return {
     name: image,
     isOwnCard,
-    card: { title: decodeEntities(title), language, scene: scenes[path.basename(image, ".png")] },
+    card: { title: decodeHTMLStrict(title), language, scene: scenes[path.basename(image, ".png")] },
   };
 }
 
@@ -98,7 +99,7 @@ async function renderCards(
 ): Promise<void> {
   const svgs = [...cards].map(([name, card]) => [name, renderCard(card)] as const);
   const rendererSource = await readFile(new URL(import.meta.url));
-  const fontDirectory = await mkdtemp(path.join(tmpdir(), "card-fonts-"));
+  const fontDirectory = createTemporaryDirectory(path.join(tmpdir(), "card-fonts-"));
   let fontFiles: Promise<string[]> | undefined;
   const renderPng = async (svg: string) => {
     fontFiles ??= writeFonts(fontDirectory, svgs.map(([, svgSource]) => svgSource).join(""));

@@ -1,6 +1,7 @@
-import { existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import { librarySources } from "../bosatsu/library/sources.ts";
 
 /** Copies of the Bosatsu library's sources on disk, so that editors can open them. */
@@ -41,14 +42,8 @@ function normalizeDriveLetter(file: string): string {
 /** Creates a directory that only this user can read, and removes it when the process ends. */
 function createPrivateDirectory(): string {
   // Editors may resolve symbolic links, and on macOS the temporary directory is behind one.
-  const directory = mkdtempSync(path.join(realpathSync(tmpdir()), "yichus-library-"));
-  const remove = () => rmSync(directory, { recursive: true, force: true });
-  process.once("exit", remove);
-  for (const signal of ["SIGTERM", "SIGINT", "SIGHUP"] as const) {
-    process.once(signal, () => {
-      remove();
-      process.kill(process.pid, signal);
-    });
-  }
+  const directory = createTemporaryDirectory(path.join(realpathSync(tmpdir()), "yichus-library-"));
+  // Windows has no shell to remove it.
+  process.once("exit", () => rmSync(directory, { recursive: true, force: true }));
   return directory.replaceAll("\\", "/");
 }

@@ -43,7 +43,9 @@ test("each language server copies the Bosatsu library into its own private direc
   await first.connection.sendNotification("exit");
   second.server.kill("SIGTERM");
   expect(await Promise.all([first.exited, second.exited])).toEqual([0, "SIGTERM"]);
-  expect([first, second].flatMap(({ tempDirectory }) => readdirSync(tempDirectory))).toEqual([]);
+  await expect
+    .poll(() => [first, second].flatMap(({ tempDirectory }) => readdirSync(tempDirectory)))
+    .toEqual([]);
 });
 
 test("a name from the Bosatsu library cannot be renamed, even while a copy of the library source is open in the editor", async () => {
