@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
@@ -59,9 +60,7 @@ async function startDevServer(port: number): Promise<void> {
     async (changed) => {
       try {
         const { runs } = (await readManifest()).manifest;
-        const edited = runs.filter(
-          (run) => JSON.stringify(run) !== JSON.stringify(runsById.get(run.id)),
-        );
+        const edited = runs.filter((run) => !isDeepStrictEqual(run, runsById.get(run.id)));
         runsById = new Map(runs.map((run) => [run.id, run]));
         // Rerun the runs that read a changed file, and those whose manifest entry was edited.
         await queue.runNow(new Set([...findReaders(changed, runs), ...edited.map(({ id }) => id)]));

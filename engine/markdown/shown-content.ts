@@ -1,5 +1,6 @@
 // Compares a marker's text with its result as a reader would. A formatter such as Prettier pads tables, wraps lines
 // and changes escapes, and none of that makes a figure stale.
+import { isDeepStrictEqual } from "node:util";
 import { type Marker, prettierIgnore } from "./find-markers.ts";
 import { isJson, listJsonTokens } from "./json-tokens.ts";
 import { type MarkdownNode, parseMarkdown } from "./markdown-layout.ts";
@@ -26,7 +27,7 @@ export function showsContent(content: MarkerContent, marker: Marker, page: strin
     if (node?.type !== "table") return false;
     const cells = node.children.map((row) => row.children.map((cell) => getText(cell)?.trim()));
     const rows = content.rows.map((row) => row.map((cell) => collapse(toOneLine(cell)).trim()));
-    return JSON.stringify(cells) === JSON.stringify(rows);
+    return isDeepStrictEqual(cells, rows);
   }
   if (content.kind === "code") {
     if (node?.type !== "code") return false;

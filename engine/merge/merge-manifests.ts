@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
 
 /** Two branches changed one run in incompatible ways. */
@@ -59,7 +60,7 @@ function mergeFields(base: Run | undefined, ours: Run, theirs: Run): Run {
       });
       continue;
     }
-    const isOursUnchanged = JSON.stringify(ours[key]) === JSON.stringify(original);
+    const isOursUnchanged = isDeepStrictEqual(ours[key], original);
     const [before, left, right] = [original, ours[key], theirs[key]].map(serializeDeclared);
     if (left !== right && left !== before && right !== before) {
       throw new RunConflictError(`both branches changed "${key}" of ${ours.id}`);

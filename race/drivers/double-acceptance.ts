@@ -1,11 +1,12 @@
 // Two requests may both be accepted although every serial order refuses one, and leave the tables of a serial order.
 // That is harmless for a repeated delete. It is not if one caller's value is lost, or if each gets a credential.
 
+import { isDeepStrictEqual } from "node:util";
 import { isEqualUpToClock } from "../common/times.ts";
 import type { Difference, Violation } from "../common/violation.ts";
 import { getColumnKeys } from "../database/object-ids.ts";
 import type { SchemaTable } from "../database/schema.ts";
-import { getChangedColumns, isEqual, listRowChanges } from "../result/diagnosis/row-changes.ts";
+import { getChangedColumns, listRowChanges } from "../result/diagnosis/row-changes.ts";
 import { hasWrittenInStep } from "../scheduler/executed-step.ts";
 import { getColumnMask, maskComparedValue } from "../scheduler/varying.ts";
 import { findLostToken, longTokenLengthMin } from "./lost-tokens.ts";
@@ -166,7 +167,9 @@ function listLostValues(
   const clockMs = runs[1].period[1] - runs[0].period[0] + roundingMs;
   return changes.flatMap(({ before, after }) => {
     // The rivals of an inserted row are all the rows that the other request inserts.
-    const rivals = otherChanges.filter((other) => isEqual(other.before, before) && other.after);
+    const rivals = otherChanges.filter(
+      (other) => isDeepStrictEqual(other.before, before) && other.after,
+    );
     if (after === undefined || rivals.length === 0) return [];
     return [...keys.entries()].flatMap(([column, key]) => {
       const toText = (value: unknown, isMasked: boolean) => {

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { distinguishValues } from "../common/abridge.ts";
 import { diffRows, type Rows } from "../common/row-diff.ts";
@@ -44,7 +45,7 @@ function listValueDifferences(
   return sort(added).flatMap((row, rowIndex) =>
     columns.flatMap((column, index) => {
       const [value, serialValue] = [row[index], serialRows[rowIndex]?.[index]];
-      if (JSON.stringify(value) === JSON.stringify(serialValue)) return [];
+      if (isDeepStrictEqual(value, serialValue)) return [];
       const subject = `${name}.${column}`;
       const pair = [value, serialValue].map(toValue);
       const text = `${subject} = ${pair.map(distinguishValues(pair)).join(" instead of ")}`;

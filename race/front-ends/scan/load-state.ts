@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import pg from "pg";
 import { RaceProblem } from "../../common/problem.ts";
 import type { Rows } from "../../common/row-diff.ts";
@@ -32,7 +33,7 @@ export async function loadRows(reader: StateReader, state: SavedState): Promise<
   const { client, definition } = reader.getLive();
   const saved = state.schema.definition;
   const changed = saved.tables.filter(
-    ({ name }) => !isSameRows(current.rows.get(name), state.rows.get(name) ?? []),
+    ({ name }) => !isDeepStrictEqual(current.rows.get(name), state.rows.get(name) ?? []),
   );
   const isView = ({ oid }: SchemaTable) => saved.relations.get(oid)?.kind === "m";
   const tables = changed
@@ -54,10 +55,6 @@ export async function loadRows(reader: StateReader, state: SavedState): Promise<
   if (tables.length + otherStatements.length === 0) return;
   const getReplaceSql = await prepareReplace(client);
   await client.query(getReplaceSql(tables, otherStatements));
-}
-
-function isSameRows(current: Rows | undefined, saved: Rows): boolean {
-  return current === saved || JSON.stringify(current) === JSON.stringify(saved);
 }
 
 function getInsertSql(name: string, { columns, generated }: SchemaTable, rows: Rows): string {

@@ -1,7 +1,8 @@
+import { isDeepStrictEqual } from "node:util";
 import type { Race, RaceLevel, RaceResponse } from "@receipts/formats/solver/race.ts";
 import { type Exchange, listExchanges, type TracedExchange } from "./exchanges.ts";
 import { type Execution, findSerialExecution } from "./executions.ts";
-import { getChangedColumns, isEqual } from "./row-changes.ts";
+import { getChangedColumns } from "./row-changes.ts";
 import type { StepWindow } from "./window.ts";
 import { mayAffect, type Write } from "./writes.ts";
 
@@ -82,7 +83,7 @@ export function differsInSerialOrder(
   serial: ExchangeMap,
 ): boolean {
   const [one, other] = [read.response, serial.get(read.identity)?.response];
-  if (one === undefined || other === undefined || isEqual(one, other)) return false;
+  if (one === undefined || other === undefined || isDeepStrictEqual(one, other)) return false;
   if ("refused" in one || "refused" in other || one.done !== other.done) return true;
   if (one.done.startsWith("INSERT")) return false;
   if (one.rows?.length !== other.rows?.length) return true;
@@ -92,7 +93,9 @@ export function differsInSerialOrder(
   // An ORM may prefix a column with its table, as in `payment_id`.
   return listDifferences(one, other).some(
     ({ column, values }) =>
-      !generated.some((own) => column.endsWith(own.column) && isEqual(values, own.values)),
+      !generated.some(
+        (own) => column.endsWith(own.column) && isDeepStrictEqual(values, own.values),
+      ),
   );
 }
 
@@ -110,7 +113,9 @@ function listDifferences(one: RaceResponse | undefined, other: RaceResponse | un
   return (one.rows ?? []).flatMap((row, rowIndex) =>
     row.flatMap((value, index) => {
       const values = [value, other.rows?.[rowIndex]?.[index]];
-      return isEqual(value, values[1]) ? [] : { column: one.columns?.[index] ?? "", values };
+      return isDeepStrictEqual(value, values[1])
+        ? []
+        : { column: one.columns?.[index] ?? "", values };
     }),
   );
 }

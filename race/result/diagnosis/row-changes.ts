@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { diffRows } from "../../common/row-diff.ts";
 import type { Row } from "../../sql/conditions.ts";
 
@@ -33,7 +34,7 @@ export function listRowChanges(
 /** Returns the columns whose values an update changes. */
 export function getChangedColumns({ before, after }: RowChange): readonly number[] {
   if (before === undefined || after === undefined) return [];
-  return [...after.keys()].filter((column) => !isEqual(before[column], after[column]));
+  return [...after.keys()].filter((column) => !isDeepStrictEqual(before[column], after[column]));
 }
 
 /** Returns whether a change in one list starts from a row version that a change in the other starts from or produces. */
@@ -47,10 +48,6 @@ export function haveCommonRow(one: readonly RowChange[], other: readonly RowChan
 
 export function getVersions({ before, after }: RowChange): readonly Row[] {
   return [before, after].filter((row) => row !== undefined);
-}
-
-export function isEqual(one: unknown, other: unknown): boolean {
-  return one === other || JSON.stringify(one) === JSON.stringify(other);
 }
 
 /** Returns the index of each removed row's new version, or -1. */

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { type CommittedTable, getCommittedTables } from "@receipts/formats/solver/race-graph.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { distinguish, formatFullValue, formatValue, truncateValue } from "../../common/abridge.ts";
@@ -5,7 +6,7 @@ import type { Row } from "../../sql/conditions.ts";
 import { readStatementAccess } from "../../sql/statement-access.ts";
 import type { FailureAnalysis, Finding } from "./analysis.ts";
 import type { Execution } from "./executions.ts";
-import { getChangedColumns, isEqual, listRowChanges, type RowChange } from "./row-changes.ts";
+import { getChangedColumns, listRowChanges, type RowChange } from "./row-changes.ts";
 import type { StateDifference } from "./types.ts";
 
 /** A property of a table's final rows. */
@@ -92,7 +93,7 @@ function listMeasures(
   const values = cells.map(({ before, column }) => ({
     column,
     read: (rows: readonly Row[]) => {
-      const change = getChanges(rows).find((next) => isEqual(next.before, before));
+      const change = getChanges(rows).find((next) => isDeepStrictEqual(next.before, before));
       const row = change === undefined ? before : change.after;
       return row === undefined ? "no such row" : formatFullValue(row[column] ?? null);
     },

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import type { RaceValue } from "@receipts/formats/solver/race.ts";
 import type { CommittedTable } from "@receipts/formats/solver/race-graph.ts";
 import { columnsMax, distinguish, distinguishValues } from "../../common/abridge.ts";
@@ -56,6 +57,6 @@ function findChangedColumns(
   const initialRow =
     typeof row[0] === "string" ? initialRows.find(([key]) => key === row[0]) : undefined;
   return [...row.keys()].filter(
-    (index) => index === 0 || JSON.stringify(row[index]) !== JSON.stringify(initialRow?.[index]),
+    (index) => index === 0 || !isDeepStrictEqual(row[index], initialRow?.[index]),
   );
 }

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import pg from "pg";
 import { RaceProblem } from "../../../../common/problem.ts";
 import type { Rows } from "../../../../common/row-diff.ts";
@@ -45,7 +46,7 @@ export async function prepareTestReader(
 
 export function listChangedTables(before: SavedState, after: SavedState): readonly string[] {
   return [...after.rows].flatMap(([name, rows]) =>
-    JSON.stringify(rows) === JSON.stringify(before.rows.get(name)) ? [] : name,
+    isDeepStrictEqual(rows, before.rows.get(name)) ? [] : name,
   );
 }
 
