@@ -5,6 +5,7 @@ import {
   parseOutput,
   type SourceLine,
 } from "@receipts/formats/json/source-line.ts";
+import escapeRegExp from "escape-string-regexp";
 import { element, type Markup } from "../markup/markup.ts";
 
 /** The lines of a run's output that contain a number, split around the number. */
@@ -51,7 +52,7 @@ const printedPatterns: readonly (readonly [RegExp, PatternBuilder])[] = [
 function fromSiblingField(key: string, buildPattern: (value: string) => string): PatternBuilder {
   return (document, pointer) => {
     const value = getAtPointer(document, pointer.replace(/[^/]*$/, key));
-    return buildPattern(String(value).replaceAll(/[^\w\s]/g, "\\$&"));
+    return buildPattern(escapeRegExp(String(value)));
   };
 }
 

@@ -1,3 +1,5 @@
+import escapeRegExp from "escape-string-regexp";
+
 /** A parameter of a SQL race file with its placeholder value, such as `/*stock*\/1`. */
 const parameterPattern = /\/\*(\w+)\*\/(?:'[^']*'|[\w.]+)/g;
 
@@ -27,6 +29,6 @@ function toPattern(template: string): RegExp {
   const fixedParts = template
     .split(parameterPattern)
     .filter((_, index) => index % 2 === 0)
-    .map((part) => part.replaceAll(/[$()*+.?[\\\]^{|}]/g, "\\$&"));
+    .map(escapeRegExp);
   return new RegExp(`^${fixedParts.join("\\S+")}$`);
 }
