@@ -4,5 +4,11 @@
 
 export { findBubblewrapProblem } from "../runs/execution/sandbox/bubblewrap.ts";
 export { shortRunOptions } from "../runs/execution/sandbox/node-permissions.ts";
-export { findProgram, type NodeProgram, type Program } from "../runs/programs/program.ts";
+export {
+  findExecutable,
+  findProgram,
+  type NodeProgram,
+  type Program,
+  splitSearchPath,
+} from "../runs/programs/program.ts";
 export { loadPrograms, type RunProvider } from "../runs/programs/provider.ts";

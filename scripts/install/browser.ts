@@ -1,7 +1,6 @@
 import { spawnSync } from "node:child_process";
-import { accessSync, constants } from "node:fs";
-import path from "node:path";
 import { printLine } from "@receipts/command-line/terminal.ts";
+import { findExecutable } from "receipts/runs/programs/index.ts";
 import { canInstallPackages, installPackages } from "./debian-packages.ts";
 
 /** A browser that the tests drive: its executable names and the packages that install it. */
@@ -74,20 +73,8 @@ export function requireChromium(): string {
 
 /** Returns the path of a browser, from its environment variable or from `PATH`. */
 export function findBrowser({ variable, programs }: BrowserSpec): string | undefined {
-  const configuredPath = process.env[variable];
-  const directories = (process.env["PATH"] ?? "").split(path.delimiter);
-  const candidates = [
-    ...(configuredPath === undefined ? [] : [configuredPath]),
-    ...directories.flatMap((directory) => programs.map((program) => path.join(directory, program))),
-  ];
-  return candidates.find(isExecutable);
-}
-
-function isExecutable(file: string): boolean {
-  try {
-    accessSync(file, constants.X_OK);
-    return true;
-  } catch {
-    return false;
-  }
+  return [process.env[variable] ?? [], programs]
+    .flat()
+    .map((name) => findExecutable(name))
+    .find(Boolean);
 }

@@ -3,6 +3,7 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { printLine } from "@receipts/command-line/terminal.ts";
 import { isDownloadable } from "@receipts/formats/site/downloads.ts";
+import { splitSearchPath } from "receipts/runs/programs/index.ts";
 import { hashFiles, type ProgramBuild } from "./program-build.ts";
 
 /** The directory of the unpacked archive, into whose script this module is bundled. */
@@ -11,10 +12,9 @@ export const archiveDirectory = path.dirname(fileURLToPath(import.meta.url));
 /** Finds a program beside this package, where npx puts it, or on the search path. */
 export function findProgram(name: string, packageName = name): string | undefined {
   const entryPoint = path.join(packageName, "bin", `${name}.mjs`);
-  const directories = (process.env["PATH"] ?? "").split(path.delimiter);
   return [
     path.join(archiveDirectory, "..", entryPoint),
-    ...directories.flatMap((searchDirectory) => [
+    ...splitSearchPath().flatMap((searchDirectory) => [
       path.join(searchDirectory, "node_modules", entryPoint),
       ...[path.join(searchDirectory, name)].filter(existsSync).map((file) => realpathSync(file)),
     ]),

@@ -19,9 +19,16 @@ type Executable = { readonly kind: "executable"; readonly file: string };
 export function findProgram(name: string, searchPath = process.env["PATH"]): Program | undefined {
   if (name === "node") return { kind: "node", reads: [] };
   if (name.includes("/")) return { kind: "executable", file: name };
-  const candidates = splitSearchPath(searchPath).map((directory) => path.join(directory, name));
-  const file = candidates.find(isExecutable);
+  const file = findExecutable(name, searchPath);
   return file === undefined ? undefined : { kind: "executable", file };
+}
+
+/** Finds an executable as a shell does: a name with a slash is a path, and any other is looked up on the search path. */
+export function findExecutable(name: string, searchPath?: string): string | undefined {
+  const candidates = name.includes("/")
+    ? [name]
+    : splitSearchPath(searchPath).map((directory) => path.join(directory, name));
+  return candidates.find(isExecutable);
 }
 
 /** Returns the `PATH` that a run gets. It has each directory once, because `npx` repeats one and `npm run` does not. */
