@@ -1,4 +1,5 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
+import { joinWithAnd } from "@receipts/formats/text/join-with-and.ts";
 import type {
   AddInput,
   AddPeopleInput,
@@ -11,7 +12,6 @@ import type {
 import { addExpense, addForgiveness, addPayment } from "../operations/add.ts";
 import { deleteEntry } from "../operations/delete.ts";
 import { editEntry } from "../operations/edit.ts";
-import { joinWithAnd } from "../operations/input/find-name.ts";
 import { getActiveMembers, readAllGroups } from "../operations/members/groups.ts";
 import { addPeople, leave, rename } from "../operations/people.ts";
 import { undoCommandOrEntry } from "../operations/undo.ts";

@@ -1,4 +1,5 @@
 import type { Feed } from "@receipts/formats/ledger/feed.ts";
+import { joinWithAnd } from "@receipts/formats/text/join-with-and.ts";
 import { formatMoney } from "../messages/problem-messages.ts";
 
 /** The values from a journal that a feed sentence uses. */
@@ -33,27 +34,22 @@ const english: FeedMessages = {
   expenseAmended: (values) => `Corrected: ${formatExpenseEnglish(values)}.`,
   expenseDeleted: ({ title, ...values }) => `“${title}” (${formatTotal(values)}) was deleted.`,
   settlement: (values) =>
-    `${joinEnglish(values.from)} paid ${joinEnglish(values.to)} ${formatTotal(values)}.`,
+    `${joinWithAnd(values.from)} paid ${joinWithAnd(values.to)} ${formatTotal(values)}.`,
   settlementReversed: (values) =>
-    `The payment of ${formatTotal(values)} from ${joinEnglish(values.from)} to ${joinEnglish(values.to)} was reversed.`,
+    `The payment of ${formatTotal(values)} from ${joinWithAnd(values.from)} to ${joinWithAnd(values.to)} was reversed.`,
   writeOff: (values) =>
-    `${joinEnglish(values.to)} forgave ${formatTotal(values)} that ${joinEnglish(values.from)} owed. No money moved.`,
+    `${joinWithAnd(values.to)} forgave ${formatTotal(values)} that ${joinWithAnd(values.from)} owed. No money moved.`,
   writeOffReversed: (values) =>
-    `${joinEnglish(values.from)} owes ${joinEnglish(values.to)} ${formatTotal(values)} again: the write-off was reversed.`,
+    `${joinWithAnd(values.from)} owes ${joinWithAnd(values.to)} ${formatTotal(values)} again: the write-off was reversed.`,
   exchange: (values) =>
-    `${joinEnglish(values.from)} exchanged ${formatTotal(values)} for ${values.exchangedFor} with ${joinEnglish(values.to)}.`,
+    `${joinWithAnd(values.from)} exchanged ${formatTotal(values)} for ${values.exchangedFor} with ${joinWithAnd(values.to)}.`,
   exchangeReversed: (values) =>
-    `The exchange of ${formatTotal(values)} for ${values.exchangedFor} between ${joinEnglish([...values.from, ...values.to])} was reversed.`,
+    `The exchange of ${formatTotal(values)} for ${values.exchangedFor} between ${joinWithAnd([...values.from, ...values.to])} was reversed.`,
 };
 
 function formatExpenseEnglish(values: FeedValues): string {
   const verb = values.total < 0n ? "got back" : "paid";
-  return `${joinEnglish(values.from)} ${verb} ${formatTotal(values)} for “${values.title}”, shared by ${joinEnglish(values.to)}`;
-}
-
-function joinEnglish(names: readonly string[]): string {
-  const last = names.at(-1) ?? "";
-  return names.length < 2 ? last : `${names.slice(0, -1).join(", ")} and ${last}`;
+  return `${joinWithAnd(values.from)} ${verb} ${formatTotal(values)} for “${values.title}”, shared by ${joinWithAnd(values.to)}`;
 }
 
 const japanese: FeedMessages = {

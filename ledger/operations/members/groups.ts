@@ -1,12 +1,13 @@
 import { idSchema } from "@receipts/formats/ledger/ledger-values.ts";
 import { success } from "@receipts/formats/result.ts";
+import { joinWithAnd } from "@receipts/formats/text/join-with-and.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import { getRows, selectRows } from "../../store/combine-reads.ts";
 import type { Row, Session } from "../../store/database.ts";
 import { getOnlyRow, getText } from "../../store/row.ts";
 import type { OperationResult } from "../base/result.ts";
 import { apiFailure } from "../base/result.ts";
-import { findName, joinWithAnd, type NamedEntity, type NameMatching } from "../input/find-name.ts";
+import { findName, type NamedEntity, type NameMatching } from "../input/find-name.ts";
 import { buildChangesQuery, type MembershipGap, toMembership } from "./membership.ts";
 
 /** A group of people who share expenses, with its members ordered by name. */

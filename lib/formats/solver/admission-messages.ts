@@ -1,4 +1,5 @@
 import { formatScaledNumber } from "../tables/scaled-number.ts";
+import { joinWithAnd } from "../text/join-with-and.ts";
 import { pluralize } from "../text/plural.ts";
 import type {
   Admission,
@@ -142,19 +143,19 @@ function explainProperty(
   const violationClause =
     others.length === 0
       ? "it violates the property on its own"
-      : `every order with ${formatList(others)} violates the property`;
+      : `every order with ${joinWithAnd(others)} violates the property`;
   const smallestCount = smallest?.count ?? others.length;
   const aloneMessage = smallestCount === 0 ? "It violates the property even on its own." : "";
   const subsetMessage =
     smallestCount === 0
       ? aloneMessage
-      : `There is no safe order even with only ${formatList(smallest?.ids ?? [])}.`;
+      : `There is no safe order even with only ${joinWithAnd(smallest?.ids ?? [])}.`;
   return [
     `${id} is deferred by ${property}: ${violationClause}.`,
     ...(smallestCount < others.length ? [subsetMessage] : []),
     ...(repair == null || repair.count === 0
       ? []
-      : [`Without ${formatList(repair.ids ?? [])}, ${id} would have a safe order.`]),
+      : [`Without ${joinWithAnd(repair.ids ?? [])}, ${id} would have a safe order.`]),
   ];
 }
 
@@ -174,7 +175,7 @@ function explainRange(
   const limitClause =
     limits === undefined
       ? `only if it ${change.verb} nothing`
-      : `only if it ${change.verb} ${formatList(limits)}`;
+      : `only if it ${change.verb} ${joinWithAnd(limits)}`;
   const assumptionClause =
     range.given === "the batch" ? "" : ", given the other admitted operations";
   const condition = limits?.length === 0 ? `however much it ${change.verb}` : limitClause;
@@ -230,7 +231,7 @@ export function explainOrderDependence({
       ...(initialAtLeast === null ? [] : [`at least ${formatUnits(initialAtLeast, scale)}`]),
       ...(initialAtMost === null ? [] : [`at most ${formatUnits(initialAtMost, scale)}`]),
     ];
-    const startClause = `starts with ${formatList(limits)}; it starts with ${formatUnits(initial, scale)}`;
+    const startClause = `starts with ${joinWithAnd(limits)}; it starts with ${formatUnits(initial, scale)}`;
     return `The whole batch stays within ${key}'s bounds in every order only if ${key} ${startClause}.`;
   });
 }
@@ -266,7 +267,7 @@ function explainInconclusive(
     case "no implementing write":
       return `the specification has rows for ${details.operation}, but its handler writes nothing`;
     case "unknown key":
-      return `there is no key ${formatList(details.keys ?? [])}${formatSimilarKeys(details.near)}`;
+      return `there is no key ${joinWithAnd(details.keys ?? [])}${formatSimilarKeys(details.near)}`;
     case "search bound exhausted":
       return `${details.size} operations must be searched together, but the search bound is ${details.bound}`;
     case "model drift":
@@ -277,7 +278,7 @@ function explainInconclusive(
 }
 
 function formatSimilarKeys(similarKeys: readonly string[] | undefined): string {
-  return similarKeys === undefined ? "" : `; the state has ${formatList(similarKeys)}`;
+  return similarKeys === undefined ? "" : `; the state has ${joinWithAnd(similarKeys)}`;
 }
 
 /** Summarizes in one sentence the replay, which runs the admitted operations through the real handlers. */
@@ -318,12 +319,7 @@ function formatHolders({
   upTo: number;
   ids?: readonly string[] | undefined;
 }): string {
-  return ids === undefined ? `${count} operations` : formatList(ids);
-}
-
-function formatList(names: readonly string[]): string {
-  if (names.length < 2) return names.join();
-  return `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
+  return ids === undefined ? `${count} operations` : joinWithAnd(ids);
 }
 
 function subtract(left: string, right: string): string {

@@ -12,6 +12,7 @@ import {
   formatReplay,
   formatUnits,
 } from "@receipts/formats/solver/admission-messages.ts";
+import { joinWithAnd } from "@receipts/formats/text/join-with-and.ts";
 import { emphasise, type RichText, strong } from "../rich-text.ts";
 
 /**
@@ -49,7 +50,7 @@ export function summarizeDeferral(
     ...("bound" in trace ? summarizeBound(trace, scale) : summarizeProperty(trace)),
   ]);
   const limits = (admittedIff && formatRangeLimits(admittedIff, scale)) ?? [];
-  return [id, ...clauses, limits.length === 0 ? "." : `; ${formatList(limits)} would fit.`];
+  return [id, ...clauses, limits.length === 0 ? "." : `; ${joinWithAnd(limits)} would fit.`];
 }
 
 function summarizeBound(
@@ -57,7 +58,7 @@ function summarizeBound(
   scale: Admission["scale"],
 ): RichText {
   const side = heldBy.side === "debits" ? "below its floor" : "over its cap";
-  const holders = heldBy.ids === undefined ? `${heldBy.upTo} others` : formatList(heldBy.ids);
+  const holders = heldBy.ids === undefined ? `${heldBy.upTo} others` : joinWithAnd(heldBy.ids);
   return [
     `would put ${key} ${side} (`,
     strong(bound),
@@ -66,7 +67,7 @@ function summarizeBound(
 }
 
 function summarizeProperty({ property, with: others }: PropertyWhyTrace): RichText {
-  const context = others.length === 0 ? "on its own" : `in every order with ${formatList(others)}`;
+  const context = others.length === 0 ? "on its own" : `in every order with ${joinWithAnd(others)}`;
   return ["violates ", strong(property), ` ${context}`];
 }
 
@@ -83,10 +84,4 @@ export function describeReplay(replay: Admission["replay"]): RichText {
 /** Returns one sentence for each key whose outcome depends on the order of the operations in the batch. */
 export function describeIndependence({ keys }: Pick<Admission, "keys">): readonly RichText[] {
   return explainOrderDependence({ keys }).map((message) => [message]);
-}
-
-/** Joins names as in "t1, t2 and t3". */
-export function formatList(names: readonly string[]): string {
-  if (names.length < 2) return names.join("");
-  return `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
 }

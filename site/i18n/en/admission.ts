@@ -1,12 +1,12 @@
 import type { Admission, AdmissionOperation } from "@receipts/formats/solver/admission.ts";
 import { withoutRepeatedRange } from "@receipts/formats/solver/repeated-range.ts";
+import { joinWithAnd } from "@receipts/formats/text/join-with-and.ts";
 import { importTranslations } from "../catalogues.ts";
 import { withFallback } from "../fallback.ts";
 import {
   describeIndependence,
   describeReplay,
   explainVerdict,
-  formatList,
   summarizeDeferral,
 } from "./admission-explanations.ts";
 import { messages as chartMessages } from "./escrow-chart.ts";
@@ -24,7 +24,7 @@ const messages = {
   operation: "Operation",
   verdict: "Verdict",
   fields: { source: "from", target: "to", amount: "amount", input: "input" },
-  formatList,
+  formatList: joinWithAnd,
   explainVerdict: (operation: AdmissionOperation, admission: Pick<Admission, "replay">) =>
     explainVerdict(withoutRepeatedRange(operation), admission),
   summarizeDeferral,
