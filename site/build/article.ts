@@ -1,6 +1,6 @@
+import { decodeHTMLStrict } from "entities";
 import { ELEMENT_NODE, type ElementNode, type Node, renderSync, walkSync } from "ultrahtml";
 import { querySelector, querySelectorAll } from "ultrahtml/selector";
-import { decodeEntities } from "./entities.ts";
 import { parseHtml } from "./parse-html.ts";
 
 /** A post as it appears in a feed, extracted from its built page. */
@@ -96,5 +96,5 @@ function requireElement(root: Node, selector: string): ElementNode {
 function requireAttribute(root: Node, selector: string, name: string): string {
   const value = requireElement(root, selector).attributes[name];
   if (value === undefined) throw new Error(`${selector} without ${name}`);
-  return decodeEntities(value);
+  return decodeHTMLStrict(value);
 }

@@ -1,8 +1,8 @@
 import { defaultLanguage } from "@receipts/formats/site/languages.ts";
+import { decodeHTMLStrict } from "entities";
 import { ELEMENT_NODE, type ElementNode, type Node, TEXT_NODE } from "ultrahtml";
 import { querySelector, querySelectorAll } from "ultrahtml/selector";
 import type { SearchSection } from "../search/search.ts";
-import { decodeEntities } from "./entities.ts";
 import { parseHtml } from "./parse-html.ts";
 
 /**
@@ -219,7 +219,7 @@ function formatRows(text: string): string {
 }
 
 function normalizeText(text: string): string {
-  return decodeEntities(text)
+  return decodeHTMLStrict(text)
     .replaceAll(/[●✕]/g, "")
     .replaceAll(/\s+/g, " ")
     .replaceAll(/ (?=[.,;:] |[。、])/g, "")
