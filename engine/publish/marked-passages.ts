@@ -1,4 +1,5 @@
 import { isNumber, splitSource } from "../audit/standalone/words.ts";
+import { findFrontMatter } from "../markdown/find-front-matter.ts";
 import { findMarkers } from "../markdown/find-markers.ts";
 import type { PageFormat } from "../markdown/marker-syntax.ts";
 import type { CommentPair } from "../markdown/pair-comments.ts";
@@ -39,7 +40,9 @@ export function listOutputPassages(
   output: Pick<Origin, "id" | "file">,
 ): readonly Passage[] {
   // Front matter and comments are not shown.
-  const shown = page.replaceAll(/^---\r?\n.*?\n---|<!--.*?-->/gs, (it) => it.replaceAll(/.+/g, ""));
+  const blank = (text: string) => text.replaceAll(/.+/g, "");
+  const { end } = findFrontMatter(page);
+  const shown = blank(page.slice(0, end)) + page.slice(end).replaceAll(/<!--.*?-->/gs, blank);
   const passages = shown.split("\n").map((line, at) => {
     const marker = { ...output, pointer: undefined, line: at + 1 };
     return {

@@ -14,16 +14,15 @@ type RaceGroup = {
   readonly key: string;
   readonly expected: Races;
   readonly found: Races;
-  /** The current races that the earlier release could not have run. They are not among those `found`. */
-  readonly excused: Races;
-  /** The keys under which the earlier scan saved these races, if they differ from `key`. */
-  readonly savedKeys: readonly string[];
+  /** How the earlier scan was adapted. */
+  readonly warnings: readonly string[];
 };
 
 type RaceJudge = {
   readonly compareSeverity: (one: ScanEntry, other: ScanEntry) => number;
   /** Returns whether a race has found nothing worse than the expected one. */
   readonly isCovered: (expected: ScanEntry, race: ScanEntry) => boolean;
+  readonly formatVerdict: (race: ScanEntry) => string;
 };
 
 export function groupRaces(earlier: Scan, current: Scan, judge: RaceJudge): readonly RaceGroup[] {
@@ -36,14 +35,35 @@ export function groupRaces(earlier: Scan, current: Scan, judge: RaceJudge): read
     const [expected, raced] = [select(earlier.races), select(current.races)];
     const extras = listNewExtras(expected, raced, judge);
     const chosen = raced.filter((race) => !extras.includes(race));
+    // The earlier release could not have run these races.
     const excused = [
       ...extras,
       ...(earlier.counts.routePairs === undefined ? listAddedRaces(expected, chosen, earlier) : []),
     ];
     const found = raced.filter((race) => !excused.includes(race));
     const savedKeys = [...new Set(expected.map(toSavedKey))].filter((saved) => saved !== key);
-    return { key, expected, found, excused, savedKeys };
+    const warnings = [
+      ...savedKeys.map((saved) => `compared with ${saved}, which has an id in its route`),
+      ...excused
+        .filter(({ verdict }) => verdict === "differs" || verdict === "undecided")
+        .map(
+          (race) =>
+            `the earlier version did not race this pair; found ${judge.formatVerdict(race)}`,
+        ),
+    ].map((warning) => `${warning}. Save a new result with --result`);
+    return {
+      key,
+      expected: savedKeys.length > 0 ? requireOne(expected) : expected,
+      found,
+      warnings,
+    };
   });
+}
+
+/** Version 0.5.0 repeated a race for each id in its routes, so only one of the decided races must run again. */
+function requireOne(expected: Races): Races {
+  const [, ...repeats] = expected.filter(({ extra, verdict }) => !extra && verdict !== "undecided");
+  return expected.map((race) => (repeats.includes(race) ? { ...race, extra: true } : race));
 }
 
 /** Lists the extra races that the expected scan lacks, as one of 0.7.0 does, unless they have found a new bug. */
