@@ -2,6 +2,7 @@ import { readdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { type Language, languages } from "@receipts/formats/site/languages.ts";
+import { isRedirect } from "@receipts/formats/site/redirect.ts";
 import type { AstroIntegration } from "astro";
 import { Feed } from "feed";
 import { homeMessages } from "../i18n/en/home.ts";
@@ -41,13 +42,12 @@ export function feeds(): AstroIntegration {
 
 async function readArticles(blogDirectory: string): Promise<readonly FeedArticle[]> {
   const entries = await readdir(blogDirectory, { withFileTypes: true });
-  const articles = await Promise.all(
+  const pages = await Promise.all(
     entries
       .filter((entry) => entry.isDirectory())
-      .map(async ({ name }) =>
-        parseArticle(await readFile(path.join(blogDirectory, name, "index.html"), "utf8")),
-      ),
+      .map(({ name }) => readFile(path.join(blogDirectory, name, "index.html"), "utf8")),
   );
+  const articles = pages.filter((html) => !isRedirect(html)).map((html) => parseArticle(html));
   return articles.toSorted(
     (a, b) => compareStrings(b.date, a.date) || compareStrings(a.url, b.url),
   );
