@@ -68,7 +68,8 @@ test("under synchronous replication, a repeated write waits for the standby, and
   for (const [name, write] of Object.entries(writes)) {
     // As after an interrupted wait, the primary has a commit that the standby lacks.
     expect(await write(`${url}&options=-csynchronous_commit%3Dlocal`), name).toBe("ok");
-    const repeated = write(url);
+    // The server reports a canceled wait only by a warning, which this setting suppresses.
+    const repeated = write(`${url}&options=-cclient_min_messages%3Derror`);
     await expect.poll(() => observe(repeated, primary), { message: name }).toBe("waits");
     await query(primary, `select pg_cancel_backend(pid) ${waitingCommits}`);
     expect(await repeated, name).toContain("wait for the synchronous standby was canceled");
