@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { readMigrationHistory } from "../store/migrate.ts";
 import { useConnections } from "../testing/connections.testing.ts";
 import {
   readTranscript,
@@ -15,17 +14,10 @@ const { connect } = await useConnections();
 
 // `write-history.nightly.test.ts` has the other kinds of connection.
 test.for(["direct", "joined"] as const)(
-  "a history of writes gives the saved results and rows, on a %s connection with the newest schema",
+  "a history of writes gives the saved results and rows, on a %s connection",
   async (kind) => {
     const lines = await writeHistory(await connect(kind));
     if (shouldUpdate && kind === "direct") saveTranscript(lines);
     expect(lines).toEqual(readTranscript());
   },
 );
-
-test("a history of writes gives the saved results and rows, on a direct connection with schema 0017", async () => {
-  const database = await connect("direct", { schema: 17 });
-  const lines = await writeHistory(database, { isNewestSchema: false });
-  expect(await database.transaction("owner", readMigrationHistory)).toHaveLength(17);
-  expect(lines).toEqual(readTranscript().slice(0, -1));
-});

@@ -8,7 +8,7 @@ import { readTranscript, writeHistory } from "../testing/write-history/transcrip
 const { connect, hasPooler } = await useConnections();
 
 test.for(["pooled", "embedded"] as const)(
-  "a history of writes gives the saved results and rows, on a %s connection with the newest schema",
+  "a history of writes gives the saved results and rows, on a %s connection",
   async (kind, { skip }) => {
     if (kind === "pooled" && !hasPooler) skip();
     expect(await writeHistory(await connect(kind))).toEqual(readTranscript());

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { eventSchema } from "@receipts/formats/ledger/events.ts";
 import { expect, test } from "vitest";
 import * as z from "zod";
-import { parseEventPayload } from "../delivery/relay.ts";
+import { parseEventPayload } from "../delivery/parse-row.ts";
 import {
   ANN,
   deletion,

@@ -1,6 +1,6 @@
 import { type Event, eventSchema } from "@receipts/formats/ledger/events.ts";
 import * as z from "zod";
-import { parseEventPayload } from "../delivery/relay.ts";
+import { parseEventPayload } from "../delivery/parse-row.ts";
 
 let compiledSchema: typeof eventSchema | undefined;
 

@@ -1,16 +1,7 @@
 import type { ChildProcess } from "node:child_process";
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  rmSync,
-  symlinkSync,
-  utimesSync,
-  writeFileSync,
-} from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -130,48 +121,4 @@ test("a directory written by another PostgreSQL version is reported and left unc
     /was written by PostgreSQL 16, but this evenly embeds.*evenly backup .*evenly restore /,
   );
   expect(readdirSync(directory)).toEqual(["PG_VERSION"]);
-});
-
-/**
- * One hour, used to backdate legacy lock files. evenly 0.1.0 locked a directory with a file next to it that contained
- * a process id.
- */
-const HOUR_MS = 3_600_000;
-const legacyLocks: readonly (readonly [string, () => number | string, number, boolean])[] = [
-  ["is honored if its process is running", () => process.ppid, 0, true],
-  ["is removed if its process has exited", () => spawnSync("true").pid, 0, false],
-  ["is removed if it names the current process", () => process.pid, 0, false],
-  [
-    "is removed if its process started after the file was written",
-    () => process.ppid,
-    -24 * 365 * HOUR_MS,
-    false,
-  ],
-  ["is removed if it is empty", () => "", 0, false],
-];
-test.for(legacyLocks)(
-  "an evenly 0.1.0 lock file %s",
-  async ([, getOwnerPid, mtimeOffsetMs, isHonored]) => {
-    const directory = newDirectory();
-    const lock = `${directory}.lock`;
-    writeFileSync(lock, `${getOwnerPid()}\n`);
-    const modifiedAt = new Date(Date.now() + mtimeOffsetMs);
-    utimesSync(lock, modifiedAt, modifiedAt);
-    if (isHonored) {
-      await expect(open(directory)).rejects.toThrow(
-        `in use by process ${getOwnerPid()}, an older evenly`,
-      );
-      expect(existsSync(lock)).toBe(true);
-      rmSync(lock);
-    }
-    await (await open(directory)).close();
-    expect(existsSync(lock)).toBe(false);
-  },
-);
-
-test("another program's file with the name of an evenly 0.1.0 lock file is kept", async () => {
-  const directory = newDirectory();
-  writeFileSync(`${directory}.lock`, "# yarn lockfile v1\n");
-  await (await open(directory)).close();
-  expect(existsSync(`${directory}.lock`)).toBe(true);
 });

@@ -1,14 +1,9 @@
 import { encodeStatus } from "@receipts/formats/ledger/status.ts";
 import { checkTransactionIds } from "../delivery/epochs.ts";
-import { readOutboxOrder } from "../delivery/order.ts";
 import { readStatus } from "../reads/status.ts";
-import {
-  formatForeignIdsProblem,
-  formatRelayStatus,
-  formerOrderWarning,
-} from "../report/relay-text.ts";
+import { formatForeignIdsProblem, formatRelayStatus } from "../report/relay-text.ts";
 import type { LedgerCommandContext } from "./context.ts";
-import { withLedger } from "./open-ledger.ts";
+import { assertWritable, withLedger } from "./open-ledger.ts";
 import type { LocationFlags } from "./open-location.ts";
 import type { OutputOptions } from "./output.ts";
 import { emitReport, requireLocation } from "./output.ts";
@@ -22,13 +17,11 @@ export async function statusCommand(
   options: LocationFlags & OutputOptions & { readonly alertAfter: number },
 ): Promise<number> {
   const location = requireLocation(context, options);
-  const { status, idCheck, order } = await withLedger(context, location, async (database) => ({
-    status: await readStatus(database),
-    idCheck: await checkTransactionIds(database),
-    order: await database.transaction("snapshot", readOutboxOrder),
-  }));
+  const { status, idCheck } = await withLedger(context, location, async (database) => {
+    await assertWritable(database);
+    return { status: await readStatus(database), idCheck: await checkTransactionIds(database) };
+  });
   emitReport(context, { text: formatRelayStatus(status), json: encodeStatus(status) }, options);
-  if (!order.hasPositions) context.error(`warning: ${formerOrderWarning}\n`);
   if (!idCheck.ok) context.error(`${formatForeignIdsProblem(idCheck.error)}\n`);
   return !idCheck.ok || (status.oldestMs ?? 0) > options.alertAfter || status.parked > 0 ? 1 : 0;
 }

@@ -1,5 +1,3 @@
-import type { OutboxOrder } from "./order.ts";
-
 // A dump and a logical replica insert each row again, so its xmin comes from this server's transaction counter, while
 // its columns keep the ids of another. pg_upgrade and physical copies keep both the rows and the counter.
 
@@ -16,8 +14,11 @@ const buildStoredBy = (row: string) =>
 export const IS_COPIED_EVENT_SQL = `o.epoch = (select current_relay_epoch())
   and ${buildStoredBy("o")} < o.inserted_xid::text::bigint`;
 
-/** Returns the newest transaction id of the current epoch in the checkpoint `c`, or null. */
-export function buildCheckpointXid({ hasPositions }: Pick<OutboxOrder, "hasPositions">): string {
+/**
+ * Returns the newest transaction id of the current epoch in the checkpoint `c`, or null. Only a backup reads a ledger
+ * without positions, which migration 0018 adds.
+ */
+export function buildCheckpointXid(hasPositions: boolean): string {
   const select = (epoch: string, xid: string) =>
     `case when c.${epoch} = (select max(epoch) from relay_epochs) then c.${xid} end`;
   const byTransaction = select("epoch", "inserted_xid");
@@ -30,6 +31,6 @@ export function buildCheckpointXid({ hasPositions }: Pick<OutboxOrder, "hasPosit
  * Returns the condition that the checkpoint `c` was copied while the counter was behind it, so that newer events may
  * lie before it. A consumer always saves its checkpoint in a transaction above its position.
  */
-export function buildIsCopiedCheckpoint(order: Pick<OutboxOrder, "hasPositions">): string {
-  return `coalesce(${buildStoredBy("c")} <= (${buildCheckpointXid(order)})::text::bigint, false)`;
+export function buildIsCopiedCheckpoint(hasPositions = true): string {
+  return `coalesce(${buildStoredBy("c")} <= (${buildCheckpointXid(hasPositions)})::text::bigint, false)`;
 }

@@ -1,7 +1,6 @@
-import { afterAll, expect, onTestFinished, test } from "vitest";
-import { findPgbouncer, startPooler } from "../../scripts/servers/pgbouncer.ts";
+import { expect, onTestFinished, test } from "vitest";
 import { nightly } from "../../tests/support/nightly.ts";
-import { deliver, migrate, open, orThrow, verify } from "../index.ts";
+import { deliver, open, orThrow, verify } from "../index.ts";
 import {
   consumeWhile,
   findOvertaking,
@@ -20,10 +19,6 @@ import {
 // An event arrives after every event that its writer could see, and none is skipped.
 
 const { server } = await useServerLedgers();
-const pgbouncer = findPgbouncer();
-const pooler =
-  pgbouncer === undefined ? undefined : await startPooler(pgbouncer, server, { connections: 10 });
-afterAll(() => pooler?.stop());
 
 const testSeed = process.env["TEST_SEED"] ?? "7";
 
@@ -33,7 +28,7 @@ test.for([
 ])(
   "a failing consumer and the relay get the events of concurrent writers once and in order (seed $seed)",
   async ({ seed, transactions }) => {
-    const { url, ledger, owner } = await setUp("0018");
+    const { url, ledger, owner } = await setUp();
     const writing = runWriters(url, `${testSeed}.${seed}`, transactions);
     const [written, received] = await Promise.all([writing, consumeWhile(ledger, writing)]);
     expect(new Set(written.map(({ writer }) => writer)).size).toBe(4);
@@ -55,7 +50,7 @@ test.for([
 );
 
 test("an event whose statement waits for a lock arrives after those that were committed during the wait", async () => {
-  const { url, ledger, owner } = await setUp("0018");
+  const { url, ledger, owner } = await setUp();
   const [holder, waiter] = [await connect(url), await connect(url)];
   const editBills = (title: string) => `
     with edited as (update bills set edits = edits + 1 returning 1)
@@ -71,51 +66,15 @@ test("an event whose statement waits for a lock arrives after those that were co
   expect(await consumeWhile(ledger, waiting)).toEqual(["first", "second"]);
 });
 
-test("on schema 0017, the same writers lose no event, but some arrive out of order", async () => {
-  const { url, ledger } = await setUp("0017");
-  const writing = runWriters(url, testSeed, 10);
-  const [written, received] = await Promise.all([writing, consumeWhile(ledger, writing)]);
-  expectEachOnce(written, received);
-  expect(findOvertaking(written, received)).not.toEqual([]);
-});
-
-test.for(["directly", "through PgBouncer"])(
-  "a migration under writers that connect %s fails none, and their running consumer switches to the true order",
-  async (route, { skip }) => {
-    if (route !== "directly" && !pooler) return skip("PgBouncer is not installed");
-    const { url, ownerUrl, ledger } = await setUp(
-      "0017",
-      route === "directly" ? undefined : pooler?.url,
-    );
-    const writeAndMigrate = async () => {
-      const before = await runWriters(url, `${testSeed}.before`, 2);
-      const [during, applied] = await Promise.all([
-        runWriters(url, `${testSeed}.during`, 10),
-        migrate({ server: ownerUrl }),
-      ]);
-      expect(orThrow(applied)).toContain("0018_2027-01-02_delivery_order.sql");
-      const after = await runWriters(url, `${testSeed}.after`, 8);
-      return { written: [...before, ...during, ...after], after };
-    };
-    const writing = writeAndMigrate();
-    const [{ written, after }, received] = await Promise.all([
-      writing,
-      consumeWhile(ledger, writing),
-    ]);
-    expectEachOnce(written, received);
-    expect(findOvertaking(after, received)).toEqual([]);
-  },
-);
-
-async function setUp(schema: string, getPooledUrl?: (database: string) => string) {
-  const name = await createLedgerAt(server, schema);
-  const url = getPooledUrl?.(name) ?? server.url("shop", name);
-  const ownerUrl = getPooledUrl?.(name) ?? server.url("postgres", name);
+async function setUp() {
+  const name = await createLedgerAt(server, "0018");
+  const url = server.url("shop", name);
+  const ownerUrl = server.url("postgres", name);
   const ledger = orThrow(await open({ server: url, exactNames: true }));
   onTestFinished(ledger.close);
   const owner = await connect(ownerUrl);
   await setUpStress(ledger, owner);
-  return { url, ownerUrl, ledger, owner };
+  return { url, ledger, owner };
 }
 
 function expectEachOnce(written: readonly WrittenEvent[], labels: readonly string[]): void {

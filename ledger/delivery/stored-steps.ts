@@ -5,7 +5,7 @@ import type { Row, Session } from "../store/database.ts";
 import { getBoolean, getInt, getText, getTextOrNull } from "../store/row.ts";
 import { getJournalKeys } from "./consume.ts";
 import { getSubjectId, getSubjectPosition } from "./event.ts";
-import { parseEventPayload } from "./relay.ts";
+import { parseEventPayload } from "./parse-row.ts";
 
 /** A row in the application's tables. It has no reservation if its event was dropped, or if it has no event. */
 type RecordedStep = {

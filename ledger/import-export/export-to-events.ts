@@ -55,11 +55,12 @@ export function exportToEvents(
   const events = [...rowEvents, ...roundingEvents];
   if (problems.length > 0) return failure({ code: "rows", rows: problems });
   const groups = [{ id: group, name: groupName, members }];
-  // Exchanges, which evenly's tables may have, need version 2.
-  const needsVersion2 = events.some(({ type }) => type === "exchange.recorded");
-  const schema = needsVersion2 ? "evenly.events/2" : "evenly.events/1";
   const rounding = roundingEvents.filter(createsPostings).map(getEntryContent);
-  return success({ events: { schema, replay: { seed }, groups, events }, rounding, notes });
+  return success({
+    events: { schema: "evenly.events/2", replay: { seed }, groups, events },
+    rounding,
+    notes,
+  });
 }
 
 /** Checks a sheet's columns against its own people, who share every row that names no sharers. */

@@ -17,8 +17,6 @@ type ConnectionKind = (typeof CONNECTION_KINDS)[number];
 type ConnectOptions = {
   /** Receives all statements. */
   readonly probe?: StatementProbe;
-  /** The number of migrations to apply. Defaults to all. */
-  readonly schema?: number;
 };
 
 /** Starts a server and a pooler for a test file. `connect` opens a new ledger, which closes with the test. */
@@ -49,10 +47,10 @@ export async function useConnections() {
     const resolveRole = createAppRoleLookup();
     return createPoolDatabase(pool, { isDirect: kind === "direct", resolveRole });
   };
-  const connect = async (kind: ConnectionKind, { probe, schema }: ConnectOptions = {}) => {
+  const connect = async (kind: ConnectionKind, { probe }: ConnectOptions = {}) => {
     const database = await open(kind, probe);
     onTestFinished(database.close);
-    expect(await migrate(database, migrationSources.slice(0, schema))).toMatchObject({ ok: true });
+    expect(await migrate(database, migrationSources)).toMatchObject({ ok: true });
     return database;
   };
   return { connect, hasPooler: pooler !== undefined };

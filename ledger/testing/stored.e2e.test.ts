@@ -13,7 +13,6 @@ import {
   consume,
   deliver,
   type Ledger,
-  migrate,
   open,
   orThrow,
   record,
@@ -139,6 +138,7 @@ describe.each(storedLedgers)(
       }
       expect(scanned).toEqual({ journals: 15, postings: 48, balances: 15 });
 
+      expect(await evenly("migrate")).toMatchObject({ status: 0, err: "" });
       if (isOtherCluster) {
         expect(await evenly("status", "--format", "json")).toMatchObject({
           status: 1,
@@ -210,15 +210,8 @@ describe.each(storedLedgers)(
         journals: 19,
       });
 
-      // The newest migration keeps the stored events in their order, and the consumers at their checkpoints.
-      const received = await receive(ledger, "before");
-      expect(received).toHaveLength(19);
+      expect(await receive(ledger, "mail")).toHaveLength(19);
       await ledger.close();
-      orThrow(await migrate(apiLocation));
-      const migrated = orThrow(await open(apiLocation));
-      expect(await receive(migrated, "before")).toEqual([]);
-      expect(await receive(migrated, "after")).toEqual(received);
-      await migrated.close();
     });
   },
 );

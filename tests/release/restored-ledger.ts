@@ -28,6 +28,7 @@ export function restoreLedger(
   } else {
     database.psql(`do $$ begin create role ledger_app; exception when duplicate_object then end $$;
       ${fixtureDump(`${release}/ledger/${file}`)}`);
+    evenly("migrate");
     // A restored dump has the transaction ids of another cluster.
     evenly("relay rebase");
   }

@@ -95,7 +95,6 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
     // Lock owners, the default ledger directory, features that need Linux, and temporary directories.
     [
       "ledger/commands/file-lock.ts",
-      "ledger/commands/legacy-lock.ts",
       "ledger/commands/shell-user.ts",
       "solver/language-server/library-files.ts",
       "race/database/start-server.ts",

@@ -7,16 +7,16 @@ import { createWriter } from "./writer.testing.ts";
 
 const transcriptFile = "ledger/testing/write-history/transcript.txt";
 
-/** Writes the seeded history, and describes its results and rows. The last line needs the newest schema. */
-export async function writeHistory(
-  database: Database,
-  { isNewestSchema } = { isNewestSchema: true },
-): Promise<readonly string[]> {
+/** Writes the seeded history, and describes its results and rows. */
+export async function writeHistory(database: Database): Promise<readonly string[]> {
   const writer = createWriter(database);
   await writeRareCases(writer);
   await writeAtRandom(writer, "a", 150);
-  const lines = [...writer.lines, ...(await describeTables(database))];
-  return isNewestSchema ? [...lines, await describeOutboxOrder(database)] : lines;
+  return [
+    ...writer.lines,
+    ...(await describeTables(database)),
+    await describeOutboxOrder(database),
+  ];
 }
 
 /** Reads the lines that `writeHistory` must return. */
