@@ -12,6 +12,7 @@ export function tryParseJson(text: string): unknown {
   }
 }
 
-export function isText(bytes: Buffer): boolean {
+/** Returns whether a file is UTF-8 text, and so can be searched and edited as bytes. To show a file, use `decodeText`. */
+export function isText(bytes: Uint8Array): boolean {
   return isUtf8(bytes) && !bytes.includes(0);
 }

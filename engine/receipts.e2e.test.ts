@@ -272,8 +272,8 @@ describe("figures in Markdown", () => {
     writeFileSync(path.join(folder, "wide.md"), Buffer.from(text, "utf16le"));
     const { status, output: message } = await receipts("accept");
     expect(status).toBe(1);
-    expect(message).toContain("western.md:2: the file has markers, but is in Windows-1252");
-    expect(message).toContain("wide.md:1: the file has markers, but is in UTF-16");
+    expect(message).toContain("western.md: the file has markers, but line 2 is not UTF-8");
+    expect(message).toContain("wide.md: the file has markers, but line 1 has a zero byte");
     expect(readFileSync(path.join(folder, "western.md"))).toEqual(western);
     expect(read(".github/README.md")).toContain("1818353");
     expect(read("docs/build/README.md")).toContain("1818353");

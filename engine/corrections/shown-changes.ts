@@ -1,5 +1,11 @@
-import { compareFigure, formatAsMarked } from "../audit/standalone/compare-figure.ts";
+import {
+  compareFigure,
+  formatAsMarked,
+  getEncoding,
+  getSource,
+} from "../audit/standalone/compare-figure.ts";
 import type { PageFigure } from "../audit/standalone/find-figures.ts";
+import { convertToUtf8 } from "../results/declared-encoding.ts";
 import { formatFigureValue } from "../results/figure-format.ts";
 import { readListing } from "../results/listing.ts";
 import type { Mark, MarkFormat } from "../results/marks.ts";
@@ -48,7 +54,8 @@ function isPadded(one = "", other: string): boolean {
 
 function readShown(figure: MarkedFigure, bytes: Uint8Array): readonly ShownValue[] | undefined {
   try {
-    return figure.kind === "mark" ? readMark(figure.mark, bytes) : readMarker(figure, bytes);
+    const text = convertToUtf8(getSource(figure).output, bytes, { encoding: getEncoding(figure) });
+    return figure.kind === "mark" ? readMark(figure.mark, text) : readMarker(figure, text);
   } catch (error) {
     if (error instanceof UnreadableResultError) return undefined;
     throw error;

@@ -1,4 +1,5 @@
-import { readUtf8 } from "@receipts/disk/read.ts";
+import { isDeepStrictEqual } from "node:util";
+import { readBytes } from "@receipts/disk/read.ts";
 import { writeFileAtomic } from "@receipts/disk/write.ts";
 import { inRoot } from "../project.ts";
 import { UnusableFileError } from "../unusable-file.ts";
@@ -14,10 +15,9 @@ export function saveUserFile(name: string, text: string): void {
 
 /** Returns a function that throws `UnusableFileError` if a project file has changed since this call. */
 export function createEditGuard(name: string): () => void {
-  const state = () => JSON.stringify(readUtf8(inRoot(name)));
-  const before = state();
+  const before = readBytes(inRoot(name));
   return () => {
-    if (state() === before) return;
+    if (isDeepStrictEqual(readBytes(inRoot(name)), before)) return;
     throw new UnusableFileError(
       `${name} changed while the command ran, and was not overwritten. Run the command again.`,
     );

@@ -1,4 +1,5 @@
-import { isUtf8 } from "node:buffer";
+import { decodeText } from "@receipts/formats/text/decode-text.ts";
+import { isText } from "../bytes.ts";
 import { isReadAsCsv } from "../results/csv.ts";
 import { describeLongRow } from "../results/long-rows.ts";
 import { decodeResultText, UnreadableResultError } from "../results/result-text.ts";
@@ -12,9 +13,15 @@ export const previewBytesMax = 100_000;
 /** A run's page shows this many rows of a table, and links to the rest. */
 export const previewRowsMax = 200;
 
-/** Returns the text of a file of unknown type, or undefined if it is not UTF-8 text. */
+/** Returns the text of a file of unknown type, or undefined if it has none. */
+export function getFileText(bytes: Uint8Array): string | undefined {
+  const decoded = decodeText(bytes);
+  return decoded.ok ? decoded.value : undefined;
+}
+
+/** Returns the text of a file that a browser encodes again, or undefined if it is not UTF-8 text. */
 export function getUtf8Text(bytes: Uint8Array): string | undefined {
-  return isUtf8(bytes) && !bytes.includes(0) ? new TextDecoder().decode(bytes) : undefined;
+  return isText(bytes) ? getFileText(bytes) : undefined;
 }
 
 /** Decodes an output file as text for a preview. Bytes in an unknown encoding are shown as replacement characters. */

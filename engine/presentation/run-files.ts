@@ -1,4 +1,6 @@
 import { discardsStderr, type Run } from "@receipts/formats/engine/manifest.ts";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
+import { convertToUtf8, type DeclaredEncoding } from "../results/declared-encoding.ts";
 import { findNamedInputs, findNamedOutputs, findNamedStream } from "../results/file-names.ts";
 import { failBuild } from "./fail-build.ts";
 import { isJson, isTable, isText } from "./media.ts";
@@ -13,10 +15,10 @@ import {
 } from "./results.ts";
 import { getInputPath, listChangedInputs } from "./runs.ts";
 
-/** An output, stream or public input of a run. */
-export type RunFile = LoadedOutput & { readonly isInput?: true | undefined };
+/** An output, stream or public input of a run. If it has an `encoding`, its bytes were converted from that. */
+export type RunFile = LoadedOutput & DeclaredEncoding & { readonly isInput?: true | undefined };
 
-export type FileChoice = {
+export type FileChoice = DeclaredEncoding & {
   /** An output, a public input, `stdout` or `stderr`. Required if the run has several suitable files. */
   readonly file?: string | undefined;
   /** The same as `file`. */
@@ -38,6 +40,23 @@ type Input = Run["materials"][number];
 
 /** Loads the file that a component names, or else its default. Fails the build unless the site publishes that file. */
 export function selectRunFile(lookup: Lookup, purpose: Purpose, request: FileRequest): RunFile {
+  return applyEncoding(loadRunFile(lookup, purpose, request), request, lookup.usage);
+}
+
+/** Converts a file from the encoding that a component declares. Fails the build if the file is not in it. */
+export function applyEncoding(
+  file: RunFile,
+  { encoding }: DeclaredEncoding,
+  usage: string | undefined,
+): RunFile {
+  try {
+    return { ...file, encoding, bytes: convertToUtf8(file.name, file.bytes, { encoding }) };
+  } catch (error) {
+    return failBuild(usage, getErrorMessage(error));
+  }
+}
+
+function loadRunFile(lookup: Lookup, purpose: Purpose, request: FileRequest): RunFile {
   const { file, product } = request;
   if (file !== undefined && product !== undefined && file !== product)
     failBuild(lookup.usage, "file and product name different files. Remove one");

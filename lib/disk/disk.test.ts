@@ -13,7 +13,7 @@ import os from "node:os";
 import path from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { describeFsError } from "./fs-error.ts";
-import { fileBytesMax, readUtf8 } from "./read.ts";
+import { fileBytesMax, readBytes } from "./read.ts";
 import { writeFileAtomic } from "./write.ts";
 
 let directory = "";
@@ -24,14 +24,7 @@ afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 const resolvePath = (name: string) => path.join(directory, name);
 
-describe("readUtf8", () => {
-  test("keeps a byte order mark, so the text has the same bytes as the file", () => {
-    const bytes = Buffer.from("\u{feff}één\r\n");
-    writeFileSync(resolvePath("a"), bytes);
-    const result = readUtf8(resolvePath("a"));
-    expect(result.ok && Buffer.from(result.value).equals(bytes)).toBe(true);
-  });
-
+describe("readBytes", () => {
   test.each<readonly [string, () => void, string]>([
     ["a missing file", () => undefined, "no such file or directory"],
     ["a directory", () => mkdirSync(resolvePath("a")), "it is a directory"],
@@ -39,11 +32,6 @@ describe("readUtf8", () => {
       "a symbolic link to itself",
       () => symlinkSync("a", resolvePath("a")),
       "too many levels of symbolic links",
-    ],
-    [
-      "a file that is not UTF-8",
-      () => writeFileSync(resolvePath("a"), Uint8Array.of(0x44, 0xe9)),
-      "save it as UTF-8",
     ],
     [
       "a file one byte over the size limit",
@@ -55,12 +43,12 @@ describe("readUtf8", () => {
     ],
   ])("fails with a reason for %s", (_, createFile, reason) => {
     createFile();
-    const result = readUtf8(resolvePath("a"));
+    const result = readBytes(resolvePath("a"));
     expect(result).toEqual({ ok: false, error: expect.stringContaining(reason) });
   });
 
   test("stops reading an endless device at the size limit", () => {
-    const result = readUtf8("/dev/zero");
+    const result = readBytes("/dev/zero");
     expect(result).toEqual({ ok: false, error: `it is larger than ${fileBytesMax} bytes` });
   });
 });

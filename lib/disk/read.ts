@@ -4,11 +4,7 @@ import { describeFsError } from "./fs-error.ts";
 /** The maximum size of a file that can be read. The limit exists because the text has to fit into one string. */
 export const fileBytesMax = 2 ** 28;
 
-/** The result of reading a text file. `error` is a reason that is printed after "cannot be read: ". */
-export type FileText =
-  | { readonly ok: true; readonly value: string }
-  | { readonly ok: false; readonly error: string };
-
+/** `error` is a reason that is printed after "cannot be read: ". */
 export type FileBytes =
   | { readonly ok: true; readonly value: Uint8Array }
   | { readonly ok: false; readonly error: string };
@@ -21,26 +17,6 @@ export function readBytes(path: string): FileBytes {
     return { ok: true, value: bytes };
   } catch (error) {
     return { ok: false, error: describeFsError(error) };
-  }
-}
-
-/**
- * Reads a file or a device as UTF-8, and fails on invalid bytes. A byte order mark is preserved, so that hashing the
- * text gives the same digest as hashing the file.
- */
-export function readUtf8(path: string): FileText {
-  const result = readBytes(path);
-  if (!result.ok) return result;
-  const text = decodeUtf8(result.value);
-  if (text === undefined) return { ok: false, error: "it is not UTF-8 text; save it as UTF-8" };
-  return { ok: true, value: text };
-}
-
-function decodeUtf8(bytes: Uint8Array): string | undefined {
-  try {
-    return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
-  } catch {
-    return undefined;
   }
 }
 

@@ -1,7 +1,7 @@
-import { isUtf8 } from "node:buffer";
 import { posix } from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { sha256 } from "@receipts/formats/text/sync-digest.ts";
+import { getUtf8Text } from "receipts/presentation/preview.ts";
 import { failBuild } from "./fail-build.ts";
 import { memoize } from "./memoize.ts";
 import { readArtifactBytes } from "./outputs.ts";
@@ -59,7 +59,7 @@ function toDigestedFile(name: string, bytes: Buffer): DigestedFile {
 }
 
 function digest(bytes: Buffer): Omit<DigestedFile, "name"> {
-  const isBinary = !isUtf8(bytes) || bytes.includes(0);
+  const isBinary = getUtf8Text(bytes) === undefined;
   const text = isBinary ? "" : bytes.toString();
   return { text, isBinary, sha256: sha256(bytes), bytes: bytes.length };
 }

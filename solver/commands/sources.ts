@@ -1,7 +1,8 @@
 import type { FileReader } from "@receipts/command-line/context.ts";
 import { listFilesUnder, normalizePath } from "@receipts/command-line/files.ts";
-import type { Result } from "@receipts/formats/result.ts";
-import type { Source } from "../bosatsu/tree/source.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
+import { decodeText } from "@receipts/formats/text/decode-text.ts";
+import type { Source, SourceFile } from "../bosatsu/tree/source.ts";
 import type { TaskResult } from "./task-result.ts";
 
 /** The sources passed to a command, or one error message for each that cannot be read. */
@@ -12,7 +13,7 @@ const extension = ".bosatsu";
 
 /**
  * Reads the given files, and the `.bosatsu` files at any depth in the given directories. Paths are kept as the user
- * wrote them, but with `/` as the separator. A file that is named twice is read once. Files must be UTF-8.
+ * wrote them, but with `/` as the separator. A file that is named twice is read once.
  */
 export function readSources(files: FileReader, paths: readonly string[]): ReadSourcesResult {
   const expansions = paths.map((rawPath) => expandPath(files, rawPath.replaceAll("\\", "/")));
@@ -38,11 +39,18 @@ function expandPath(files: FileReader, path: string): PathExpansion {
   return { ok: false, error: `${path}: this directory contains no ${extension} files.` };
 }
 
-export type ReadTextResult = Result<Source, string>;
+export type ReadTextResult = Result<SourceFile, string>;
 
-/** Reads a UTF-8 file. Its path is kept as the user wrote it, but with `/` as the separator. */
-export function readText(files: FileReader, path: string): ReadTextResult {
-  const read = files.read(path);
-  if (read.ok) return { ok: true, value: { path: path.replaceAll("\\", "/"), text: read.value } };
-  return { ok: false, error: `${path}: cannot be read: ${read.error}.` };
+/** Reads a text file. Its path is kept as the user wrote it, but with `/` as the separator. */
+export function readText(
+  files: FileReader,
+  path: string,
+  decode: (bytes: Uint8Array) => Result<string, string> = decodeText,
+): ReadTextResult {
+  const refuse = (reason: string) => failure(`${path}: cannot be read: ${reason}.`);
+  const bytes = files.readBytes(path);
+  if (!bytes.ok) return refuse(bytes.error);
+  const text = decode(bytes.value);
+  if (!text.ok) return refuse(text.error);
+  return success({ path: path.replaceAll("\\", "/"), text: text.value, bytes: bytes.value });
 }

@@ -1,9 +1,9 @@
 import type { InterleavingResult } from "@receipts/formats/solver/interleaving.ts";
-import { sha256Hex } from "@receipts/formats/text/digest.ts";
 import { type Compilation, type CompileOptions, compile } from "../bosatsu/compile.ts";
 import type { MeterOptions } from "../bosatsu/evaluate/step-meter.ts";
 import type { Problem } from "../bosatsu/tree/problem.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
+import { digestFile } from "../program/digest-file.ts";
 import { InputError, type InputErrorInfo } from "../program/input-error.ts";
 import { exploreGroups } from "./explore.ts";
 import { precheck } from "./precheck.ts";
@@ -113,9 +113,8 @@ async function hashInputs(
   sources: readonly Source[],
   scenario: Source,
 ): Promise<InterleavingFiles> {
-  const hashFile = async ({ path, text }: Source): Promise<InterleavingFiles["scenario"]> => ({
-    path,
-    sha256: await sha256Hex(text),
-  });
-  return { sources: await Promise.all(sources.map(hashFile)), scenario: await hashFile(scenario) };
+  return {
+    sources: await Promise.all(sources.map(digestFile)),
+    scenario: await digestFile(scenario),
+  };
 }

@@ -98,7 +98,7 @@ test("rename is rejected when a file that uses the name cannot be edited reliabl
   const editor = await startWithLibOpen({ "unrelated.bosatsu": unrelated });
   const cases = [
     [Buffer.from(`${importerSource}# café\n`, "latin1"), /use\.bosatsu: .* not UTF-8/],
-    [Buffer.from(`\uFEFF${importerSource}`, "utf16le"), /use\.bosatsu: .* not UTF-8/],
+    [Buffer.from(importerSource, "utf16le"), /use\.bosatsu: .* UTF-16 without/],
     [importerSource.replace("1)", "1"), /use\.bosatsu: .* does not compile/],
     [importerSource.replace("\n\n", "\n\r"), /use\.bosatsu: .* carriage return/],
   ] as const;

@@ -1,5 +1,6 @@
 import { escapePointerToken } from "@receipts/formats/json/json-pointer.ts";
 import { type CsvDialect, isReadAsCsv, parseCsv } from "../../results/csv.ts";
+import { convertToUtf8 } from "../../results/declared-encoding.ts";
 import { formatFigureValue, isNumeric } from "../../results/figure-format.ts";
 import { expandMarkerFile, type NamedFiles } from "../../results/file-names.ts";
 import { readListing } from "../../results/listing.ts";
@@ -30,6 +31,14 @@ export function getSource(figure: PageFigure): { run: string; output: string } {
   if (figure.kind === "marker") return { run: figure.target.id, output: figure.target.file };
   if (figure.kind !== "mark") return { run: "", output: "" };
   return { output: "command", ...figure.mark };
+}
+
+/** Returns the encoding that a figure declares for its file. */
+export function getEncoding(figure: PageFigure): string | undefined {
+  if (figure.kind === "marker") return figure.target.encoding;
+  return figure.kind === "mark" && figure.mark.kind !== "command"
+    ? figure.mark.encoding
+    : undefined;
 }
 
 /** Returns a marker with the full name of its output. A component's mark already has it. */
@@ -66,9 +75,10 @@ export function compareFigure(figure: PageFigure, bytes: Uint8Array | undefined)
       : { difference: `the page shows ${source}, which is not a published ${part}` };
   }
   try {
+    const converted = convertToUtf8(output, bytes, { encoding: getEncoding(figure) });
     return figure.kind === "mark"
-      ? compareMark(figure, source, bytes)
-      : compareMarker(figure, source, bytes);
+      ? compareMark(figure, source, converted)
+      : compareMarker(figure, source, converted);
   } catch (error) {
     // `Intl.NumberFormat` throws the last two for invalid options.
     if (![UnreadableResultError, RangeError, TypeError].some((type) => error instanceof type))

@@ -1,7 +1,7 @@
 import { statSync } from "node:fs";
 import { describeFsError } from "@receipts/disk/fs-error.ts";
-import { readUtf8 } from "@receipts/disk/read.ts";
-import { stripByteOrderMark } from "@receipts/formats/text/byte-order-mark.ts";
+import { readBytes } from "@receipts/disk/read.ts";
+import { decodeText } from "@receipts/formats/text/decode-text.ts";
 import { createLineFinder } from "../../markdown/markdown-layout.ts";
 import { UnusableFileError } from "../../unusable-file.ts";
 import type { Notes } from "../notes.ts";
@@ -17,17 +17,16 @@ const postLengthMax = 500_000;
 /** Reads a post or a settings file. Throws `UnusableFileError`. */
 export function readText(file: string): string {
   const problem = checkFile(file);
-  const text = problem === undefined ? readUtf8(file) : ({ ok: false, error: problem } as const);
+  const bytes = problem === undefined ? readBytes(file) : ({ ok: false, error: problem } as const);
+  const text = bytes.ok ? decodeText(bytes.value) : bytes;
   if (!text.ok) throw new UnusableFileError(`${file} cannot be read: ${text.error}.`);
   return text.value;
 }
 
 /** Returns the content of a .qmd or .ipynb file as one text. Throws `UnusableFileError`. */
 export function parseSource(file: string, content: string, notes: Notes): Source {
-  const text = normalizeLineEnds(stripByteOrderMark(content));
+  const text = normalizeLineEnds(content);
   if (text.trim() === "") throw new UnusableFileError(`${file} is empty. Save the post first.`);
-  if (text.includes("\0"))
-    throw new UnusableFileError(`${file} is not UTF-8 text. Save it as UTF-8.`);
   if (/\.ipynb$/i.test(file)) {
     const notebook = parseJupyter(file, text);
     checkLength(file, notebook.cells.map(({ source }) => source).join("\n\n"));

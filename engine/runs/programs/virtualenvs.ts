@@ -1,6 +1,7 @@
 import path from "node:path";
-import { readUtf8 } from "@receipts/disk/read.ts";
+import { readBytes } from "@receipts/disk/read.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { decodeText } from "@receipts/formats/text/decode-text.ts";
 import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
 import { isWithin } from "../../paths/globs.ts";
 import { resolveRealPath } from "../../paths/real-path.ts";
@@ -10,7 +11,8 @@ import { splitSearchPath } from "./program.ts";
 /** Returns the directories of the Pythons behind the virtualenvs on the user's own PATH, which no manifest can change. */
 export function listBasePythonDirectories(): readonly string[] {
   return splitSearchPath().flatMap((directory) => {
-    const settings = readUtf8(path.join(directory, "..", "pyvenv.cfg"));
+    const bytes = readBytes(path.join(directory, "..", "pyvenv.cfg"));
+    const settings = bytes.ok ? decodeText(bytes.value) : bytes;
     if (!settings.ok) return [];
     // `home` names the original of a copied interpreter, and keeps links such as uv's from 3.12 to 3.12.4.
     const [, home = []] = /^home *= *(\/.*\S)/m.exec(settings.value) ?? [];

@@ -13,6 +13,22 @@ writeFileSync("dot.svg", '<svg xmlns="http://www.w3.org/2000/svg" width="8" heig
 console.log("two locks");
 `;
 
+/** Writes 田中 in Shift_JIS. */
+const legacyScript = `import { writeFileSync } from "node:fs";
+const table = Buffer.from("name,pay\\n\\x93c\\x92\\x86,5\\n", "latin1");
+writeFileSync("pay.csv", table);
+process.stdout.write(table);
+`;
+
+// biome-ignore format: one case per line
+const legacyCases = [
+  ["Figure", 'at="/0/name"'],
+  ["Table", ""],
+  ["Chart", 'x="name" y="pay" alt="Pay."'],
+  ["Source", 'file="pay.csv"'],
+  ["Transcript", ""],
+] as const;
+
 /** Each case has a component, its attributes, an element that it renders, and part of that element's text. */
 // biome-ignore format: one case per line
 const cases = [
@@ -33,6 +49,7 @@ const page = `---
 import { ${cases.map(([name]) => name).join(", ")} } from "../../integration/components/index.ts";
 ---
 ${cases.map(([name, attributes]) => `<div id="${name}"><${name} ${attributes} /></div>`).join("\n")}
+${legacyCases.map(([name, attributes]) => `<div id="legacy-${name}"><${name} run="pay" encoding="shift_jis" ${attributes} /></div>`).join("\n")}
 `;
 
 const files = {
@@ -41,6 +58,7 @@ const files = {
   "astro.config.mjs": `import receipts from "./integration/index.ts";
 export default { integrations: [receipts()], cacheDir: ".astro", vite: { cacheDir: ".astro/vite" } };`,
   "locks.mjs": script,
+  "pay.mjs": legacyScript,
   "src/pages/index.astro": page,
 };
 
@@ -60,6 +78,7 @@ beforeAll(() => {
   execFileSync("git", ["init", "--quiet"], { cwd: project });
   run("receipts", "init");
   run("receipts", "add", "locks", "--", "node", "locks.mjs");
+  run("receipts", "add", "pay", "--", "node", "pay.mjs");
   run("receipts", "accept");
   log = run("astro", "build");
 });
@@ -69,6 +88,15 @@ afterAll(() => fs.rmSync(project, { recursive: true, force: true }));
 test.for(cases)("<%s %s> renders %s", ([name, , selector, text]) => {
   const { document } = parseHTML(fs.readFileSync(path.join(project, "dist/index.html"), "utf8"));
   expect(document.querySelector(`#${name} ${selector}`)?.textContent).toContain(text);
+});
+
+test.for(legacyCases)("<%s %s> reads the encoding that it declares", ([name]) => {
+  const { document } = parseHTML(fs.readFileSync(path.join(project, "dist/index.html"), "utf8"));
+  expect(document.querySelector(`#legacy-${name}`)?.textContent).toContain("田中");
+});
+
+test("the audit compares each figure in its declared encoding", () => {
+  expect(run("receipts", "audit", "dist")).not.toContain("could not be compared");
 });
 
 test("a build warns once about a header that several components read", () => {

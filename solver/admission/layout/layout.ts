@@ -11,4 +11,6 @@ export type FileLayout = {
   /** The fields that `scale` applies to, for structs with several numbers. */
   readonly amountField?: readonly string[] | undefined;
   readonly decimalMark?: DecimalMark | undefined;
+  /** The encoding from which the command has decoded its CSV files. */
+  readonly encoding?: string | undefined;
 };

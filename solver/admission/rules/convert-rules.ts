@@ -1,5 +1,4 @@
 import { failure, type Result, success } from "@receipts/formats/result.ts";
-import { sha256Hex } from "@receipts/formats/text/digest.ts";
 import { compile } from "../../bosatsu/compile.ts";
 import type { Source } from "../../bosatsu/tree/source.ts";
 import type { InputFile } from "../input-file.ts";
@@ -18,7 +17,7 @@ type ConvertOptions = Pick<FileLayout, "scale"> & { readonly hasDatabase?: boole
  * returned unchanged. Returns a failure with a message if the rules are invalid.
  */
 export async function convertRules(
-  source: Source,
+  source: InputFile,
   { scale, hasDatabase = false }: ConvertOptions = {},
 ): Promise<Result<InputFile, string>> {
   const { path, text } = source;
@@ -36,7 +35,8 @@ export async function convertRules(
   if (clash !== undefined && compile([generated], { lints: "error" }).failed) {
     return failure(`${path}:${clash}.`);
   }
-  return success({ ...generated, sha256: await sha256Hex(text), rules: rules.value });
+  const bytes = source.bytes ?? new TextEncoder().encode(text);
+  return success({ ...generated, bytes, rules: rules.value });
 }
 
 /** Returns an error message if the rules contain SQL, which needs a database. */

@@ -83,7 +83,9 @@ export function encodeState(state: Value, context: WriteContext): string {
   if (!isTable) return encodeRecords(cells, rows.columns);
   const defaultSeparator = extension === ".tsv" ? "\t" : ",";
   const separator = inputFormat.tag === "table" ? inputFormat.separator : defaultSeparator;
-  return encodeTable(cells, rows.columns, separator);
+  // The mark overrides --encoding when the next batch reads this file, which is UTF-8.
+  const byteOrderMark = layout.encoding === undefined ? "" : "\ufeff";
+  return byteOrderMark + encodeTable(cells, rows.columns, separator);
 }
 
 function encodeObject(state: Value, { type, types, amounts, layout }: WriteContext): string {

@@ -1,6 +1,9 @@
 /** One file of Bosatsu text. `path` is what the user typed, with `/` as separator; it goes into messages. */
 export type Source = { readonly path: string; readonly text: string };
 
+/** A source with the bytes that its text was decoded or generated from. Results record their digest. */
+export type SourceFile = Source & { readonly bytes?: Uint8Array | undefined };
+
 /**
  * Normalizes a source for parsing: removes a leading byte order mark, and converts all line endings to LF. Lines and
  * columns still match what an editor shows.
