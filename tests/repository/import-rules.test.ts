@@ -21,6 +21,7 @@ import { generatedFile, renderBiomeConfig } from "../../scripts/generate/import-
 const violations = [
   ["lib/formats/a.ts", "../../solver/index.ts", "imports no other part"],
   ["lib/formats/b.ts", "node:fs", "imports no other part"],
+  ["lib/formats/text/sync-digest.ts", "@receipts/disk/read.ts", "imports no other part"],
   ["lib/grammar/a.ts", "../../site/highlight/roles.ts", "imports no other part"],
   ["site/highlight/a.ts", "../../integrations/astro/chart/chart-data.ts", "through its exports"],
   ["lib/disk/a.ts", "@receipts/formats/text/digest.ts", "imports no other part"],
