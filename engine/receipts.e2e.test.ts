@@ -122,16 +122,15 @@ describe("a new project", () => {
   });
 });
 
-test("the API's deprecated names behave like their replacements", async () => {
+test("refresh logs its report, returns the verdicts, and throws if a result differs", async () => {
   await acceptedProject();
   const script = `import { writeFileSync } from "node:fs";
-    import { NotGood, refresh, ResultMismatchError } from "${new URL("./index.ts", import.meta.url)}";
+    import { refresh, ResultMismatchError } from "${new URL("./index.ts", import.meta.url)}";
     const { runs } = await refresh({ all: true, log: (line) => console.log("log", line) });
-    const { judged } = await refresh({ all: true, tell: (line) => console.log("tell", line) });
-    console.log(runs[0].id, runs[0].verdict, judged[0].row.id);
+    console.log(runs[0].id, runs[0].verdict);
     writeFileSync("cities.csv", "city,people\\nKobe,1\\n");
     const error = await refresh({}).catch((thrown) => thrown);
-    console.log(error instanceof ResultMismatchError, error instanceof NotGood);`;
+    console.log(error instanceof ResultMismatchError);`;
   const ran = spawnSync(process.execPath, ["--input-type=module", "-e", script], {
     cwd: folder,
     encoding: "utf8",
@@ -139,7 +138,7 @@ test("the API's deprecated names behave like their replacements", async () => {
   });
   expect(ran.stdout).toMatch(/^log Sandbox: (bubblewrap|none) \(1 run\)\.$/m);
   expect(ran.stdout.replace(/^\w+ (Sandbox:|Without bubblewrap).*\n/gm, ""), ran.stderr).toBe(
-    "log 1 run, 1 good\ntell 1 run, 1 good\ncities/people good cities/people\ntrue true\n",
+    "log 1 run, 1 good\ncities/people good\ntrue\n",
   );
 });
 

@@ -19,7 +19,6 @@ test("an ID without a slash works beside a nested ID, an input and a program of 
   await expectSuccess("add", "cat/rides", "--reads", "rides", "--", "cat", "rides");
   await expectSuccess("accept");
   expect(read("page.md")).toContain("-->12<!--");
-  expect(read("deploy-manifest.json")).toContain("receipts.manifest/6");
 
   await expectSuccess("publish", "public");
   await expectSuccess("audit", "public", "--rerun");
@@ -28,7 +27,6 @@ test("an ID without a slash works beside a nested ID, an input and a program of 
 
   await expectSuccess("remove", "cat");
   expect(read("accepted/cat/rides/stdout.txt")).toBe("12\n");
-  expect(read("deploy-manifest.json")).toContain("receipts.manifest/5");
 });
 
 test("an ID is refused if its outputs would be stored over those of a nested ID", async () => {

@@ -4,7 +4,7 @@ import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
-import { encodeManifest, type Manifest } from "@receipts/formats/engine/manifest.ts";
+import { encodeCurrentManifest, type Manifest } from "@receipts/formats/engine/manifest.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { acceptedDirectory, inRoot, manifestPath } from "receipts/project.ts";
 import { readManifest } from "receipts/runs/index.ts";
@@ -124,7 +124,7 @@ async function writePlan({ files, manifest }: ScaffoldPlan): Promise<void> {
     await writeFile(inRoot(file), text);
     printLine(`made     ${file}`);
   }
-  await writeFile(inRoot(manifestPath), encodeManifest(manifest));
+  await writeFile(inRoot(manifestPath), encodeCurrentManifest(manifest));
   printLine(`changed  ${manifestPath}`);
 }
 

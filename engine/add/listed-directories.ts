@@ -11,7 +11,7 @@ import { listOtherEntries } from "../runs/recorded/listings.ts";
 
 /** Returns the directories of the project that the command listed, or may have. Throws `CannotRecordError`. */
 export function findListedDirectories(run: Run, observation: Observation, view: ProjectView) {
-  const { accesses, used, copy } = withoutGitAccesses(run, observation);
+  const { accesses, used, copy } = withoutGitAccesses(observation);
   const seen = [...(used ?? [])].filter(([, { uses }]) => uses.has("list")).map(([name]) => name);
   // Access times do not cover the top directory.
   const unseen = accesses ? [] : [".", ...(used ? [] : listPossiblyListed(run))];

@@ -236,7 +236,7 @@ test("an accepted notebook fails if its post can no longer be one", async () => 
   expect(await receipts("rerun", 1)).toContain("birds: no post has its cells");
 });
 
-test("eval: false stops a new notebook before it runs, and only warns once it is in the manifest", async () => {
+test("eval: false stops a notebook before it runs, also one that is in the manifest", async () => {
   const disable = (text: string) => text.replace("birds", "birds\nexecute:\n  eval: false");
   newBlog(disable(notebook("sh", "echo first")));
   expect(await receipts("accept", 2)).toMatch(/a\.mdx:6: .*turns the cells off/);
@@ -246,6 +246,6 @@ test("eval: false stops a new notebook before it runs, and only warns once it is
   write(post, `${notebook("sh", "echo first")}The faces are {2, 4, 6}.`);
   expect(await receipts("accept")).toContain("a.mdx:7: warning: MDX shows only the last item");
   write(post, disable(notebook("sh", "echo second")));
-  expect(await receipts("accept")).toMatch(/a\.mdx:1: warning: .*turns the cells off/);
-  expect(read("accepted/birds/stdout.txt")).toContain("second");
+  expect(await receipts("accept", 2)).toMatch(/a\.mdx:6: .*turns the cells off/);
+  expect(read("accepted/birds/stdout.txt")).toContain("first");
 });

@@ -64,8 +64,8 @@ export async function editRuns(edit: (run: Run) => Run): Promise<void> {
 }
 
 /** Turns the runs into those that a release with version 3 of the manifest would have added. */
-export function downgradeRuns(): Promise<void> {
-  return editRuns(
+export async function downgradeRuns(): Promise<void> {
+  await editRuns(
     ({
       trackedOutputs: _tracked,
       ignoredOutputs: _ignored,
@@ -77,6 +77,10 @@ export function downgradeRuns(): Promise<void> {
       materials: run.materials.map(({ publish: _, ...input }) => input),
     }),
   );
+  write(
+    manifestPath,
+    encodeManifest({ ...(await readManifest()).manifest, schema: "receipts.manifest/3" }),
+  );
 }
 
 /** Returns the text of all files below a directory. */
@@ -87,7 +91,7 @@ export function readAllBelow(directory: string): string {
     .join("\n");
 }
 
-/** Gives a run the glob `**`, as earlier releases did without a tracer. */
+/** Gives a run the glob `**`, without the `inputRule` that `add` writes beside it. */
 export function assumeEveryFile(id: string): Promise<void> {
   return editRuns((run) => {
     const { inputRule: _, ...earlier } = run;

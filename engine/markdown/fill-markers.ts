@@ -49,7 +49,6 @@ type ReadResult =
       readonly ok: true;
       readonly value: MarkerContent;
       readonly warning?: string;
-      readonly showsLongRow?: boolean;
     }
   | ({ readonly ok: false } & Refusal);
 
@@ -136,7 +135,7 @@ async function fillPage<Found extends CommentPair>(
   let [filled, copied] = ["", 0];
   for (const marker of found.markers) {
     const { id, line, start, end } = marker;
-    const content = readContent(marker, await getOutputs(id), text);
+    const content = readContent(marker, await getOutputs(id));
     if (!content.ok) {
       report(line, content);
       continue;
@@ -180,17 +179,14 @@ async function omitProse(
 }
 
 /** Reads the content of a marker. The reason for a failure starts with the run's ID. */
-function readContent(marker: CommentPair, outputs: MarkerOutputs, page: string): ReadResult {
+function readContent(marker: CommentPair, outputs: MarkerOutputs): ReadResult {
   const { id } = marker;
   if (outputs === "not accepted")
     return { ok: false, reason: `${id} has no accepted result`, isStale: true };
   const content = readFile(marker, outputs);
   if (!content.ok) return { ...content, reason: `${id}: ${content.reason}` };
   if (content.warning === undefined) return content;
-  const warning = `${id}: ${content.warning}`;
-  // Only a marker that an earlier release may have filled keeps working.
-  const isNew = page.slice(marker.start, marker.end).trim() === "" || marker.table !== undefined;
-  return isNew && content.showsLongRow ? { ok: false, reason: warning } : { ...content, warning };
+  return { ...content, warning: `${id}: ${content.warning}` };
 }
 
 function readFile(marker: CommentPair, outputs: RunFiles | "unknown run"): ReadResult {
@@ -222,18 +218,14 @@ function readFile(marker: CommentPair, outputs: RunFiles | "unknown run"): ReadR
 function selectCheckedContent(marker: CommentPair, bytes: Uint8Array): ReadResult {
   if (marker.isMarkdown) return readMarkdown(marker.file, bytes);
   const longRow = findLongRow(marker, bytes);
-  const warning = longRow ?? describeDoubtfulRows(marker.file, bytes, marker.csv, "marker");
+  if (longRow !== undefined) return { ok: false, reason: longRow };
+  const warning = describeDoubtfulRows(marker.file, bytes, marker.csv, "marker");
   if (warning === undefined) return selectContent(marker, bytes);
   // A misread table is the likely cause of a missing cell or column.
-  const refuse = (reason: string): ReadResult => ({
-    ok: false,
-    reason: longRow ?? `${reason}. ${warning}`,
-  });
+  const refuse = (reason: string): ReadResult => ({ ok: false, reason: `${reason}. ${warning}` });
   try {
     const content = selectContent(marker, bytes);
-    return content.ok
-      ? { ...content, warning, showsLongRow: longRow !== undefined }
-      : refuse(content.reason);
+    return content.ok ? { ...content, warning } : refuse(content.reason);
   } catch (error) {
     if (!(error instanceof UnreadableResultError)) throw error;
     return refuse(error.message);

@@ -30,9 +30,3 @@ test.for([
 ])("%j gets no warning", (text) => {
   expect(findMarkerWarnings(text)).toEqual([]);
 });
-
-test("a filled marker in front matter gets a warning", () => {
-  expect(findMarkerWarnings(`---\ntagline: "${value}"\n---\n\nIt is ${value}.\n`)).toEqual([
-    { line: 2, message: expect.stringContaining("front matter") },
-  ]);
-});

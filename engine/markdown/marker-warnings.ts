@@ -1,10 +1,4 @@
-import {
-  type FoundMarkers,
-  findMarkers,
-  frontMatterProblem,
-  type Marker,
-  selectInFrontMatter,
-} from "./find-markers.ts";
+import { type FoundMarkers, findMarkers, type Marker } from "./find-markers.ts";
 import { findLineStart, findPart, type MarkdownLayout, parseLayout } from "./markdown-layout.ts";
 import type { MarkerProblem } from "./pair-comments.ts";
 
@@ -15,11 +9,7 @@ const breaksMarkup =
 
 /** Returns a warning for each line that a marker breaks. */
 export function findMarkerWarnings(text: string, { isMdx = false } = {}): readonly MarkerProblem[] {
-  const found = findMarkers(text, { isMdx });
-  const inFrontMatter = selectInFrontMatter(text, found.markers)
-    .filter(({ line }) => !found.errors.some((error) => error.line === line))
-    .map(({ line }) => ({ line, message: frontMatterProblem }));
-  const warnings = [...inFrontMatter, ...findBrokenLines(text, found, isMdx)];
+  const warnings = findBrokenLines(text, findMarkers(text, { isMdx }), isMdx);
   const byLine = new Map(warnings.toReversed().map((warning) => [warning.line, warning]));
   return [...byLine.values()].sort((left, right) => left.line - right.line);
 }

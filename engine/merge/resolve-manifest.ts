@@ -3,7 +3,7 @@ import path from "node:path";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import {
   decodeManifest,
-  encodeManifest,
+  encodeCurrentManifest,
   type Manifest,
 } from "@receipts/formats/engine/manifest.ts";
 import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
@@ -32,7 +32,7 @@ export async function resolveManifest(): Promise<boolean> {
       `these inputs have merge conflicts too: ${unmerged.join(", ")}. Resolve them and \`git add\` them, then accept again.`,
     );
   }
-  saveUserFile(manifestPath, encodeManifest(manifest));
+  saveUserFile(manifestPath, encodeCurrentManifest(manifest));
   return true;
 }
 

@@ -42,7 +42,6 @@ test("a printed variable of --env gives a warning, until its value suggests a cr
     output: expect.stringContaining(warning),
   });
   await printed(() => publish("../site", { allowUnavailable: false }));
-  expect(read(manifestPath)).toContain("receipts.manifest/5");
   expect(read(`../site/${manifestPath}`)).not.toContain("inOutputs");
   expect(read(manifestPath)).not.toContain("southeast");
   vi.stubEnv("REGION", "0f3a9c1b7d2e4f68");

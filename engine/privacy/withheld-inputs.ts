@@ -4,7 +4,7 @@ import {
   type Run,
   type RunOutput,
 } from "@receipts/formats/engine/manifest.ts";
-import { getManifestVersion } from "@receipts/formats/engine/manifest-versions.ts";
+import { manifestVersion } from "@receipts/formats/engine/manifest-versions.ts";
 import { isSecret } from "./credentials.ts";
 import { findWithheldFiles } from "./withheld-files.ts";
 
@@ -30,7 +30,7 @@ export function listWithheldOutputs(runs: readonly Run[], root: string): readonl
  * unless its setting is `digest`. A short secret can be found by hashing guesses until the digest matches.
  * A variable always loses its digest. An audit needs none of `inOutputs`, `inputRule` and `unread`.
  */
-export function toPublicManifest({ runs: pinned }: Manifest, root: string): Manifest {
+export function toPublicManifest({ schema, runs: pinned }: Manifest, root: string): Manifest {
   const { inputs, outputs } = findWithheldFiles(pinned, root);
   const runs = pinned.map(({ inputRule: _inputRule, unread: _unread, ...run }) => ({
     ...run,
@@ -57,7 +57,9 @@ export function toPublicManifest({ runs: pinned }: Manifest, root: string): Mani
       ),
     }),
   }));
-  return { schema: getManifestVersion({ runs }), runs: runs.map(withoutPrivateSeal) };
+  // An audit reads `publish` of every file only from version 5 on.
+  const needsLater = inputs.size + outputs.size > 0 && schema < "receipts.manifest/5";
+  return { schema: needsLater ? manifestVersion : schema, runs: runs.map(withoutPrivateSeal) };
 }
 
 /** A seal covers the digests of withheld files, secrets and listed names, so it would confirm a guess as well as they would. */

@@ -5,10 +5,7 @@ import type { ReportedRerun, RerunResult } from "../runs/report/rerun-result.ts"
 export function toRerunResult(rerun: Rerun): ReportedRerun {
   // The cast is safe: `refresh` copied the internal fields from a `RerunResult`.
   const internal = rerun as Rerun & Omit<RerunResult, "comparisons">;
-  // A caller that predates `runs` may pass on only the fields that it knows.
-  const outcomes =
-    rerun.runs ?? rerun.judged.map(({ row, ...outcome }) => ({ id: row.id, ...outcome }));
-  const comparisons = outcomes.map(({ id, ...outcome }) => {
+  const comparisons = rerun.runs.map(({ id, ...outcome }) => {
     const run = internal.after.runs.find((each) => each.id === id);
     const report = internal.report.runs.find((each) => each.id === id);
     if (run === undefined || report === undefined) {

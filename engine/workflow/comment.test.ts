@@ -82,10 +82,8 @@ test.for([
   },
 );
 
-test("each project of a repository has its own comment, and the first one takes over the legacy marker", async () => {
-  const body = "<!-- receipts: results of this pull request -->\nold";
-  const bot = { user: { login: "a[bot]", type: "Bot" }, author_association: "NONE" };
-  await begin({ comments: [{ id: 1, body, ...bot }] });
+test("each project of a repository has its own comment", async () => {
+  await begin({});
   const directories = ["one", ".", "one/two", "a --> b"];
   for (const push of ["first", "second"]) {
     for (const projectPath of directories) await write(push, { projectPath });

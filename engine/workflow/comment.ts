@@ -9,9 +9,6 @@ export function getCommentMarker(projectPath: string): string {
   return `<!-- receipts: results of ${encodeURI(projectPath)} in this pull request -->`;
 }
 
-/** The marker of earlier releases, which names no project. A project without its own comment takes this one over. */
-const legacyMarker = "<!-- receipts: results of this pull request -->";
-
 /** GitHub refuses a comment of more characters. */
 export const commentMax = 65_536;
 
@@ -97,7 +94,6 @@ const trustedAssociations = new Set(["OWNER", "MEMBER", "COLLABORATOR"]);
 
 async function findOwnComment(target: CommentTarget): Promise<number | undefined> {
   const { repository, pullRequest } = target;
-  let former: number | undefined;
   for (let page = 1; ; page += 1) {
     const query = `per_page=${pageSize}&page=${page}`;
     const path = `repos/${repository}/issues/${pullRequest}/comments?${query}`;
@@ -105,15 +101,12 @@ async function findOwnComment(target: CommentTarget): Promise<number | undefined
     const comments = commentsSchema.safeParse(value).data;
     if (comments === undefined)
       throw new GitHubError(0, `GET ${path}: the response is not a list of comments`);
-    const marked = (marker: string) =>
-      comments.find(
-        ({ body, user, author_association }) =>
-          body?.startsWith(marker) === true &&
-          (user?.type === "Bot" || trustedAssociations.has(author_association)),
-      )?.id;
-    const own = marked(getCommentMarker(target.projectPath));
-    former ??= marked(legacyMarker);
-    if (own !== undefined || isLast) return own ?? former;
+    const own = comments.find(
+      ({ body, user, author_association }) =>
+        body?.startsWith(getCommentMarker(target.projectPath)) === true &&
+        (user?.type === "Bot" || trustedAssociations.has(author_association)),
+    );
+    if (own !== undefined || isLast) return own?.id;
   }
 }
 

@@ -46,7 +46,7 @@ describe("published schemas", () => {
       return [...text.matchAll(/schema: z\.literal\("([^"]+)"\)/g)].map(([, literal]) => literal);
     });
     expect(schemaNames.length).toBeGreaterThan(10);
-    expect([...documentSchemas.keys()].sort()).toEqual(schemaNames.sort());
+    expect([...documentSchemas.keys()].sort()).toEqual([...schemaNames, manifest.schema].sort());
   });
 
   test.for([...documentSchemas.keys()])(

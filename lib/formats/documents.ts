@@ -4,15 +4,7 @@ import { correctionsSchema } from "./engine/corrections.ts";
 import { deployDiffSchema } from "./engine/deploy-diff.ts";
 import { executionSchema } from "./engine/execution.ts";
 import { historySchema } from "./engine/history.ts";
-import {
-  manifestV1Schema,
-  manifestV2Schema,
-  manifestV3Schema,
-  manifestV4Schema,
-  manifestV5Schema,
-  manifestV6Schema,
-  manifestV7Schema,
-} from "./engine/manifest-versions.ts";
+import { currentManifestSchema } from "./engine/manifest-versions.ts";
 import { rerunReportSchema } from "./engine/rerun-report.ts";
 import { sandboxesSchema } from "./engine/sandboxes.ts";
 import { indexSchemasByName } from "./json/published-schema.ts";
@@ -67,13 +59,7 @@ export const documentSchemas: ReadonlyMap<string, z.core.$ZodType> = indexSchema
   historySchema,
   interleavingSchema,
   logSchema,
-  manifestV1Schema,
-  manifestV2Schema,
-  manifestV3Schema,
-  manifestV4Schema,
-  manifestV5Schema,
-  manifestV6Schema,
-  manifestV7Schema,
+  currentManifestSchema,
   paidSchema,
   parkedSchema,
   raceSchema,

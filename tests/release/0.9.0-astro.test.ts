@@ -2,7 +2,6 @@ import { readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { beforeAll, expect, test } from "vitest";
-import { fixturePath } from "./fixture-files.ts";
 import { forgePage } from "./project-site.ts";
 import { createAstroProject, createTemporaryDirectory, runScript } from "./support.ts";
 
@@ -133,22 +132,14 @@ test("a figure selects a JSON record by name, and a table shows a JSON object in
 });
 
 test.for([
-  ["0.9.0", "310<", "310<", /^clean/],
-  ["0.8.0", "310<", "310<", /^clean/],
-  ["0.9.0", ">310<", ">120<", /\/sizes\/1\/bytes is 310/],
-  ["0.9.0", ">-2.50<", ">-2.60<", /\/counts\/2020 is -2.50/],
-  ["0.9.0", ">9,400<", ">9,500<", /\/counts\/oak is 9400/],
-  ["this release", "310<", "310<", /^clean/],
-  ["this release", ">oak</th>", ">ash</th>", /is oak; the page says ash/],
-] as const)("the audit of %s checks that page with %s replaced by %s", async (row) => {
-  const [release, from, to, expected] = row;
+  ["310<", "310<", /^clean/],
+  [">310<", ">120<", /\/sizes\/1\/bytes is 310/],
+  [">9,400<", ">9,500<", /the page says 9,500/],
+  [">oak</th>", ">ash</th>", /is oak; the page says ash/],
+] as const)("the audit checks that page with %s replaced by %s", async ([from, to, expected]) => {
   await inClone("rm -rf ../forged; cp -r dist ../forged");
   forgePage(path.join(scratch, "forged"), "trees/index.html", from, to);
-  const audit =
-    release === "this release"
-      ? "receipts audit"
-      : `node "${fixturePath(`${release}/receipts/published/receipts/audit.mjs`)}"`;
-  expect(await inClone(`${audit} ../forged || true`)).toMatch(expected);
+  expect(await inClone("receipts audit ../forged || true")).toMatch(expected);
 });
 
 test("a clone with an outdated input and outdated ignored posts shows the new results", async () => {

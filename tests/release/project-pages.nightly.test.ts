@@ -1,8 +1,7 @@
-import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { expect, test } from "vitest";
-import { fixturePath, readTree } from "./fixture-files.ts";
+import { readTree } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
 import { testProjectPages } from "./project-pages.conformance.ts";
 import { buildProject } from "./project-site.ts";
@@ -32,10 +31,9 @@ test("a project of release 0.8.0 shows its own text for the message digestsInMan
   );
 });
 
-test("a blog of release 0.13.0 shows a correction with only new packages, and passes an earlier audit", async () => {
+test("a blog of release 0.13.0 shows a correction with only new packages", async () => {
   const { inProject, receipts } = restoreProject(installed, "0.13.0");
-  // The last stored auditor is that of 0.10.0, which does not know the separators of the run `shop`.
-  const post = readFileSync(inProject("src/posts/shop.mdx"), "utf8").replaceAll(/.*"shop".*/g, "");
+  const post = readFileSync(inProject("src/posts/shop.mdx"), "utf8");
   writeFileSync(inProject("src/posts/shop.mdx"), post.replace("jars + 11", "jars + 12"));
   receipts("accept folds --correction <i>Miscounted</i>");
   const site = await buildProject(inProject("."), "/blog/");
@@ -47,8 +45,7 @@ test("a blog of release 0.13.0 shows a correction with only new packages, and pa
   expect(Object.fromEntries(noted)["posts/shop/index.html"]).toMatch(
     /<\/header><div class="receipts-corrections.*<time.*&lt;i&gt;Miscounted.*<del>653 jars<\/del> → <ins>654 jars</,
   );
-  const auditor = fixturePath("0.10.0/receipts/published/receipts/audit.mjs");
-  expect(execFileSync(process.execPath, [auditor, site], { encoding: "utf8" })).toMatch(/^clean/);
+  expect(receipts("audit dist")).toMatch(/^clean/);
   const record = readFileSync(path.join(site, "receipts/build-record/index.html"), "utf8");
   expect(record).not.toContain('data-record="diff.json"');
   expect(record).toContain('id="since"');

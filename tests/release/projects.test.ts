@@ -15,7 +15,7 @@ test("the table has every release that stored a project", () => {
 });
 
 describe.for(storedProjects)("the project of release $release", (stored) => {
-  const { release, commands = ["status", "rerun", "accept"], ignoredOutputs = [] } = stored;
+  const { release, commands = ["status", "rerun", "accept"], addedOutputs = [] } = stored;
 
   test("reproduces its results, and accept changes no file, run or recording", () => {
     const { inProject, receipts } = restoreProject(installed, release);
@@ -24,7 +24,7 @@ describe.for(storedProjects)("the project of release $release", (stored) => {
     const after = readProject(inProject("."));
     expect(after.files).toEqual({
       ...before.files,
-      ...Object.fromEntries(ignoredOutputs.map((name) => [name, expect.any(String)])),
+      ...Object.fromEntries(addedOutputs.map((name) => [name, expect.any(String)])),
     });
     expect(after.runs).toMatchObject(before.runs);
   });

@@ -11,8 +11,8 @@ export type StoredProject = {
   readonly env?: NodeJS.ProcessEnv;
   /** The commands that must pass and keep its files. Defaults to `status`, `rerun` and `accept`. */
   readonly commands?: readonly string[];
-  /** The outputs that git ignores, and that those commands therefore add. */
-  readonly ignoredOutputs?: readonly string[];
+  /** The outputs that the stored project lacks in their places, and that those commands therefore add. */
+  readonly addedOutputs?: readonly string[];
   /** Text that no published file may have. */
   readonly secrets?: readonly string[];
   /** Whether `audit --rerun` needs `--allow-partial`, because an input is not published. */
@@ -29,6 +29,7 @@ export const storedProjects: readonly StoredProject[] = [
   {
     release: "0.3.0",
     commands: ["rerun --twice", "accept"],
+    addedOutputs: ["clean.csv", "total.json"],
     secrets: addDigests(readProjectFiles("0.3.0", "bonuses.csv")),
     isPartial: true,
     report: { runs: 3, reran: 2 },
@@ -36,6 +37,7 @@ export const storedProjects: readonly StoredProject[] = [
   {
     release: "0.4.0",
     commands: ["rerun --twice", "accept"],
+    addedOutputs: ["headcount.txt", "interim.csv"],
     secrets: addDigests([
       ...readProjectFiles("0.4.0", "staff.csv", "sealed.txt"),
       // The output interim.csv.
@@ -47,7 +49,7 @@ export const storedProjects: readonly StoredProject[] = [
   {
     release: "0.5.0",
     env: { REGION: "northern-lake-district" },
-    ignoredOutputs: ["docs/ignored.txt"],
+    addedOutputs: ["docs/ignored.txt"],
     // The withheld streams each hold one line of staff.csv.
     secrets: addDigests(
       readProjectFiles("0.5.0", "staff.csv", "drafts/plan.txt", "donors.csv").flatMap((text) => [
@@ -97,7 +99,7 @@ export const storedProjects: readonly StoredProject[] = [
   },
   {
     release: "0.9.0",
-    ignoredOutputs: ["src/posts/notebook.md"],
+    addedOutputs: ["src/posts/notebook.md"],
     report: { figures: 5, runs: 5, reproduced: 2, recorded: 3 },
     forgeries: [
       ["recorded figure", post("components"), ">61.5<", ">61.6<", "laps/time"],

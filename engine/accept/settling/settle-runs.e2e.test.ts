@@ -60,7 +60,7 @@ test("a run with ** gets the outputs that it needs, and other runs can still rea
   expect(readResult("show")).toBe("a.csv b.csv");
 });
 
-test("a result that lacks the output of a later entry passes with a warning, until it is accepted again", async () => {
+test("a result that lacks the output of a later entry fails, until it is accepted again", async () => {
   await newPipeline({ "count --reads **": "ls data" });
   editScripts({ more: "echo 2 >data/b.csv" });
   await receipts("add more -- sh more.sh");
@@ -72,10 +72,7 @@ test("a result that lacks the output of a later entry passes with a warning, unt
       runs: ["count", "more"].map(runNamed),
     }),
   );
-  for (const command of ["rerun --all", "rerun"])
-    expect(await receipts(command)).toContain(
-      "warning: count gives its accepted result only without the outputs of more.",
-    );
+  expect(await receipts("rerun", 1)).toContain("data/b.csv");
   await receipts("accept count");
   expect(readResult("count")).toBe("a.csv b.csv");
 });

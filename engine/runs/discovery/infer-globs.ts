@@ -14,7 +14,7 @@ const codeName = /\.(?:[cm]?[jt]s|[ch](?:pp)?|cc|class|go|java|jl|lua|mk|o|php|p
  * working directory. No rerun finds the new data of a recorded run, so it also gets globs for the data beside its code.
  */
 export function inferGlobs(run: Run, observation: Observation, view: ProjectView): string[] {
-  const { accesses, used } = withoutGitAccesses(run, observation);
+  const { accesses, used } = withoutGitAccesses(observation);
   const openedAt = (name: string) => used?.get(name)?.openedAt;
   const inputs = new Set(run.materials.map(({ name }) => name));
   return [...(used ?? [])].flatMap(([directory, { uses, openedAt: listedAt = 0 }]) => {

@@ -49,18 +49,10 @@ describe("a run with the glob **", () => {
     const joined = await joinShards("../shard", () => {});
     expect([joined.comparisons[0]?.verdict, joined.sameText]).toEqual(["good", true]);
     await printed(() => publish("../site", { allowUnavailable: false }));
-    expect([read("../site/sources/about.md"), read(manifestPath)]).toEqual(["Hello\n", manifest]);
+    expect(fs.existsSync(inRoot("../site/sources/about.md"))).toBe(false);
+    expect(read(manifestPath)).toBe(manifest);
     write("a.txt", "2\n");
     expect(await rerunReport()).toMatch(/^bad.*input a.txt differs.*output stdout changed/s);
-  });
-
-  test("passes in a clone that lacks a withheld file which it never reads", async () => {
-    newProjectOn(neither, { "a.txt": "1\n", "notes.txt": "private\n" });
-    await added("demo/a", "cat a.txt", { withhold: ["notes.txt"] });
-    await assumeEveryFile("demo/a");
-    await acceptAll();
-    fs.rmSync(inRoot("notes.txt"));
-    expect(await rerun()).toMatchObject({ result: 0 });
   });
 
   test("is not recorded for a command whose reads are known, which fails on any changed input", async () => {

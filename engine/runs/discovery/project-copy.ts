@@ -9,7 +9,6 @@ import { findGitDirectory } from "../execution/git-directory.ts";
 import { hasBubblewrap } from "../execution/sandbox/bubblewrap.ts";
 import { findWorkingTracer } from "../execution/tracing/strace.ts";
 import type { WorkspaceLayout } from "../execution/workspace.ts";
-import { publishesEveryFile } from "../inputs/assumed-inputs.ts";
 import { isLogIndex } from "../inputs/databases.ts";
 import { homeLibraries, isDependencyDirectory } from "../inputs/dependencies.ts";
 import { resolveLinks } from "../inputs/links.ts";
@@ -35,9 +34,8 @@ export function planProjectCopy(
   const directories = [...(run.directories ?? [])];
   const libraries = new Set([...homeLibraries, ...(run.dependencies ?? [])]);
   const mounted = hasBubblewrap() ? [manifestPath] : [];
-  const watchesReads = !publishesEveryFile(run);
   // Only a trace shows a read in a mounted directory.
-  const canMount = hasBubblewrap() && (!watchesReads || findWorkingTracer() !== undefined);
+  const canMount = hasBubblewrap() && findWorkingTracer() !== undefined;
   const unnamed: string[] = [];
   const links = [...(run.links ?? [])];
   // A wildcard must not skip the output of a failed run unnoticed. Its reader fails once that is an input.
@@ -84,7 +82,7 @@ export function planProjectCopy(
     links,
     writable,
     repository,
-    watchesReads,
+    watchesReads: true,
     libraries: [...libraries],
     unnamed,
   };

@@ -1,14 +1,13 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
 import { everyFile, isWithin, matchesGlob } from "../../paths/globs.ts";
 import type { Observation } from "./observe.ts";
 
 // Tells the files that a command reads from those that it, or git, only looks at.
 
 /** Returns an observation without git's accesses to the working tree. */
-export function withoutGitAccesses(run: Run, observation: Observation): Observation {
+export function withoutGitAccesses(observation: Observation): Observation {
   const { accesses } = observation;
-  if (!getRunPolicy(run).separatesUnreadInputs || accesses === undefined) return observation;
+  if (accesses === undefined) return observation;
   const repository = [...accesses.project].filter(([name]) => isWithin(name, ".git"));
   const project = new Map([...accesses.withoutGit, ...repository]);
   return { ...observation, used: project, accesses: { ...accesses, project } };
@@ -16,9 +15,8 @@ export function withoutGitAccesses(run: Run, observation: Observation): Observat
 
 /** Lists in `unread` the inputs that the command did not read, unless its entry `before` had them as ordinary inputs. */
 export function withUnreadInputs(extended: Run, before: Run, observation: Observation): Run {
-  if (!getRunPolicy(extended).separatesUnreadInputs) return extended;
   const { unread: listed = [], ...run } = extended;
-  const { used } = withoutGitAccesses(run, observation);
+  const { used } = withoutGitAccesses(observation);
   const known = new Set(before.materials.map(({ name }) => name));
   const isNamed = (name: string) =>
     known.has(name) || before.globs?.some((glob) => glob !== everyFile && matchesGlob(glob, name));

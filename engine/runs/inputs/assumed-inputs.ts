@@ -18,7 +18,7 @@ export function isIncidentalInput(run: Run, input: Input): boolean {
 
 /** Returns whether a run that was added without a tracer has an input that it is not known to read. */
 export function isExaminedInput(run: Run, { name }: Input): boolean {
-  return getRunPolicy(run).limitsAssumedInputs && (run.unread?.includes(name) ?? false);
+  return getRunPolicy(run).prefersReadFiles && (run.unread?.includes(name) ?? false);
 }
 
 /** Returns whether a run's inputs are all files of the project, most of which it never reads. */
@@ -29,11 +29,6 @@ export function hasAssumedInputs({ globs = [] }: Run): boolean {
 /** Returns whether an input is an output that a recording has only because of the glob `**`. */
 export function isUnreadOutput(run: Run, { name, from }: Input): boolean {
   return from !== undefined && hasAssumedInputs(run) && (run.unread?.includes(name) ?? false);
-}
-
-/** Returns whether a run has the glob `**` of earlier releases, which matches untracked files and publishes tracked ones. */
-export function publishesEveryFile(run: Run): boolean {
-  return hasAssumedInputs(run) && !getRunPolicy(run).limitsAssumedInputs;
 }
 
 /**

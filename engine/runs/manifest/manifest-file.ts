@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import {
   decodeManifest,
-  encodeManifest,
+  encodeCurrentManifest,
   type Manifest,
   type Run,
 } from "@receipts/formats/engine/manifest.ts";
@@ -37,7 +37,7 @@ export async function readProjectManifest(): Promise<ManifestFile> {
 }
 
 export function saveManifest(manifest: Manifest): void {
-  saveUserFile(manifestPath, encodeManifest(withComposedNames(manifest)));
+  saveUserFile(manifestPath, encodeCurrentManifest(withComposedNames(manifest)));
 }
 
 function describeReadError(error: unknown, text: string): string {

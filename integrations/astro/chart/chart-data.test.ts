@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { checkProps, checkPropsStrictly, oneOf } from "../context/props.ts";
 import { listColumns } from "../reading/table.ts";
 import { type ChartType, parseChartData } from "./chart-data.ts";
@@ -219,18 +219,14 @@ test.for([
   for (const label of numbers) expect(label).toMatch(notation);
 });
 
-test("a table refuses an object in where, and warns about a string that is no location", () => {
-  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
+test("a table refuses an object or a condition in where, and takes a location", () => {
   const check = (where: unknown) =>
     checkProps({ url: new URL("file:///post"), props: { where: where as string } }, "Table", {
       where: true,
     });
   expect(() => check({ year: 2021 })).toThrow("/post: <Table>: where does not select rows");
   check("posts/a.mdx:3");
-  expect(warn).not.toHaveBeenCalled();
-  check("share > 0.5");
-  expect(warn).toHaveBeenCalledWith(expect.stringContaining("where does not select rows"));
+  expect(() => check("share > 0.5")).toThrow("where does not select rows");
 });
 
 test.for([

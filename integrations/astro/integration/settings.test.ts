@@ -12,14 +12,8 @@ const config = {
 const overrideGoodLabel = (text: string) => ({ en: { good: text } });
 
 test.each<[string, Options, string]>([
-  ["neither `messages` nor the deprecated `words`", {}, "reproduced"],
-  ["only `messages`", { messages: overrideGoodLabel("new") }, "new"],
-  ["only the deprecated `words`", { words: overrideGoodLabel("old") }, "old"],
-  [
-    "both `messages` and the deprecated `words`",
-    { messages: overrideGoodLabel("new"), words: overrideGoodLabel("old") },
-    "new",
-  ],
+  ["no `messages`", {}, "reproduced"],
+  ["`messages`", { messages: overrideGoodLabel("new") }, "new"],
 ])(
   "resolveSettings picks the expected message text when the options contain %s",
   (_description, options, expected) => {

@@ -34,10 +34,7 @@ export type Settings = {
   readonly messagesByLanguage: Readonly<Record<string, Messages>>;
 };
 
-/**
- * Resolves the settings from the options and the site's configuration. `words` is the deprecated name of the
- * `messages` option. Throws on an invalid option.
- */
+/** Resolves the settings from the options and the site's configuration. Throws on an invalid option. */
 export function resolveSettings(
   options: Options,
   config: Pick<AstroConfig, "base" | "build" | "i18n" | "site" | "trailingSlash">,
@@ -51,7 +48,7 @@ export function resolveSettings(
     readonly warn: (message: string) => void;
   },
 ): Settings {
-  const { path = "receipts", languages, words = {}, messages = words } = options;
+  const { path = "receipts", languages, messages = {} } = options;
   const problem = checkOptions("receipts()", options, createOptionTable(options), warn);
   if (problem !== undefined) throw new Error(problem.message);
   const { componentsOnly, figureKind = "value", inputPages } = options;
@@ -73,17 +70,13 @@ export function resolveSettings(
 }
 
 /** Returns the table of the options, with the message keys under each language that they name. */
-function createOptionTable({ messages, words }: Options): OptionTable<Options> {
+function createOptionTable({ messages }: Options): OptionTable<Options> {
   const keys = Object.fromEntries(messageKeys.map((key) => [key, true]));
-  const byLanguage = (overrides: object | undefined) =>
-    Object.fromEntries(
-      Object.keys(overrides ?? {}).map((code) => [code, keys as OptionTable<Messages>]),
-    );
+  const byLanguage = Object.keys(messages ?? {}).map((code) => [code, keys]);
   return {
     path: true,
     languages: true,
-    messages: byLanguage(messages),
-    words: byLanguage(words),
+    messages: Object.fromEntries(byLanguage),
     layout: true,
     allowUnavailable: true,
     figureKind: (kind) =>

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { decodeManifest, encodeManifest } from "./manifest.ts";
+import { decodeManifest, encodeCurrentManifest, encodeManifest } from "./manifest.ts";
+import { manifestVersion } from "./manifest-versions.ts";
 
 const run = {
   id: "demo/one",
@@ -26,14 +27,15 @@ describe("the manifest", () => {
     expect(decodeManifest(encodeManifest(manifest))).toEqual(manifest);
   });
 
+  test("keeps the version that it declares, until it is saved", () => {
+    const manifest = decodeManifest(manifestText(run));
+    expect(decodeManifest(encodeManifest(manifest)).schema).toBe("receipts.manifest/1");
+    expect(decodeManifest(encodeCurrentManifest(manifest)).schema).toBe(manifestVersion);
+  });
+
   test.for([
     ["two runs with the same id", manifestText(run, run), "duplicate run ID demo/one"],
     ["an id that looks like a flag", manifestText({ ...run, id: "--all" }), "lower-case words"],
-    [
-      "an id without a slash in a version 1 manifest",
-      manifestText({ ...run, id: "rides" }),
-      "Change the schema to receipts.manifest/6",
-    ],
     ["an absolute path", manifestText({ ...run, directory: "/etc" }), "relative path"],
     [
       "a path that escapes its directory",
@@ -51,48 +53,6 @@ describe("the manifest", () => {
       "control",
     ],
     ["a duplicate key", manifestText(run).replace("{", '{"runs": [],'), '1:44: the key "runs"'],
-    [
-      "a version 3 field in a version 1 manifest",
-      manifestText({ ...run, observed: true }),
-      'which run "demo/one" uses. Change the schema to receipts.manifest/3',
-    ],
-    [
-      "a version 4 field in a version 3 manifest",
-      manifestText({ ...run, trackedOutputs: "update" }).replace("manifest/1", "manifest/3"),
-      'has no "trackedOutputs" field, which run "demo/one" uses. Change the schema to receipts.manifest/4',
-    ],
-    [
-      "a version 5 field in a version 4 manifest",
-      manifestText({
-        ...run,
-        observed: true,
-        environment: [{ name: "REGION", inOutputs: "warn" }],
-      }).replace("manifest/1", "manifest/4"),
-      "Change the schema to receipts.manifest/5",
-    ],
-    [
-      "a withheld stream in a version 1 manifest",
-      manifestText({ ...run, byproducts: [{ name: "stdout", publish: "name" }] }),
-      'has no "byproducts[].publish" field',
-    ],
-    [
-      "a list of withheld files in a version 1 manifest",
-      manifestText(run).replace("{", '{"withheld": ["a.csv"],'),
-      'has no "withheld" field',
-    ],
-    [
-      "an input rule in a version 4 manifest",
-      manifestText({ ...run, observed: true, inputRule: "read" }).replace(
-        "manifest/1",
-        "manifest/4",
-      ),
-      "Change the schema to receipts.manifest/5",
-    ],
-    [
-      "a withheld output in a version 1 manifest",
-      manifestText({ ...run, products: [{ name: "a", mediaType: "", publish: "name" }] }),
-      "Change the schema to receipts.manifest/4",
-    ],
     [
       'a glob on a run without "observed": true',
       manifestText({ ...run, globs: ["*"] }),

@@ -2,13 +2,8 @@ import { encodeWith } from "../json/encode-with.ts";
 import { parsePlainJson } from "../json/plain-json.ts";
 import { parseWith } from "../json/schema-problems.ts";
 import { formatManifestProblem } from "./manifest-problems.ts";
-import {
-  checkManifestVersion,
-  getManifestVersion,
-  type Manifest,
-  manifestSchema,
-} from "./manifest-versions.ts";
-import { observedFields, observedV4Fields, type Run, type RunOutput } from "./run-schema.ts";
+import { type Manifest, manifestSchema, manifestVersion } from "./manifest-versions.ts";
+import { observedFields, type Run, type RunOutput } from "./run-schema.ts";
 
 // Reads and writes a manifest, and answers questions about its runs.
 
@@ -53,18 +48,23 @@ export function isWithheld({ publish }: Pick<RunOutput, "publish">): boolean {
   return publish === "name" || publish === "digest";
 }
 
+/** Returns the canonical text of a manifest, under the version that it declares. */
 export function encodeManifest(manifest: Manifest): string {
-  return encodeWith(manifestSchema, { ...manifest, schema: getManifestVersion(manifest) });
+  return encodeWith(manifestSchema, manifest);
+}
+
+/** Returns the text with which a new or changed manifest is saved. */
+export function encodeCurrentManifest(manifest: Omit<Manifest, "schema">): string {
+  return encodeManifest({ ...manifest, schema: manifestVersion });
 }
 
 /**
  * Parses a manifest. Throws a `SchemaMismatch` that names the run and the field, a SyntaxError that names the line, or
- * an error on a duplicate id or a field of a later version.
+ * an error on a duplicate ID or on a field that a run's kind does not allow.
  */
 export function decodeManifest(text: string): Manifest {
   const json = parsePlainJson(text);
   const manifest = parseWith(manifestSchema, json, (issue) => formatManifestProblem(json, issue));
-  checkManifestVersion(manifest);
   for (const [index, run] of manifest.runs.entries()) checkFields(run, index);
   const ids = new Set<string>();
   for (const { id } of manifest.runs) {
@@ -89,5 +89,5 @@ function checkFields(run: Run, index: number): void {
 function findObservedField(run: Run): string | undefined {
   if (run.materials.some(({ from }) => from !== undefined)) return "from";
   if (run.inputRule !== undefined) return "inputRule";
-  return Object.keys({ ...observedFields, ...observedV4Fields }).find((name) => name in run);
+  return Object.keys(observedFields).find((name) => name in run);
 }

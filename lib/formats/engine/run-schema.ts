@@ -2,7 +2,7 @@ import * as z from "zod";
 import { digestSchema } from "./digest.ts";
 import { recordedSchema } from "./recorded.ts";
 
-// The fields of a run in each version of the manifest.
+// The fields of a run. Their order here is their order in the canonical text.
 
 /**
  * A repository-relative POSIX path that never escapes its directory. The pattern uses no regular expression flags,
@@ -14,47 +14,35 @@ export const pathSchema = z.string().regex(
   "a relative path with forward slashes, without . or .. parts and control characters",
 );
 
-/**
- * A file that a run reads. A run that has not been accepted yet may omit the digest and size; its verdict is then
- * `unknown`.
- */
-export const inputV1Schema = z.strictObject({
-  name: pathSchema,
-  digest: digestSchema.optional(),
-  bytes: z.int().nonnegative().optional(),
-});
-
 const publishSchema = z.enum(["content", "digest", "name"]);
-
-const inputV2Schema = inputV1Schema.extend({
-  /**
-   * How much of the file is published: its `content`, its name and `digest`, or only its `name`. The default is
-   * `name` for a file that is kept out of the repository, such as one that git ignores, and `content` for any other.
-   */
-  publish: publishSchema.optional(),
-});
-
-const runIdV1Schema = z
-  .string()
-  .regex(/^[a-z0-9-]+(\/[a-z0-9-]+)+$/, "lower-case words joined by / and -");
 
 /** An ID without a slash cannot start with a hyphen, because a command line would read it as a flag. */
 export const runIdSchema = z
   .string()
   .regex(/^(?!-[^/]*$)[a-z0-9-]+(\/[a-z0-9-]+)*$/, "lower-case words joined by / and -");
 
-const inputV3Schema = inputV2Schema.extend({
+/**
+ * A file that a run reads. A run that has not been accepted yet may omit the digest and size; its verdict is then
+ * `unknown`.
+ */
+export const inputSchema = z.strictObject({
+  name: pathSchema,
+  digest: digestSchema.optional(),
+  bytes: z.int().nonnegative().optional(),
+  /**
+   * How much of the file is published: its `content`, its name and `digest`, or only its `name`. The default is
+   * `name` for a file that is kept out of the repository, such as one that git ignores, and `content` for any other.
+   */
+  publish: publishSchema.optional(),
   /**
    * The id of another run that produces this input. If it is set, that run's output is used instead of the file in the
    * project.
    */
-  from: runIdV1Schema.optional(),
+  from: runIdSchema.optional(),
 });
 
-export const inputSchema = inputV3Schema.extend({ from: runIdSchema.optional() });
-
 /** An environment variable of a run. */
-const variableV3Schema = z.strictObject({
+const variableSchema = z.strictObject({
   name: z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, "letters, digits and underscores"),
   /** Whether to use the caller's value if it is set. A different value then counts as a changed input. */
   inherit: z.literal(true).optional(),
@@ -62,9 +50,6 @@ const variableV3Schema = z.strictObject({
   value: z.string().optional(),
   /** The digest of a secret. It is never published. */
   digest: digestSchema.optional(),
-});
-
-const variableSchema = variableV3Schema.extend({
   /**
    * Gives only a warning if a public output contains the withheld value, unless the name or the value suggests a
    * credential. Without this field, the run fails. It is never published.
@@ -73,16 +58,13 @@ const variableSchema = variableV3Schema.extend({
 });
 
 /** A file that a run writes; `name` is relative to the run's directory. */
-const outputV1Schema = z.strictObject({
+const outputSchema = z.strictObject({
   name: pathSchema,
   digest: digestSchema.optional(),
   bytes: z.int().nonnegative().optional(),
   mediaType: z.string(),
   /** The `schema` field of the document, such as `yichus.admission/1`. */
   schema: z.string().optional(),
-});
-
-const outputSchema = outputV1Schema.extend({
   /**
    * How much of the file is published: its `content`, its name and `digest`, or only its `name`. Only an output whose
    * content is published is copied to `accepted/`.
@@ -93,40 +75,10 @@ const outputSchema = outputV1Schema.extend({
 const byproductSchema = z.strictObject({
   name: z.enum(["stdout", "stderr"]),
   digest: digestSchema.optional(),
+  publish: publishSchema.optional(),
 });
 
 const toolSchema = z.strictObject({ name: z.string().min(1), version: z.string().min(1) });
-
-/**
- * One run: a command, its inputs (`materials`), its expected outputs (`products`), and its stdout and stderr
- * (`byproducts`).
- */
-export const runV2Schema = z.strictObject({
-  /** For example `admission/escrow`. It names the run, its page and its directory of results. */
-  id: runIdV1Schema,
-  /** The title by language code, such as `en`. At least one is required. */
-  title: z
-    .record(
-      z.string().regex(/^[a-z]{2,3}(-[A-Za-z0-9]+)*$/, "a language such as en"),
-      z.string().min(1),
-    )
-    .refine((titles) => Object.keys(titles).length > 0, "a title in at least one language"),
-  /** The command's working directory. `.` is the project root. */
-  directory: z.union([z.literal("."), pathSchema]),
-  command: z.tuple([z.string().min(1)], z.string()),
-  exitCode: z.int().min(0).max(255),
-  materials: z.array(inputV2Schema),
-  products: z.array(outputV1Schema),
-  byproducts: z.array(byproductSchema),
-  /** Services that are started for the run, such as `postgres`. */
-  requires: z.array(z.string().min(1)),
-  /** Programs that a machine must have, each with a version prefix, such as `python3` and `3.11`. */
-  tools: z.array(toolSchema).optional(),
-  /** The pages that show this run, without the language prefix. */
-  pages: z.array(z.string()),
-  /** Present if the run can be repeated in a reader's browser. */
-  browser: z.strictObject({ worker: z.string().min(1) }).optional(),
-});
 
 /**
  * The fields that only an observed run may have. An observed run is one whose inputs and outputs were found by tracing
@@ -146,7 +98,7 @@ export const observedFields = {
   dependencies: z.array(pathSchema).optional(),
   /** Patterns of files and directories that the command writes, but that are not results. */
   temporary: z.array(pathSchema).optional(),
-  environment: z.array(variableV3Schema).optional(),
+  environment: z.array(variableSchema).optional(),
   /** Regular expressions. Their matches in text outputs are replaced before the outputs are compared or stored. */
   normalize: z
     .array(z.string().refine(isValidPattern, "a regular expression that does not match empty text"))
@@ -156,13 +108,44 @@ export const observedFields = {
     .string()
     .regex(/^(?:0\.\d+|[1-9](?:\.\d+)?e-0*[1-9]\d*)$/, "a number below 1, such as 0.001 or 1e-9")
     .optional(),
+  /** Symbolic links that exist when the command starts. Both paths are relative to the project. */
+  links: z.array(z.strictObject({ name: pathSchema, target: pathSchema })).optional(),
+  /** Inputs that the command changes in place, such as a database. It gets a private copy, which is then discarded. */
+  modifiedInputs: z.array(pathSchema).optional(),
 };
 
 /** The largest allowed timeout, because a JavaScript timer cannot wait longer than 24 days. */
 const timeoutSecondsMax = 2_000_000;
 
-export const runV3Schema = runV2Schema.extend({
-  materials: z.array(inputV3Schema),
+/**
+ * One run: a command, its inputs (`materials`), its expected outputs (`products`), and its stdout and stderr
+ * (`byproducts`).
+ */
+export const runSchema = z.strictObject({
+  /** For example `admission/escrow`. It names the run, its page and its directory of results. */
+  id: runIdSchema,
+  /** The title by language code, such as `en`. At least one is required. */
+  title: z
+    .record(
+      z.string().regex(/^[a-z]{2,3}(-[A-Za-z0-9]+)*$/, "a language such as en"),
+      z.string().min(1),
+    )
+    .refine((titles) => Object.keys(titles).length > 0, "a title in at least one language"),
+  /** The command's working directory. `.` is the project root. */
+  directory: z.union([z.literal("."), pathSchema]),
+  command: z.tuple([z.string().min(1)], z.string()),
+  exitCode: z.int().min(0).max(255),
+  materials: z.array(inputSchema),
+  products: z.array(outputSchema),
+  byproducts: z.array(byproductSchema),
+  /** Services that are started for the run, such as `postgres`. */
+  requires: z.array(z.string().min(1)),
+  /** Programs that a machine must have, each with a version prefix, such as `python3` and `3.11`. */
+  tools: z.array(toolSchema).optional(),
+  /** The pages that show this run, without the language prefix. */
+  pages: z.array(z.string()),
+  /** Present if the run can be repeated in a reader's browser. */
+  browser: z.strictObject({ worker: z.string().min(1) }).optional(),
   /** The time limit in seconds. The default is 300. */
   timeout: z.int().min(1).max(timeoutSecondsMax).optional(),
   /**
@@ -171,19 +154,6 @@ export const runV3Schema = runV2Schema.extend({
    */
   observed: z.literal(true).optional(),
   ...observedFields,
-});
-
-/** The fields of an observed run that version 4 adds. */
-export const observedV4Fields = {
-  /** Symbolic links that exist when the command starts. Both paths are relative to the project. */
-  links: z.array(z.strictObject({ name: pathSchema, target: pathSchema })).optional(),
-  /** Inputs that the command changes in place, such as a database. It gets a private copy, which is then discarded. */
-  modifiedInputs: z.array(pathSchema).optional(),
-};
-
-/** The fields of a run that version 4 adds. */
-export const runV4Fields = {
-  ...observedV4Fields,
   /**
    * What happens to an output that git tracks at its place in the project. With `update`, `accept` rewrites that file,
    * and `rerun` fails if it differs. With `ignore`, it is left alone. The default is `ignore` with a warning.
@@ -191,33 +161,21 @@ export const runV4Fields = {
   trackedOutputs: z.enum(["update", "ignore"]).optional(),
   /**
    * Withholds each output that git ignores and that has no `publish` setting, if the run reads anything withheld.
-   * An `unread` input counts too. Without this field or `outputRule`, such an output is published with a warning.
+   * An `unread` input counts too. A declared run without this field publishes such an output with a warning.
    */
   ignoredOutputs: z.literal("withhold").optional(),
-};
-
-export const runV4Schema = runV3Schema.extend({ products: z.array(outputSchema), ...runV4Fields });
-
-export const runV5Schema = runV4Schema.extend({
-  environment: z.array(variableSchema).optional(),
   /**
    * Limits an observed run to what it is known to read. A file that it only checks for is an input only if the result
-   * needs it, and the glob `**` matches only files that git tracks, and publishes none of them.
+   * needs it. The glob `**` implies it.
    */
   inputRule: z.literal("read").optional(),
   /** The inputs that the command only looks at, or finds in a listing. This run does not make them public. */
   unread: z.array(pathSchema).optional(),
-  byproducts: z.array(byproductSchema.extend({ publish: publishSchema.optional() })),
   /**
    * Keeps every output current in its place, whether or not git tracks it. Also withholds standard output and error by
-   * default, if the run writes files and reads anything withheld.
+   * default, if the run writes files and reads anything withheld. `observed` implies it.
    */
   outputRule: z.literal("managed").optional(),
-});
-
-export const runV6Schema = runV5Schema.extend({ id: runIdSchema, materials: z.array(inputSchema) });
-
-export const runSchema = runV6Schema.extend({
   /** Present if the run executes only when its author asks. A build checks its digests, and never reproduces it. */
   recorded: recordedSchema.optional(),
 });
