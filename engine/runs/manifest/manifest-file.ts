@@ -48,12 +48,12 @@ function describeReadError(error: unknown, text: string): string {
   return `${manifestPath}: ${getErrorMessage(error)}`;
 }
 
-/** Returns the line of the manifest that names a run's file. */
+/** Returns the line of the manifest that names a run's file, in any formatting. */
 export function findManifestLine(text: string, run: Run, name: string): number {
-  const lines = text.split("\n");
+  const lines = text.replaceAll(/"[ \t]*:[ \t]*"/g, '": "').split("\n");
   const idLine = lines.findIndex((line) => line.includes(`"id": ${JSON.stringify(run.id)}`));
   const nameLine = lines.findIndex(
-    (line, index) => index > idLine && line.includes(`"name": ${JSON.stringify(name)}`),
+    (line, index) => index >= idLine && line.includes(`"name": ${JSON.stringify(name)}`),
   );
-  return (nameLine === -1 ? idLine : nameLine) + 1;
+  return Math.max(idLine, nameLine, 0) + 1;
 }

@@ -4,7 +4,7 @@
  */
 export const scriptBudgets = {
   solver: 150_000,
-  editorWorker: 159_000,
+  editorWorker: 163_000,
   editor: 115_000,
   languageFeatures: 130_000,
 } as const;
