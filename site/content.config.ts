@@ -10,7 +10,7 @@ const date = z.string().regex(/^\d{4}-\d{2}-\d{2}$/, "a date like 2026-11-30, in
 /**
  * Named values that the title, description and standfirst (the introduction below the title) can include with
  * placeholders such as `{orders}`. Each value has the form `RUN#POINTER`, with an RFC 6901 pointer into that run's
- * output, or `manifest#/PAGE` for the number of runs that a page shows.
+ * output.
  */
 const figures = z.record(z.string(), z.string().regex(/^[^#]+#\//)).default({});
 

@@ -7,6 +7,7 @@ import {
 import { countMax, formatFlags, resultFlags } from "@receipts/command-line/common-flags.ts";
 import { boundDefault, searchBoundDefault, searchBoundMax } from "./limits.ts";
 import self from "./package.json" with { type: "json" };
+import { tableFlags, tables } from "./table-flags.ts";
 
 // The command table of `yichus`: each command's arguments, inputs and outputs. The implementations are in `commands/` and
 // load on demand. Commands that cannot run in a browser are in `shell-commands.ts`.
@@ -77,8 +78,9 @@ const admit = command({
   manual: "docs/admit/",
   commonFlags: ["batch", "explain", "result"],
   operands: { paths: pathsOperand },
-  flags: admitFlags,
-  run: async (args, context) => (await import("./commands/admit.ts")).admitBatch(args, context),
+  flags: { ...admitFlags, ...tableFlags },
+  run: async (args, context) =>
+    (await import("./commands/admit.ts")).admitBatch({ ...args, tables }, context),
 });
 
 const check = command({

@@ -34,6 +34,8 @@ export function findPageCorrections(
   // A run's own page has whole outputs, including the parts that its post hides, so it quotes none.
   const figures = page.runId === undefined ? listShownOutputs(page.html, runs) : [];
   const sources = listEmbeddedFiles(page.html);
+  const declaredRuns =
+    /<meta name="receipts-runs" content="([^"]*)"/.exec(page.html)?.[1]?.split(" ") ?? [];
   const found = corrections.flatMap(({ run, date, reason, outputs }) => {
     const changes = figures.flatMap(({ run: id, output, figure }) => {
       const change = id === run.id ? outputs.get(output) : undefined;
@@ -48,6 +50,7 @@ export function findPageCorrections(
         return sources.some((source) => source.endsWith(file));
       }) ||
       run.id === page.runId ||
+      declaredRuns.includes(run.id) ||
       run.pages.includes(page.path);
     return isShown ? { date, reason: translate(reason, page.language), quotations } : [];
   });

@@ -44,10 +44,7 @@ export async function createPostPlan(
   const pages = await planPages("posts", name, async (language) =>
     fillFigure(await fillTemplate(`post/page.${language}.mdx`, values)),
   );
-  const runs = manifest.runs.map((each) =>
-    each.id === run.id ? { ...each, pages: [...each.pages, `blog/${name}`] } : each,
-  );
-  return { files: new Map(pages), manifest: { ...manifest, runs } };
+  return { files: new Map(pages), manifest };
 }
 
 /** Plans the files of a new demo: working sources, a batch, a page in each language, and a manifest entry. */
@@ -119,7 +116,7 @@ function createDemoRun(name: string, directory: string, title: Run["title"]): Ru
     ],
     byproducts: [{ name: "stdout" }, { name: "stderr" }],
     requires: [],
-    pages: [`demos/${name}`],
+    pages: [],
     browser: { worker: "solver" },
   };
 }

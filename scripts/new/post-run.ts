@@ -1,12 +1,14 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, globSync, readFileSync } from "node:fs";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { escapePointerToken } from "@receipts/formats/json/json-pointer.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
+import { listNamedRuns } from "@receipts/formats/site/named-runs.ts";
 import { findFigure } from "receipts/presentation/figure.ts";
 import { isJson, isTable, isText } from "receipts/presentation/media.ts";
 import { getPreviewText, parsePreviewTree } from "receipts/presentation/preview.ts";
 import { isNumeric } from "receipts/results/figure-format.ts";
+import { inRoot } from "../common/paths.ts";
 
 /** The output and the JSON pointer of a number, as `<Figure>` takes them. */
 export type FigureProps = { readonly product: string; readonly at: string };
@@ -16,9 +18,17 @@ const searchedValuesMax = 50;
 
 /** Returns the run with this ID. Without an ID, returns the only run from `receipts add` that no page shows. */
 export function selectPostRun(runs: readonly Run[], id: string | undefined): Result<Run, string> {
-  const candidates = runs.filter((run) =>
-    id === undefined ? run.observed && run.pages.length === 0 : run.id === id,
+  const articles = globSync("content/{posts,notes}/*/*.mdx", { cwd: inRoot() });
+  const named = listNamedRuns(
+    articles.map((file) => readFileSync(inRoot(file), "utf8")).join("\n"),
   );
+  // A step of a pipeline is shown through the run that reads its output.
+  const producers = new Set(
+    runs.flatMap(({ materials }) => materials.flatMap(({ from }) => from ?? [])),
+  );
+  const isNew = (run: Run) =>
+    run.observed && run.pages.length === 0 && !named.has(run.id) && !producers.has(run.id);
+  const candidates = runs.filter((run) => (id === undefined ? isNew(run) : run.id === id));
   const [run, ...others] = candidates;
   if (run !== undefined && others.length === 0) return success(run);
   if (id !== undefined)

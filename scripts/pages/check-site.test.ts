@@ -41,23 +41,6 @@ function findProblems(changes: Readonly<Record<string, string | null>>): readonl
 
 const cases: readonly (readonly [string, Readonly<Record<string, string | null>>, string])[] = [
   [
-    "a relative link from a post to a run whose manifest entry does not list the post",
-    {
-      "en/blog/b/index.html": '<a href="../../runs/a/one/#x">one</a>',
-      "en/runs/a/one/index.html": '<p id="x">1</p>',
-    },
-    'en/blog/b/index.html shows a/one, whose manifest entry does not list blog/b. Add it to "pages"',
-  ],
-  [
-    "a post that shows a run whose manifest entry does not list the post",
-    {
-      "en/blog/b/index.html": link("en"),
-      "en/blog/index.html": link("en"),
-      "en/audit/index.html": link("en"),
-    },
-    'en/blog/b/index.html shows a/one, whose manifest entry does not list blog/b. Add it to "pages"',
-  ],
-  [
     "a dead link",
     { "index.html": `<a href="${base}en/nowhere/">x</a>` },
     "index.html links to /receipts/en/nowhere/: en/nowhere/index.html does not exist",
@@ -98,11 +81,6 @@ const cases: readonly (readonly [string, Readonly<Record<string, string | null>>
     "en/demos/a/index.html does not show a/one, whose manifest entry lists this page",
   ],
   [
-    "a missing page that a manifest entry lists",
-    { "ja/demos/a/index.html": null, "ja/audit/index.html": link("ja") },
-    "ja/demos/a/index.html is missing, but the manifest entry of a/one lists it",
-  ],
-  [
     "a run that no page shows except its own",
     { "ja/demos/a/index.html": "nothing" },
     "ja/runs/a/one/index.html is the page of a run that no other page shows",
@@ -131,6 +109,11 @@ test("checkSite finds no problem in a valid site", () => {
 test("checkSite accepts the redirect of a moved demo, which shows no run", () => {
   const redirect = '<!doctype html><title>Redirecting</title><meta http-equiv="refresh">';
   expect(findProblems({ "en/demos/break-it/index.html": redirect })).toEqual([]);
+});
+
+test("checkSite accepts a manifest entry that lists a deleted page", () => {
+  const changes = { "ja/demos/a/index.html": null, "ja/audit/index.html": link("ja") };
+  expect(findProblems(changes).filter((problem) => problem.startsWith("ja/demos/a/"))).toEqual([]);
 });
 
 test.each(cases)("checkSite reports %s, and names the file", (_, changes, problem) => {

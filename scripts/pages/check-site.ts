@@ -3,6 +3,8 @@ import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { languages } from "@receipts/formats/site/languages.ts";
 import { isRedirect } from "@receipts/formats/site/redirect.ts";
+import { markAttribute } from "receipts/results/marks.ts";
+import { listMarkedRuns } from "../../integrations/astro/integration/finish-pages.ts";
 import { type BuiltPage, listBuiltFiles, readBuiltPages } from "./built-pages.ts";
 
 /** A problem in a built site: the file that contains it, and a message. */
@@ -43,6 +45,17 @@ export function checkSite(
     ...checkAssets(site),
     ...checkRunPages(site, runs),
   ].sort((left, right) => compare(left.file, right.file));
+}
+
+/** Returns the IDs of the runs that an article, a manual or another page of text shows. */
+export function listShownRuns(directory: string, base: string): ReadonlySet<string> {
+  const textPage = new RegExp(
+    `^${base}${languagePattern}/(?:blog|demos|notes|docs|library|bench)/`,
+  );
+  const pages = readBuiltPages(directory, base).filter(({ url }) => textPage.test(url));
+  return new Set(
+    pages.flatMap((page) => [...findLinkedRuns(base, page), ...listMarkedRuns(page.html)]),
+  );
 }
 
 function checkReferences(site: Site, file: string, page: BuiltPage): readonly SiteProblem[] {
@@ -138,8 +151,8 @@ type RunIdsByFile = ReadonlyMap<string, ReadonlySet<string>>;
 /**
  * Checks the links between pages and runs (the commands in the manifest):
  * - Each run has its own page, and another page links to it.
- * - A run's manifest entry lists exactly the posts, demos and notes that link to it.
- * - Each post and demo links to a run.
+ * - Each page that a run's manifest entry lists links to it.
+ * - Each post and demo links to a run, or has a marked value.
  * - No page remains for a run that was removed.
  */
 function checkRunPages({ base, pages }: Site, runs: readonly RunPages[]): readonly SiteProblem[] {
@@ -152,12 +165,13 @@ function checkRunPages({ base, pages }: Site, runs: readonly RunPages[]): readon
       runs.flatMap((run) => [
         ...checkRunIsShown(runIdsByFile, language, run),
         ...checkListedPages(runIdsByFile, language, run),
-        ...findUnlistedPages(runIdsByFile, language, run),
       ]),
     ),
-    ...[...runIdsByFile]
-      .filter(([file]) => !isRedirect(pages.get(file)?.html ?? ""))
-      .flatMap(([file, linkedRuns]) => checkPageHasRun(file, linkedRuns, ids)),
+    ...[...runIdsByFile].flatMap(([file, linkedRuns]) => {
+      const html = pages.get(file)?.html ?? "";
+      const needsNoLink = isRedirect(html) || html.includes(` ${markAttribute}=`);
+      return checkPageHasRun(file, needsNoLink || linkedRuns.size > 0, ids);
+    }),
   ];
 }
 
@@ -185,43 +199,22 @@ function checkListedPages(
   return run.pages.flatMap((page) => {
     const file = `${language}/${page}/index.html`;
     const ids = runIdsByFile.get(file);
-    if (ids === undefined) {
-      return [{ file, message: `is missing, but the manifest entry of ${run.id} lists it` }];
-    }
-    if (ids.has(run.id)) return [];
+    // The page may be a post that was deleted.
+    if (ids === undefined || ids.has(run.id)) return [];
     return [{ file, message: `does not show ${run.id}, whose manifest entry lists this page` }];
-  });
-}
-
-/** Finds posts, demos and notes that link to a run whose manifest entry does not list them. */
-function findUnlistedPages(
-  runIdsByFile: RunIdsByFile,
-  language: string,
-  run: RunPages,
-): readonly SiteProblem[] {
-  return [...runIdsByFile].flatMap(([file, ids]) => {
-    const [, pageLanguage, page = ""] =
-      /^([\w-]+)\/((?:blog|demos|notes)\/[^/]+)\/index\.html$/.exec(file) ?? [];
-    if (pageLanguage !== language || !ids.has(run.id) || run.pages.includes(page)) return [];
-    return [
-      {
-        file,
-        message: `shows ${run.id}, whose manifest entry does not list ${page}. Add it to "pages"`,
-      },
-    ];
   });
 }
 
 function checkPageHasRun(
   file: string,
-  linkedRuns: ReadonlySet<string>,
+  showsRun: boolean,
   ids: ReadonlySet<string>,
 ): readonly SiteProblem[] {
   const id = runPagePattern.exec(file)?.[1];
   if (id !== undefined && !ids.has(id)) {
     return [{ file, message: `is the page of ${id}, which is not in the manifest` }];
   }
-  if (!resultsPagePattern.test(file) || linkedRuns.size > 0) return [];
+  if (!resultsPagePattern.test(file) || showsRun) return [];
   return [{ file, message: "describes results, but shows no run" }];
 }
 

@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import { documentSchemas } from "@receipts/formats/documents.ts";
 import { renderJsonSchemas } from "@receipts/formats/json/published-schema.ts";
 import type { ProjectFiles } from "receipts/publish/index.ts";
+import { site } from "../../content/site.ts";
 import { inRoot } from "../common/paths.ts";
 
 /**
@@ -16,7 +17,7 @@ export async function collectSiteExtras(
     ([name, text]) => [name, Buffer.from(text)] as const,
   );
   return {
-    name: "Receipts",
+    name: site.name,
     files: new Map([
       [pythonCheckerFile, await readFile(inRoot("scripts", "audit", pythonCheckerFile))],
       ...schemas,

@@ -1,4 +1,5 @@
 import path from "node:path";
+import { replaceFiles } from "@receipts/disk/write.ts";
 import type { NodeProgram, RunProvider } from "receipts/runs/programs/index.ts";
 import { openRequirements } from "../servers/requirements.ts";
 import { bundleDirectory, getReadableDirectories, isProgram } from "./bundle.ts";
@@ -17,7 +18,10 @@ export const runtimeProvider: RunProvider = {
       const program = toNodeProgram(path.join(bundleDirectory, `${name}.mjs`));
       return [name, { program, identity }] as const;
     });
-    return new Map(await Promise.all(entries));
+    const programs = new Map(await Promise.all(entries));
+    // Node would otherwise read the repository's package.json, which would become an input of an added run.
+    if (programs.size > 0) replaceFiles(bundleDirectory, [["package.json", "{}\n"]]);
+    return programs;
   },
   requirements: () => ({
     ...openRequirements(),

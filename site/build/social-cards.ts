@@ -1,19 +1,17 @@
+import { readFileSync } from "node:fs";
 import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
-import { ledgerSnapshotV1Schema } from "@receipts/formats/ledger/snapshot.ts";
 import { languages } from "@receipts/formats/site/languages.ts";
-import { admissionSchema } from "@receipts/formats/solver/admission.ts";
-import { decodeRace } from "@receipts/formats/solver/race.ts";
 import { renderAsync } from "@resvg/resvg-js";
 import type { AstroIntegration } from "astro";
 import { decodeHTMLStrict } from "entities";
 import subsetFont from "subset-font";
 import { renderCard, type SocialCard } from "../cards/card.ts";
-import { buildScenes, type CardScene, type RecordedResults } from "../cards/scenes.ts";
+import { buildScenes } from "../cards/scenes.ts";
 import { cached } from "./cache.ts";
 
 const fontFileSpecifiers = [
@@ -34,21 +32,19 @@ export function socialCards(): AstroIntegration {
       "astro:build:done": async ({ dir }) => {
         const directory = fileURLToPath(dir);
         const cards = new Map<string, SocialCard>();
-        const results = await readRecordedResults();
         for (const language of languages) {
-          const scenes = buildScenes(language, results);
           const languageDirectory = path.join(directory, language);
           for (const name of (await readdir(languageDirectory, { recursive: true })).sort()) {
             if (!name.endsWith(".html")) continue;
             const card = parseCard(
               await readFile(path.join(languageDirectory, name), "utf8"),
               language,
-              scenes,
             );
             // Pages without a card of their own share the home page's card.
             if (card !== undefined && (card.isOwnCard || !cards.has(card.name)))
               cards.set(card.name, card.card);
           }
+          addScenes(cards, language);
         }
         await renderCards(cards, directory);
       },
@@ -56,30 +52,19 @@ export function socialCards(): AstroIntegration {
   };
 }
 
-/** Reads the recorded program outputs that the cards illustrate. */
-async function readRecordedResults(): Promise<RecordedResults> {
-  const artifacts = new URL("../../artifacts/", import.meta.url);
-  const readArtifact = (name: string) => readFile(new URL(name, artifacts), "utf8");
-  return {
-    ticket: decodeRace(await readArtifact("race/last-ticket/race.json")),
-    relay: decodeRace(await readArtifact("race/relay-below-watermark/race.json")),
-    admission: admissionSchema.parse(
-      JSON.parse(await readArtifact("admission/escrow/admission.json")),
-    ),
-    bill: ledgerSnapshotV1Schema.parse(
-      JSON.parse(await readArtifact("forgery/untouched/book.json")),
-    ),
-    forged: ledgerSnapshotV1Schema.parse(
-      JSON.parse(await readArtifact("forgery/resealed/book.json")),
-    ),
-  };
+/** Illustrates the cards of one language that have a scene. */
+function addScenes(cards: Map<string, SocialCard>, language: SocialCard["language"]): void {
+  const own = [...cards].filter(([, card]) => card.language === language);
+  const getName = (file: string) => path.basename(file, ".png");
+  const scenes = buildScenes(
+    own.map(([file]) => getName(file)),
+    language,
+    (name) => readFileSync(new URL(`../../artifacts/${name}`, import.meta.url), "utf8"),
+  );
+  for (const [file, card] of own) cards.set(file, { ...card, scene: scenes.get(getName(file)) });
 }
 
-function parseCard(
-  html: string,
-  language: SocialCard["language"],
-  scenes: Readonly<Record<string, CardScene>>,
-) {
+function parseCard(html: string, language: SocialCard["language"]) {
   const image = /<meta property="og:image" content="[^"]*\/(cards\/[^"]+)"/.exec(html)?.[1];
   const title = /<meta property="og:title" content="([^"]*)"/.exec(html)?.[1];
   if (image === undefined || title === undefined) return undefined;
@@ -89,7 +74,7 @@ function parseCard(
   return {
     name: image,
     isOwnCard,
-    card: { title: decodeHTMLStrict(title), language, scene: scenes[path.basename(image, ".png")] },
+    card: { title: decodeHTMLStrict(title), language, scene: undefined },
   };
 }
 

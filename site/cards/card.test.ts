@@ -1,8 +1,6 @@
-import { readFileSync } from "node:fs";
-import { ledgerSnapshotV1Schema } from "@receipts/formats/ledger/snapshot.ts";
+import { globSync, readFileSync } from "node:fs";
+import path from "node:path";
 import { languages } from "@receipts/formats/site/languages.ts";
-import { admissionSchema } from "@receipts/formats/solver/admission.ts";
-import { decodeRace } from "@receipts/formats/solver/race.ts";
 import { expect, test } from "vitest";
 import { renderCard } from "./card.ts";
 import { buildScenes } from "./scenes.ts";
@@ -29,27 +27,36 @@ test("wraps Japanese between characters, but never before punctuation", () => {
 
 const readAccepted = (name: string) =>
   readFileSync(new URL(`../../accepted/${name}`, import.meta.url), "utf8");
-const recorded = {
-  ticket: decodeRace(readAccepted("race/last-ticket/race.json")),
-  relay: decodeRace(readAccepted("race/relay-below-watermark/race.json")),
-  admission: admissionSchema.parse(JSON.parse(readAccepted("admission/escrow/admission.json"))),
-  bill: ledgerSnapshotV1Schema.parse(JSON.parse(readAccepted("forgery/untouched/book.json"))),
-  forged: ledgerSnapshotV1Schema.parse(JSON.parse(readAccepted("forgery/resealed/book.json"))),
+const posts = globSync("content/posts/en/*.mdx").map(
+  (file) => `blog-${path.basename(file, ".mdx")}`,
+);
+/** Part of the illustration or the caption of each post that has a scene. */
+const expected: Readonly<Record<string, RegExp>> = {
+  "blog-why-the-watermark": /\b28 of 98\b|98通り中28通り/,
+  "blog-races": />Ana</,
+  "blog-the-append-only-ledger": />1,600</,
 };
+
+test("without the article on races, the home page's card reads no run", () => {
+  expect(buildScenes(["home", "blog-mine"], "en", () => expect.unreachable()).size).toBe(0);
+});
 
 test.each(languages)(
   "the card illustrations in language %s show the recorded results in text that is legible at a width of 300 pixels",
   (language) => {
-    const scenes = buildScenes(language, recorded);
-    const svgs = Object.values(scenes).map((scene) => renderCard({ ...card, language, scene }));
-    for (const svg of svgs) {
+    const scenes = buildScenes(
+      ["home", "audit", "demos-admission", ...posts],
+      language,
+      readAccepted,
+    );
+    expect(scenes.size).toBeGreaterThan(1);
+    for (const [name, scene] of scenes) {
+      const svg = renderCard({ ...card, language, scene });
+      expect(svg).toMatch(expected[name] ?? "<rect");
       const sizes = [...svg.matchAll(/font-size="(\d+)"/g)].map(([, size]) => Number(size));
       // Only the site's name is smaller than 60 pixels.
       expect(sizes.filter((size) => size < 60)).toEqual([40]);
       expect(svg).not.toMatch(/undefined|NaN/);
     }
-    expect(scenes["blog-why-the-watermark"]?.lines.join()).toMatch(/\b28 of 98\b|98通り中28通り/);
-    expect(scenes["home"]?.illustration).toContain(">Ana<");
-    expect(scenes["blog-the-append-only-ledger"]?.illustration).toContain(">1,600<");
   },
 );

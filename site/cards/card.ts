@@ -1,5 +1,6 @@
 import type { Language } from "@receipts/formats/site/languages.ts";
 import { escapeHtml } from "@receipts/formats/text/escape-html.ts";
+import { site } from "../../content/site.ts";
 import { cardMessages } from "../i18n/en/cards.ts";
 import type { CardScene } from "./scenes.ts";
 
@@ -31,7 +32,7 @@ export function renderCard({ title, language, scene }: SocialCard): string {
     `<rect width="${width}" height="${height}" fill="#fbfaf7"/>`,
     `<g font-family="${cardMessages[language].fontFamily}" fill="#1c1b19">`,
     `<circle cx="${margin + 10}" cy="69" r="10" fill="#1f6f4a"/>`,
-    `<text x="${margin + 34}" y="82" font-size="40" font-family="Source Serif 4">Receipts</text>`,
+    `<text x="${margin + 34}" y="82" font-size="40" font-family="Source Serif 4">${escapeHtml(site.name)}</text>`,
     ...(scene === undefined
       ? renderLines(wrapText(title, wrapOptions), titleFontSize, 220)
       : [scene.illustration, ...renderLines(scene.lines, captionFontSize, 492)]),

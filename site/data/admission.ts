@@ -9,9 +9,6 @@ export function loadAdmission(
   location?: string,
 ): { readonly run: Run; readonly admission: Admission } {
   const { run } = getRun(id, location);
-  const schemaV2 = "yichus.admission/2";
-  const isV2 = run.products.some((product) => product.schema === schemaV2);
-  const name = isV2 ? schemaV2 : "yichus.admission/1";
-  const schema = { name, schema: anyAdmissionSchema };
+  const schema = { name: "yichus.admission", schema: anyAdmissionSchema };
   return { run, admission: loadDocument(run, schema, location) };
 }

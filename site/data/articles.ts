@@ -56,8 +56,10 @@ function resolveFigures<Entry extends CollectionEntry<"posts" | "notes">>(
 ): Entry & MarkedTexts {
   const { figures, title, description, standfirst } = entry.data;
   const language = getEntryLanguage(entry);
-  const interpolate = (it: string) =>
-    interpolateFigures(it, figures, { language, where: `${entry.id}.mdx` });
+  const file = entry.filePath ?? entry.id;
+  const lines = readRepositoryFile(file)?.split("\n") ?? [];
+  const where = `${file}:${lines.findIndex((line) => line.startsWith("figures:")) + 1 || 1}`;
+  const interpolate = (it: string) => interpolateFigures(it, figures, { language, where });
   const marked = { title: interpolate(title), standfirst: interpolate(standfirst) };
   const join = (parts: readonly TextPart[]) => parts.map(({ text }) => text).join("");
   const data = {
@@ -95,7 +97,7 @@ export async function getPageTitles(language: Language): Promise<ReadonlyMap<str
 }
 
 /** Returns the path of a note's page, without the language. */
-export function getNotePath(note: Note): string {
+export function getNotePath(note: CollectionEntry<"notes">): string {
   return `${noteDirectories[note.data.kind]}/${getSlug(note)}`;
 }
 

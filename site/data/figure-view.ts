@@ -1,3 +1,5 @@
+import type { FigureRenderer } from "@receipts/astro/views/admission/rounds.ts";
+import { element } from "@receipts/astro/views/markup.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Language } from "@receipts/formats/site/languages.ts";
 import {
@@ -6,8 +8,6 @@ import {
   loadFigureView,
 } from "receipts/presentation/figure-view.ts";
 import { runLink } from "../i18n/links.ts";
-import { element } from "../markup/markup.ts";
-import type { FigureRenderer } from "../views/admission-figures.ts";
 import { project } from "./runs.ts";
 
 /** Reads and formats one value as `<Figure>` does. Fails the build if it is missing or of the wrong kind. */

@@ -1,9 +1,8 @@
+import type { Attributes } from "@receipts/astro/views/markup.ts";
 import type { Language } from "@receipts/formats/site/languages.ts";
 import { spellNumber } from "../i18n/format.ts";
-import type { Attributes } from "../markup/markup.ts";
 import { failBuild } from "./fail-build.ts";
 import { loadFigure } from "./figure-view.ts";
-import { getRuns } from "./runs.ts";
 
 type FigureContext = { readonly language: Language; readonly where: string };
 
@@ -36,10 +35,6 @@ export function interpolateFigures(
 
 function loadReference(reference: string, { language, where }: FigureContext): TextPart {
   const [id = "", pointer = ""] = reference.split("#");
-  if (id === "manifest")
-    return {
-      text: String(getRuns().filter(({ run }) => run.pages.includes(pointer.slice(1))).length),
-    };
   const kind = pointer.endsWith("/*") ? "count" : "number";
   const load = (format?: Intl.NumberFormatOptions) =>
     loadFigure(id, { at: pointer.replace(/\/\*$/, ""), kind, format }, language, where);

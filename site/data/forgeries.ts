@@ -1,6 +1,6 @@
-import type { Attributes } from "../markup/markup.ts";
+import { getMemberName } from "@receipts/astro/views/book/ledger-text.ts";
+import type { Attributes } from "@receipts/astro/views/markup.ts";
 import { findForgedBillIndex } from "../views/forged-bill.ts";
-import { getMemberName } from "../views/ledger-text.ts";
 import { formatSignedYen } from "../views/yen.ts";
 import { failBuild } from "./fail-build.ts";
 import { findGroup, loadSnapshot } from "./ledger.ts";

@@ -11,7 +11,7 @@ import { parseScenarioDatabase, type ScenarioDatabase } from "@receipts/formats/
 import { failBuild } from "./fail-build.ts";
 import { loadDocument } from "./outputs.ts";
 import { readRepositoryFile } from "./repository.ts";
-import { getRun, getRuns } from "./runs.ts";
+import { findOutputName, getRun, getRuns } from "./runs.ts";
 
 export type LoadedInterleaving = {
   readonly run: Run;
@@ -41,7 +41,7 @@ export function loadInterleaving(id: string, location?: string): LoadedInterleav
     { name: "yichus.interleaving/1", schema: interleavingSchema },
     location,
   );
-  const outputName = findOutputName(run, "yichus.interleaving/1");
+  const outputName = findOutputName(run, "yichus.interleaving/1") ?? "";
   const [group, ...name] = id.split("/");
   const executionRun = getRuns().find(
     (entry) => entry.run.id === [group, "executed", ...name].join("/"),
@@ -58,15 +58,10 @@ export function loadInterleaving(id: string, location?: string): LoadedInterleav
   const executed = {
     run: executionRun.run,
     schedules,
-    outputName: findOutputName(executionRun.run, "evenly.schedules/1"),
+    outputName: findOutputName(executionRun.run, "evenly.schedules/1") ?? "",
     database,
   };
   return { run, interleaving, outputName, executed };
-}
-
-/** Returns the name of the output with this schema. The caller has checked that it exists. */
-function findOutputName({ products }: Run, schema: string): string {
-  return products.find((product) => product.schema === schema)?.name ?? "";
 }
 
 /** Finds the file and line that define an operation's handler. */

@@ -1,31 +1,20 @@
+import { selectGroups } from "@receipts/astro/views/book/select.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { type AttemptsReport, attemptsSchema } from "@receipts/formats/ledger/attempts.ts";
 import { type RebuildReport, rebuildSchema } from "@receipts/formats/ledger/rebuild.ts";
 import {
+  anySnapshotSchema,
   type LedgerSnapshot,
-  ledgerSnapshotSchema,
-  ledgerSnapshotV1Schema,
   type SnapshotGroup,
-  type SnapshotJournal,
 } from "@receipts/formats/ledger/snapshot.ts";
-import { type Verification, verificationSchema } from "@receipts/formats/ledger/verification.ts";
 import { failBuild } from "./fail-build.ts";
 import { loadDocument } from "./outputs.ts";
-import { getRun } from "./runs.ts";
+import { findOutputName, getRun } from "./runs.ts";
 
 /** Loads the ledger snapshot that a run wrote. Fails the build if it wrote none. */
 export function loadSnapshot(id: string, location?: string): LedgerSnapshot {
   const { run } = getRun(id, location);
-  const isV2 = run.products.some(({ schema }) => schema === "evenly.book/2");
-  return isV2
-    ? loadDocument(run, { name: "evenly.book/2", schema: ledgerSnapshotSchema }, location)
-    : loadDocument(run, { name: "evenly.book/1", schema: ledgerSnapshotV1Schema }, location);
-}
-
-/** Loads the report of a run that verified the ledger. */
-export function loadVerification(id: string, location?: string): Verification {
-  const { run } = getRun(id, location);
-  return loadDocument(run, { name: "evenly.verification/1", schema: verificationSchema }, location);
+  return loadDocument(run, { name: "evenly.book", schema: anySnapshotSchema }, location);
 }
 
 /** Loads the report of a run that rebuilt the balances from the postings. */
@@ -66,8 +55,8 @@ export function findAttemptStep(
       `${matches.length} ${outcome} steps of "${id}" begin with "${titlePrefix}", not one`,
     );
   }
-  const product = run.products.find(({ schema }) => schema === "evenly.attempts/1");
-  return { run, ...match, anchor: `${product?.name ?? ""}/steps/${match.stepIndex}` };
+  const output = findOutputName(run, "evenly.attempts");
+  return { run, ...match, anchor: `${output ?? ""}/steps/${match.stepIndex}` };
 }
 
 /** Returns the group with that name or id, or the only group if no name is given. */
@@ -76,32 +65,11 @@ export function findGroup(
   name: string | undefined,
   location?: string,
 ): SnapshotGroup {
-  const groups = snapshot.groups.filter(
-    (it) => name === undefined || it.name === name || it.group === name,
-  );
+  const groups = selectGroups(snapshot, name, location);
   const [group] = groups;
-  if (group === undefined) return failBuild(location, `the book has no group ${name ?? ""}`);
-  if (groups.length > 1) {
+  if (group === undefined || groups.length > 1) {
     const names = groups.map((it) => it.name ?? it.group).join(", ");
     return failBuild(location, `the book has several groups; name one of: ${names}`);
   }
   return group;
-}
-
-/**
- * Returns the journals whose idempotency keys start with one of the space-separated `keyPrefixes`. Returns all
- * journals if `keyPrefixes` is undefined.
- */
-export function filterJournals(
-  group: SnapshotGroup,
-  keyPrefixes: string | undefined,
-  location?: string,
-): readonly SnapshotJournal[] {
-  if (keyPrefixes === undefined) return group.journals;
-  return keyPrefixes.split(" ").flatMap((prefix) => {
-    const matches = group.journals.filter(({ key }) => key.startsWith(prefix));
-    return matches.length > 0
-      ? matches
-      : failBuild(location, `no journal has a key that begins with ${prefix}`);
-  });
 }

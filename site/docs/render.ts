@@ -1,11 +1,11 @@
 import { createMarkdownProcessor, type MarkdownHeading } from "@astrojs/markdown-remark";
+import { renderHtml } from "@receipts/astro/views/html.ts";
 import { defaultLanguage, type Language } from "@receipts/formats/site/languages.ts";
 import remarkCjkFriendly from "remark-cjk-friendly";
 import { codeLanguages, codeTheme, codeTransformers } from "../highlight/code.ts";
 import { scrollableTables } from "../markdown/scrollable-tables.ts";
 import { getText, type TreeNode, walk } from "../markdown/tree.ts";
 import { unbrokenFlags } from "../markdown/unbroken-flags.ts";
-import { renderHtml } from "../markup/html.ts";
 import { markCallout, markFileName, markOutput } from "./blocks.ts";
 import { renderFlowchart } from "./flowchart.ts";
 import { diffLines, traceColumns } from "./line-classes.ts";

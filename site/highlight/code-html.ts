@@ -1,6 +1,6 @@
 import { createShikiHighlighter } from "@astrojs/markdown-remark/shiki";
+import { renderHtml } from "@receipts/astro/views/html.ts";
 import { bosatsuTokens } from "../../lib/grammar/bosatsu-tokens.ts";
-import { renderHtml } from "../markup/html.ts";
 import { codeTheme, codeTransformers, getCodeLanguage, lineNumbers } from "./code.ts";
 import { renderCodeMarkup } from "./code-markup.ts";
 import { jsonTokens } from "./json-tokens.ts";

@@ -1,5 +1,5 @@
+import { element, type Markup } from "@receipts/astro/views/markup.ts";
 import type { Grammar } from "../../lib/grammar/tokens.ts";
-import { element, type Markup } from "../markup/markup.ts";
 import { type HighlightRole, roleByTokenClass } from "./roles.ts";
 import { type HighlightToken, type OpenRules, tokenizeLine } from "./tokenize.ts";
 

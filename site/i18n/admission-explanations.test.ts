@@ -1,13 +1,12 @@
 import { readFileSync } from "node:fs";
+import { renderAnyOrderCost } from "@receipts/astro/views/admission/rounds.ts";
+import { renderHtml } from "@receipts/astro/views/html.ts";
+import { element } from "@receipts/astro/views/markup.ts";
+import { emphasise, type RichText, renderRichText } from "@receipts/astro/views/rich-text.ts";
 import { decodeAdmission } from "@receipts/formats/solver/admission.ts";
 import { explainOperation } from "@receipts/formats/solver/admission-messages.ts";
 import { expect, test } from "vitest";
-import { renderHtml } from "../markup/html.ts";
-import { element } from "../markup/markup.ts";
-import { renderAnyOrderCost } from "../views/admission-figures.ts";
-import { renderRichText } from "../views/rich-text.ts";
 import { admissionMessages } from "./en/admission.ts";
-import { emphasise, type RichText } from "./rich-text.ts";
 
 const accepted = ["escrow/admission.json", "parity/admission-parity.json"].map((name) =>
   decodeAdmission(

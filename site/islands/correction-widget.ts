@@ -1,6 +1,6 @@
+import { formatThousands } from "@receipts/astro/views/thousands.ts";
 import { forgeryMessages } from "../i18n/en/forgeries.ts";
 import { type CorrectedBill, renderCorrection } from "../views/correction.ts";
-import { formatThousands } from "../views/yen.ts";
 import { defineWidget, pageLanguage, queryRequired } from "./widget/define.ts";
 import { setContent } from "./widget/elements.ts";
 

@@ -1,5 +1,4 @@
-import { accessibilityMessages } from "../i18n/en/accessibility.ts";
-import { element, type Markup } from "../markup/markup.ts";
+import { element, type Markup } from "@receipts/astro/views/markup.ts";
 import {
   columnHead,
   numberCell,
@@ -8,7 +7,8 @@ import {
   rowHead,
   scrollable,
   table,
-} from "../views/table.ts";
+} from "@receipts/astro/views/table.ts";
+import { accessibilityMessages } from "../i18n/en/accessibility.ts";
 import { defineWidget, pageLanguage } from "./widget/define.ts";
 import { setContent } from "./widget/elements.ts";
 import { fetchText } from "./widget/load.ts";

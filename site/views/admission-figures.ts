@@ -1,59 +1,13 @@
-import type { Admission, AdmissionPrice } from "@receipts/formats/solver/admission.ts";
+import type { FigureRenderer } from "@receipts/astro/views/admission/rounds.ts";
+import {
+  element,
+  type Markup,
+  type MarkupElement,
+  withSources,
+} from "@receipts/astro/views/markup.ts";
+import { renderRichText } from "@receipts/astro/views/rich-text.ts";
+import type { Admission } from "@receipts/formats/solver/admission.ts";
 import type { AdmissionMessages } from "../i18n/en/admission.ts";
-import { element, type Markup, type MarkupElement, withSources } from "../markup/markup.ts";
-
-/**
- * Renders the number at a JSON pointer into the admission result. On statically built pages, the number links to the
- * output that it comes from.
- */
-export type FigureRenderer = (pointer: string, kind?: "number" | "count") => Markup;
-
-type LabelledFigure = { readonly pointer: string; readonly label: string };
-
-/** Renders the number of write rounds needed with serial execution and with escrow admission. */
-export function renderWriteRounds(
-  messages: AdmissionMessages["rounds"],
-  renderFigure: FigureRenderer,
-): MarkupElement {
-  return renderFigureList(
-    [
-      { pointer: "/rounds/serial", label: messages.serial },
-      { pointer: "/rounds/escrow", label: messages.escrow },
-    ],
-    renderFigure,
-  );
-}
-
-/**
- * Renders the cost (`price`) of requiring that a batch is safe in any order: how many operations were admitted,
- * compared with how many other policies would admit. Counts that are only upper bounds are labelled as such.
- */
-export function renderAnyOrderCost(
-  price: AdmissionPrice,
-  messages: AdmissionMessages["rounds"],
-  renderFigure: FigureRenderer,
-): MarkupElement {
-  const isUpperBound = ({ proof }: AdmissionPrice["bestAnyOrder"]) => proof === "bound";
-  return renderFigureList(
-    [
-      { pointer: "/price/admitted", label: messages.admitted },
-      {
-        pointer: "/price/bestAnyOrder/size",
-        label: isUpperBound(price.bestAnyOrder)
-          ? messages.bestAnyOrderUpperBound
-          : messages.bestAnyOrder,
-      },
-      { pointer: "/price/arrivalSerial", label: messages.arrivalOrder },
-      {
-        pointer: "/price/bestFixedOrder/size",
-        label: isUpperBound(price.bestFixedOrder)
-          ? messages.bestFixedOrderUpperBound
-          : messages.bestFixedOrder,
-      },
-    ],
-    renderFigure,
-  );
-}
 
 /**
  * Renders each component (a group of dependent operations) that the solver searched: its properties, its candidate
@@ -76,6 +30,26 @@ export function renderWitnesses(
       `/components/${index}/allOrders`,
     );
   });
+}
+
+/**
+ * Explains, for each key whose limit deferred an operation, which initial value it would need for every order to be
+ * safe.
+ */
+export function renderIndependenceHints(
+  admission: Pick<Admission, "keys">,
+  messages: AdmissionMessages,
+): MarkupElement | undefined {
+  const paragraphs = messages
+    .independence(admission)
+    .map((hint) =>
+      withSources(
+        element("p", {}, renderRichText(hint)),
+        "/keys/*/independentIff",
+        "/keys/*/initial",
+      ),
+    );
+  return paragraphs.length === 0 ? undefined : element("div", { class: "why" }, paragraphs);
 }
 
 function renderWitness(
@@ -119,14 +93,4 @@ function formatAdmitted(
 ): string {
   if (!searched) return messages.witness.tooLarge;
   return admitted.length === 0 ? messages.witness.none : messages.formatList(admitted);
-}
-
-function renderFigureList(
-  figures: readonly LabelledFigure[],
-  renderFigure: FigureRenderer,
-): MarkupElement {
-  const items = figures.map(({ pointer, label }) =>
-    element("div", {}, element("dt", {}, label), element("dd", {}, renderFigure(pointer))),
-  );
-  return element("dl", { class: "rounds" }, items);
 }

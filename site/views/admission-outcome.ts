@@ -1,7 +1,7 @@
+import { createVerdictBadge, type Markup } from "@receipts/astro/views/markup.ts";
+import { renderRichText } from "@receipts/astro/views/rich-text.ts";
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 import type { AdmissionMessages } from "../i18n/en/admission.ts";
-import { createVerdictBadge, type Markup } from "../markup/markup.ts";
-import { renderRichText } from "./rich-text.ts";
 
 /**
  * Explains why a result is inconclusive. Describes the model drift (a handler's effect that differs from the

@@ -1,4 +1,5 @@
-import { formatSignedYen, formatThousands } from "./yen.ts";
+import { formatThousands } from "@receipts/astro/views/thousands.ts";
+import { formatSignedYen } from "./yen.ts";
 
 /** A posting in yen. The amount is a string, so that a page can store it as JSON. */
 export type YenPosting = { readonly member: string; readonly minor: string };

@@ -1,3 +1,4 @@
+import { element, type Markup, type MarkupElement } from "@receipts/astro/views/markup.ts";
 import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
 import { compareWithBaseline } from "@receipts/formats/site/benchmark-format.ts";
 import { type Language, localize } from "@receipts/formats/site/languages.ts";
@@ -8,7 +9,6 @@ import {
   selectHeadlines,
 } from "../data/benchmark-headlines.ts";
 import type { BenchmarkMessages } from "../i18n/en/benchmark.ts";
-import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
 import { formatGainTick, formatVerdict, verdictClasses } from "./benchmark-ratio.ts";
 import { getFigureAnchor } from "./benchmark-table.ts";
 import { renderInlineCode } from "./inline-code.ts";

@@ -1,7 +1,7 @@
+import { renderHtml } from "@receipts/astro/views/html.ts";
 import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
 import { expect, test } from "vitest";
 import { benchmarkMessages } from "../i18n/en/benchmark.ts";
-import { renderHtml } from "../markup/html.ts";
 import { renderBenchmarkTable } from "./benchmark-table.ts";
 
 const context = { language: "en", messages: benchmarkMessages.en } as const;

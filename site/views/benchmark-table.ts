@@ -1,11 +1,16 @@
+import {
+  createVerdictBadge,
+  element,
+  type Markup,
+  type MarkupElement,
+} from "@receipts/astro/views/markup.ts";
+import { scrollable } from "@receipts/astro/views/table.ts";
 import type { BenchmarkFigure, UnavailableMeasurement } from "@receipts/formats/site/benchmark.ts";
 import { formatWithUnit, isCountUnit } from "@receipts/formats/site/benchmark-format.ts";
 import { type Language, localize } from "@receipts/formats/site/languages.ts";
 import { type BenchmarkMessages, translateUnit } from "../i18n/en/benchmark.ts";
-import { createVerdictBadge, element, type Markup, type MarkupElement } from "../markup/markup.ts";
 import { formatVerdict } from "./benchmark-ratio.ts";
 import { renderInlineCode } from "./inline-code.ts";
-import { scrollable } from "./table.ts";
 
 /**
  * A model file that was the input of a reference measurement. `figures` lists the ids of the benchmark results that

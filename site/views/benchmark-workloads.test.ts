@@ -1,7 +1,7 @@
+import { renderHtml } from "@receipts/astro/views/html.ts";
 import { expect, test } from "vitest";
 import { createRate } from "../data/benchmark.testing.ts";
 import { benchmarkMessages } from "../i18n/en/benchmark.ts";
-import { renderHtml } from "../markup/html.ts";
 import { renderWorkloadTable } from "./benchmark-workloads.ts";
 
 const rate = (name: string, value: number, baseline: number, rounds?: number) =>

@@ -1,10 +1,17 @@
+import { element, type Markup } from "@receipts/astro/views/markup.ts";
+import {
+  columnHead,
+  numberCell,
+  numberHead,
+  row,
+  rowHead,
+  table,
+} from "@receipts/astro/views/table.ts";
 import type { BenchmarkFigure, BenchmarkMeasurement } from "@receipts/formats/site/benchmark.ts";
 import { compareWithBaseline, formatMeasurement } from "@receipts/formats/site/benchmark-format.ts";
 import { selectWorkloads, type WorkloadRow } from "../data/benchmark-workloads.ts";
 import type { BenchmarkMessages } from "../i18n/en/benchmark.ts";
-import { element, type Markup } from "../markup/markup.ts";
 import { formatGain, verdictClasses } from "./benchmark-ratio.ts";
-import { columnHead, numberCell, numberHead, row, rowHead, table } from "./table.ts";
 
 /** Renders the throughput of `yichus/postgres` and both of its baselines, with a row for each main workload. */
 export function renderWorkloadTable(

@@ -1,7 +1,8 @@
+import { formatThousands } from "@receipts/astro/views/thousands.ts";
 import { splitAmount } from "evenly/money/split.ts";
 import { expect, test } from "vitest";
 import { computeCorrectionJournals, priceRange } from "./correction.ts";
-import { formatSignedYen, formatThousands } from "./yen.ts";
+import { formatSignedYen } from "./yen.ts";
 
 test("the correction widget splits every price on its slider the same way as the ledger", () => {
   const names = ["asha", "jonas", "mika"];

@@ -1,6 +1,6 @@
+import type { Markup } from "@receipts/astro/views/markup.ts";
 import type { Language } from "@receipts/formats/site/languages.ts";
 import { forgeryMessages } from "../i18n/en/forgeries.ts";
-import type { Markup } from "../markup/markup.ts";
 import { accumulate, renderJournalPicture } from "./journal-picture.ts";
 
 /** A bill that one member paid and that all members share equally. */

@@ -1,5 +1,5 @@
+import { element, type Markup } from "@receipts/astro/views/markup.ts";
 import type { TamperMessages } from "../i18n/en/tamper-file.ts";
-import { element, type Markup } from "../markup/markup.ts";
 
 /** A text and the accepted text, each with its hex SHA-256 digest. */
 export type DigestComparison = {

@@ -1,3 +1,5 @@
+import { element, type Markup, type MarkupElement } from "@receipts/astro/views/markup.ts";
+import { row } from "@receipts/astro/views/table.ts";
 import type { CellValue } from "@receipts/formats/solver/interleaving.ts";
 import type {
   LaneMark,
@@ -5,8 +7,6 @@ import type {
   ScheduleLanes,
 } from "@receipts/formats/solver/interleaving-lanes.ts";
 import type { InterleavingMessages } from "../i18n/en/interleaving.ts";
-import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
-import { row } from "./table.ts";
 import { formatCellValue } from "./value-text.ts";
 
 /**

@@ -1,3 +1,4 @@
+import { element, type Markup } from "@receipts/astro/views/markup.ts";
 import { getAtPointer } from "@receipts/formats/json/json-pointer.ts";
 import {
   findSourceLine,
@@ -6,7 +7,6 @@ import {
   type SourceLine,
 } from "@receipts/formats/json/source-line.ts";
 import escapeRegExp from "escape-string-regexp";
-import { element, type Markup } from "../markup/markup.ts";
 
 /** The lines of a run's output that contain a number, split around the number. */
 export type OutputLine = SourceLine & {

@@ -1,10 +1,15 @@
+import {
+  createVerdictBadge,
+  element,
+  type Markup,
+  type MarkupElement,
+} from "@receipts/astro/views/markup.ts";
+import { cell, columnHead, row, rowHead, scrollable, table } from "@receipts/astro/views/table.ts";
 import type {
   InterleavingProperty,
   InterleavingResult,
 } from "@receipts/formats/solver/interleaving.ts";
 import type { InterleavingMessages } from "../i18n/en/interleaving.ts";
-import { createVerdictBadge, element, type Markup, type MarkupElement } from "../markup/markup.ts";
-import { cell, columnHead, row, rowHead, scrollable, table } from "./table.ts";
 
 /** The badge style for each verdict. */
 const badgeStyleByVerdict = {

@@ -23,18 +23,8 @@ function toRequest({ command, directory, materials }: Run): CommandRequest {
 }
 
 describe("rerunning the solver's runs with the browser's command runner", () => {
-  test("every solver run can be repeated in a browser, unless it needs --state or doc comments, which the browser bundle omits", () => {
-    const withoutBrowser = solverRuns.filter(({ browser }) => browser?.worker !== "solver");
-    expect(withoutBrowser.map(({ id }) => id)).toEqual([
-      "admission/next-batch",
-      "language/library",
-    ]);
-  });
-
-  // Skip the one slow run here. tests/site/audit-page.test.ts repeats every run, including that one, in a browser.
-  const quickRuns = solverRuns.filter(
-    ({ id, browser }) => browser && id !== "language/conformance",
-  );
+  // The conformance run is slow, so only tests/site/audit-page.test.ts repeats it. The browser omits the library's doc comments.
+  const quickRuns = solverRuns.filter(({ id }) => !id.startsWith("language/"));
 
   test("the manifest has at least one solver run that a browser can repeat quickly", () =>
     expect(quickRuns).not.toEqual([]));

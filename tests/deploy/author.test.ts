@@ -2,7 +2,6 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { appendFileSync, existsSync, globSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { sha256 } from "receipts/runs/index.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { findFreePort } from "../../scripts/servers/free-port.ts";
@@ -65,9 +64,6 @@ test("npm run new -- post accepts and shows the run from receipts add", () => {
     );
   }
   expect(readInCopy("accepted/fruit-shelf/weights/stdout.txt")).toBe("grams\n182\n");
-  const { runs } = decodeManifest(readInCopy("deploy-manifest.json"));
-  const shownRuns = runs.filter(({ pages }) => pages.includes("blog/weights"));
-  expect(shownRuns.map(({ id }) => id)).toEqual(["fruit-shelf/weights"]);
 });
 
 describe("the dev server", () => {
@@ -177,11 +173,11 @@ describe("the dev server", () => {
   });
 });
 
-/** Removes the home page and the articles that the author did not create, because their runs are not in the manifest. */
+/** Removes the articles that the author did not create, because their runs are not in the manifest. */
 function removePagesOfOtherRuns(): void {
   const articles = globSync("content/{posts,notes}/*/*.mdx", { cwd: copy.directory });
   const others = articles.filter((name) => !/\/(?:fruit-shelf|a-note|weights)\.mdx$/.test(name));
-  for (const name of ["site/pages/[language]/index.astro", ...others]) rmSync(resolveInCopy(name));
+  for (const name of others) rmSync(resolveInCopy(name));
 }
 
 function replaceInFile(name: string, from: string, to: string): void {

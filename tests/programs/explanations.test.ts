@@ -1,4 +1,8 @@
 import { readFileSync } from "node:fs";
+import { reasonNames } from "@receipts/astro/views/admission/japanese.ts";
+import { renderVerdictTable } from "@receipts/astro/views/admission/verdict-table.ts";
+import { renderHtml } from "@receipts/astro/views/html.ts";
+import type { RichText } from "@receipts/astro/views/rich-text.ts";
 import {
   type Admission,
   type AdmissionOperation,
@@ -7,11 +11,7 @@ import {
 import { streamAdmissionJson } from "@receipts/formats/solver/encode-admission.ts";
 import { expect, test } from "vitest";
 import { type AdmissionMessages, admissionMessages } from "../../site/i18n/en/admission.ts";
-import { reasonNames } from "../../site/i18n/ja/admission-explanations.ts";
 import { toJapaneseName } from "../../site/i18n/ja/model-names.ts";
-import type { RichText } from "../../site/i18n/rich-text.ts";
-import { renderHtml } from "../../site/markup/html.ts";
-import { renderVerdictTable } from "../../site/views/verdict-table.ts";
 import { admit } from "../../solver/admission/admit.ts";
 import {
   generateCaseBatch,

@@ -214,7 +214,7 @@ export const groupSchema = z.strictObject({
 /**
  * A file of events, in the order in which they reach the ledger. With `replay`, the ledger takes its clock from the
  * events and its random bits from the seed, so the same file produces the same journals with the same ids. Without it,
- * both come from the machine.
+ * a stored ledger takes both from the machine. The in-memory ledger of `--events` always replays.
  */
 export const eventsV1Schema = z.strictObject({
   schema: z.literal("evenly.events/1"),

@@ -54,6 +54,13 @@ export function parseOutline(markdown: string): MarkdownOutline {
   return { headings, links };
 }
 
+/** Finds the code blocks and the inline code of a Markdown text. */
+export function listCodeSpans(markdown: string): readonly Span[] {
+  return [...descendants(fromMarkdown(markdown))]
+    .filter(({ type }) => type === "code" || type === "inlineCode")
+    .map(getSpan);
+}
+
 /**
  * Resolves a link on `page` to a repository-relative file and an anchor, which is empty if the link has none.
  * Returns undefined for an absolute URL.

@@ -1,9 +1,10 @@
+import { site } from "../../../content/site.ts";
 import type { RunTally } from "../../data/run-tally.ts";
 import { importTranslations } from "../catalogues.ts";
 import { withFallback } from "../fallback.ts";
 
 const messages = {
-  siteName: "Receipts",
+  siteName: site.name,
   skipToContent: "Skip to content",
   oldBrowser: "The interactive parts of this page need a newer browser, such as Safari 17.4.",
   siteNavigation: "Site",
@@ -31,7 +32,6 @@ const messages = {
       ...(notRun > 0 ? [`${notRun} not run`] : []),
     ].join(", "),
   readingTime: (minutes: number) => `${minutes} min read`,
-  team: "the Receipts team",
   byline: (authors: readonly string[]) => `By ${authors.join(", ")}`,
   /** Precedes the date of a post's last revision. */
   updated: "Updated ",

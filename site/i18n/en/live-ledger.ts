@@ -277,10 +277,6 @@ const messages = {
     verifyWithAnchor: "Verify against the anchor",
     notChecked: "not checked",
     noAnchor: "There is no anchor. It can only expose changes that are made after you save it.",
-    lostHeads: "anchored heads that the hash chain no longer contains",
-    anchored: "anchored as",
-    found: "now",
-    missing: "missing",
   },
 
   console: "SQL console",

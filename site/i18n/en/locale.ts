@@ -1,20 +1,6 @@
+import { formatEnglishDate } from "@receipts/astro/views/dates.ts";
 import { importTranslations } from "../catalogues.ts";
 import { withFallback } from "../fallback.ts";
-
-const months = [
-  "January",
-  "February",
-  "March",
-  "April",
-  "May",
-  "June",
-  "July",
-  "August",
-  "September",
-  "October",
-  "November",
-  "December",
-];
 
 const numberWords = [
   "none",
@@ -34,7 +20,7 @@ const messages = {
   /** The name of the language in that language. */
   nativeName: "English",
   openGraphLocale: "en_GB",
-  formatDate: (year: number, month: number, day: number) => `${day} ${months[month - 1]} ${year}`,
+  formatDate: formatEnglishDate,
   /** The spelled-out numbers, indexed by value. Larger numbers are written in digits. */
   numberWords,
   /**

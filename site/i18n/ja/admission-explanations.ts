@@ -1,7 +1,8 @@
+import { explainUndecided, joinIds } from "@receipts/astro/views/admission/japanese.ts";
+import { type RichText, strong } from "@receipts/astro/views/rich-text.ts";
 import type {
   Admission,
   AdmissionOperation,
-  AdmittedIff,
   BoundWhyTrace,
   PropertyWhyTrace,
 } from "@receipts/formats/solver/admission.ts";
@@ -9,19 +10,8 @@ import {
   describeEffects,
   findOrderDependences,
   formatRangeLimits,
-  formatUnits,
 } from "@receipts/formats/solver/admission-messages.ts";
-import { type RichText, strong } from "../rich-text.ts";
 import { toJapaneseName } from "./model-names.ts";
-
-/** The Japanese names of the reasons for an inconclusive verdict. */
-export const reasonNames: Readonly<Record<string, string>> = {
-  "unclassified write": "未分類の書き込み",
-  "no implementing write": "書き込みのない操作",
-  "unknown key": "未知のキー",
-  "search bound exhausted": "探索の上限",
-  "model drift": "モデルのずれ",
-};
 
 /** Explains why an operation was not admitted. Returns nothing for an admitted one. */
 export function explainVerdict(operation: AdmissionOperation): readonly RichText[] {
@@ -38,58 +28,9 @@ export function explainVerdict(operation: AdmissionOperation): readonly RichText
           ? [["この操作だけなら、次のバッチで受理できます。"]]
           : []),
       ];
-    case "refused":
-      return [[strong(operation.rule), "：残高にかかわらず、このルールによって却下されます。"]];
-    case "inconclusive":
-      return [
-        [
-          strong(reasonNames[operation.reason] ?? operation.reason),
-          `：${explainInconclusive(operation)}`,
-        ],
-      ];
+    default:
+      return explainUndecided(operation);
   }
-}
-
-/** Explains a deferral in one sentence: the invariants at risk, the operations in the way, and the amounts that fit. */
-export function summarizeDeferral(
-  { id, why, admittedIff }: Extract<AdmissionOperation, { readonly verdict: "deferred" }>,
-  scale: Admission["scale"],
-): RichText {
-  const clauses = why.flatMap((trace, index) => [
-    index === 0 ? "は、" : "うえ、",
-    ...("bound" in trace ? summarizeBound(trace, scale) : summarizeProperty(trace)),
-  ]);
-  const limits = admittedIff === undefined ? [] : listRangeLimits(admittedIff, scale);
-  const ending = limits.length === 0 ? "" : `が、${limits.join("")}なら受理できます`;
-  return [id, ...clauses, `ため見送ります${ending}。`];
-}
-
-function summarizeBound(
-  { bound, key, shortfall, heldBy }: BoundWhyTrace,
-  scale: Admission["scale"],
-): RichText {
-  const [limit, verb] = heldBy.side === "debits" ? ["下限", "下回る"] : ["上限", "超える"];
-  const holders = heldBy.ids === undefined ? `ほかの${heldBy.upTo}件` : joinIds(heldBy.ids);
-  return [
-    `${heldBy.upTo === 0 ? "" : `${holders}の後では`}${key}が${limit}（`,
-    strong(toJapaneseName(bound)),
-    `）を${formatUnits(shortfall, scale)}${verb}`,
-  ];
-}
-
-function summarizeProperty({ property, with: others }: PropertyWhyTrace): RichText {
-  const context = others.length === 0 ? "単独で" : `${joinIds(others)}と合わせるとどの順序でも`;
-  return [context, strong(toJapaneseName(property)), "に違反する"];
-}
-
-/** Returns the limits of a range of amounts, or nothing if no positive amount is within it. */
-function listRangeLimits(range: AdmittedIff, scale: Admission["scale"]): readonly string[] {
-  if (formatRangeLimits(range) === undefined) return [];
-  const { amountAtLeast: least, amountAtMost: most } = range;
-  return [
-    ...(least === null || BigInt(least) <= 0n ? [] : [`${formatUnits(least, scale)}以上`]),
-    ...(most === null ? [] : [`${formatUnits(most, scale)}以下`]),
-  ];
 }
 
 function explainBound(trace: BoundWhyTrace): readonly RichText[] {
@@ -147,26 +88,6 @@ function describeRange({
     ? `${change}額がいくらでも`
     : `${change}額が${bounds.join("")}の場合に限り`;
   return [[`${rest}${condition}受理できます。`]];
-}
-
-function explainInconclusive({
-  reason,
-  about,
-}: Extract<AdmissionOperation, { readonly verdict: "inconclusive" }>): string {
-  switch (reason) {
-    case "unclassified write":
-      return `ハンドラー${about.operation}は状態に書き込めますが、仕様で宣言されていません。`;
-    case "no implementing write":
-      return `仕様は${about.operation}を宣言していますが、そのハンドラーは状態に書き込みません。`;
-    case "unknown key":
-      return `キー${joinIds(about.keys ?? [])}が存在しません。`;
-    case "search bound exhausted":
-      return `${about.size}件をまとめて探索する必要がありますが、上限は${about.bound}件です。`;
-    case "model drift":
-      return "ハンドラーの動きが仕様と一致しません。";
-    default:
-      return `バッチの実行前から、${about.key}が不変条件に違反しています。`;
-  }
 }
 
 const orderNames = {
@@ -254,8 +175,4 @@ function describeInitialBalance({ admissibleIf }: BoundWhyTrace): string {
     return `の場合か、初期残高があと${admissibleIf.withdrawalAtLeast}少ない場合`;
   }
   return "";
-}
-
-function joinIds(ids: readonly string[]): string {
-  return ids.join(ids.length === 2 ? "と" : "、");
 }

@@ -1,7 +1,8 @@
+import { site } from "../../../content/site.ts";
 import type { LayoutMessages } from "../en/layout.ts";
 
 export const messages: LayoutMessages = {
-  siteName: "Receipts",
+  siteName: site.name,
   skipToContent: "本文へ",
   oldBrowser: "このページを操作するには、Safari 17.4以降などの新しいブラウザーが必要です。",
   siteNavigation: "サイト内",
@@ -29,7 +30,6 @@ export const messages: LayoutMessages = {
     return mark === "unavailable" ? counts : `結果${all}件（${counts}）`;
   },
   readingTime: (minutes) => `読了まで約${minutes}分`,
-  team: "Receipts 編集部",
   byline: (authors) => `文：${authors.join("、")}`,
   updated: "更新：",
   footer:

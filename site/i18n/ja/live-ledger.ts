@@ -259,10 +259,6 @@ export const messages: LiveLedgerMessages = {
     verifyWithAnchor: "アンカーと照合して検証する",
     notChecked: "未検証",
     noAnchor: "アンカーがありません。検出できるのは、控えたあとの変更だけです。",
-    lostHeads: "ハッシュチェーンから消えたアンカー",
-    anchored: "アンカーの値",
-    found: "現在の値",
-    missing: "なし",
   },
 
   console: "データベースに問い合わせる",

@@ -1,9 +1,10 @@
+import { formatJapaneseDate } from "@receipts/astro/views/dates.ts";
 import type { Locale } from "../en/locale.ts";
 
 export const messages: Locale = {
   nativeName: "日本語",
   openGraphLocale: "ja_JP",
-  formatDate: (year, month, day) => `${year}年${month}月${day}日`,
+  formatDate: formatJapaneseDate,
   numberWords: [],
   allowedNumbers: [
     /(?:19|20)\d\d年/g,

@@ -1,5 +1,7 @@
+import { lookUp } from "@receipts/astro/views/names.ts";
+
 /** Japanese names for the operations, rules and limits of this site's models. Other names stay untranslated. */
-const japanese: Readonly<Record<string, string>> = {
+export const modelNames: Readonly<Record<string, string>> = {
   first: "1人目",
   second: "2人目",
   relay: "リレー",
@@ -28,5 +30,5 @@ const japanese: Readonly<Record<string, string>> = {
 };
 
 export function toJapaneseName(name: string): string {
-  return Object.hasOwn(japanese, name) ? (japanese[name] ?? name) : name;
+  return lookUp(modelNames, name);
 }

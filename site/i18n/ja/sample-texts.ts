@@ -1,5 +1,5 @@
 /** Japanese for the group name and the expense titles in the sample ledgers. */
-const japanese: ReadonlyMap<string, string> = new Map([
+export const sampleTexts: ReadonlyMap<string, string> = new Map([
   ["Kyoto, October 2026", "京都旅行（2026年10月）"],
   ["Dinner at the station", "駅での夕食"],
   ["Matcha and dango", "抹茶と団子"],
@@ -12,5 +12,5 @@ const japanese: ReadonlyMap<string, string> = new Map([
 
 /** Translates a text from the sample ledgers. Any other text is returned unchanged. */
 export function toJapaneseSampleText(text: string): string {
-  return japanese.get(text) ?? text;
+  return sampleTexts.get(text) ?? text;
 }

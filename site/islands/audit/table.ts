@@ -1,8 +1,8 @@
+import { createVerdictBadge } from "@receipts/astro/views/markup.ts";
+import { columnHead, scrollAttributes, table } from "@receipts/astro/views/table.ts";
 import type { Problem } from "receipts/audit/standalone/index.ts";
 import { auditMessages } from "../../i18n/en/audit.ts";
 import { runLink } from "../../i18n/links.ts";
-import { createVerdictBadge } from "../../markup/markup.ts";
-import { columnHead, scrollAttributes, table } from "../../views/table.ts";
 import { createRerunPlan } from "../rerun/rerun-plan.ts";
 import { describeRerunResult } from "../rerun/result-lines.ts";
 import { pageLanguage, queryRequired } from "../widget/define.ts";

@@ -1,3 +1,4 @@
+import { element as markup } from "@receipts/astro/views/markup.ts";
 import {
   decodeExecutedSchedules,
   type ExecutedSchedules,
@@ -12,7 +13,6 @@ import { parseScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { type InterleavingMessages, interleavingMessages } from "../../i18n/en/interleaving.ts";
 import type { InterleavingWidgetMessages } from "../../i18n/en/interleaving-widget.ts";
-import { element as markup } from "../../markup/markup.ts";
 import { renderPropertyTable } from "../../views/property-table.ts";
 import { getServerExecutions, renderSchedule } from "../../views/schedule.ts";
 import { pageLanguage } from "../widget/define.ts";

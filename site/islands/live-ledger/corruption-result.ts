@@ -1,10 +1,10 @@
+import { formatLedgerAmount, getMemberName } from "@receipts/astro/views/book/ledger-text.ts";
 import type {
   LedgerSnapshot,
   SnapshotGroup,
   SnapshotJournal,
 } from "@receipts/formats/ledger/snapshot.ts";
 import type { LiveLedgerMessages } from "../../i18n/en/live-ledger.ts";
-import { formatLedgerAmount, getMemberName } from "../../views/ledger-text.ts";
 import type { CorruptionName } from "./corruptions.ts";
 
 type Change = {

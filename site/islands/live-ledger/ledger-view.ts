@@ -1,5 +1,12 @@
-import { type Markup, element as markup } from "../../markup/markup.ts";
-import { cell, columnHead, numberCell, row, scrollAttributes, table } from "../../views/table.ts";
+import { type Markup, element as markup } from "@receipts/astro/views/markup.ts";
+import {
+  cell,
+  columnHead,
+  numberCell,
+  row,
+  scrollAttributes,
+  table,
+} from "@receipts/astro/views/table.ts";
 import { element, setContent } from "../widget/elements.ts";
 import { createScrollBox, createTableSection } from "./layout.ts";
 import { messages } from "./messages.ts";

@@ -1,9 +1,15 @@
+import { renderJournalTable } from "@receipts/astro/views/book/journal-table.ts";
+import { formatLedgerAmount } from "@receipts/astro/views/book/ledger-text.ts";
+import { element, type Markup } from "@receipts/astro/views/markup.ts";
+import {
+  columnHead,
+  numberCell,
+  numberHead,
+  row,
+  rowHead,
+  table,
+} from "@receipts/astro/views/table.ts";
 import type { LedgerSnapshot, SnapshotGroup } from "@receipts/formats/ledger/snapshot.ts";
-import { element, type Markup } from "../../markup/markup.ts";
-import { renderJournalTable } from "../../views/journal-table.ts";
-import { formatLedgerAmount } from "../../views/ledger-text.ts";
-import { columnHead, numberCell, numberHead, row, rowHead, table } from "../../views/table.ts";
-import { pageLanguage } from "../widget/define.ts";
 import { ledgerTerms, messages } from "./messages.ts";
 
 /** Renders each member's balance in each currency, and the sum for each currency, which should be zero. */
@@ -41,7 +47,8 @@ export function renderLinkedJournals(
   return renderJournalTable(group.journals, {
     snapshot,
     group,
-    language: pageLanguage,
+    messages: ledgerTerms,
+    showsKeys: true,
     caption: element("caption", { class: "visually-hidden" }, messages.journals),
     attributes: (entry) => ({
       id: getJournalAnchor(entry.sequence),

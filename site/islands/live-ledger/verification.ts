@@ -1,7 +1,10 @@
+import { formatLedgerAmount, getMemberName } from "@receipts/astro/views/book/ledger-text.ts";
+import {
+  buildVerificationRows,
+  type VerificationRow,
+} from "@receipts/astro/views/book/verification-rows.ts";
 import type { ChainHead } from "@receipts/formats/ledger/heads.ts";
 import { countFindings, type Verification } from "@receipts/formats/ledger/verification.ts";
-import { buildVerificationRows, type VerificationRow } from "../../data/verification-rows.ts";
-import { formatLedgerAmount, getMemberName } from "../../views/ledger-text.ts";
 import { element, line, verdictLine } from "../widget/elements.ts";
 import { ledgerTerms, messages } from "./messages.ts";
 import type { LedgerState } from "./state.ts";
@@ -10,10 +13,9 @@ import type { LedgerState } from "./state.ts";
 export async function verifyLedger({ session, view }: LedgerState, anchor?: readonly ChainHead[]) {
   const { verification } = await session.send({ tag: "verify", anchor });
   const { journals, postings, balances } = verification.scanned;
-  const rows = [
-    ...buildVerificationRows(verification, ledgerTerms, view().snapshot),
-    buildAnchorRow(verification),
-  ].filter((item) => item.findings.length > 0);
+  const rows = buildVerificationRows(verification, ledgerTerms, view().snapshot).filter(
+    (item) => item.findings.length > 0,
+  );
   const isClean = countFindings(verification) === 0;
   const verdict = isClean
     ? verdictLine("good", messages.good, messages.clean)
@@ -45,16 +47,6 @@ export async function rebuildBalances(page: LedgerState) {
   ];
   const outcome = line(isClean ? messages.repaired : messages.notRepaired);
   return { lines: [report, outcome, lines], isClean, changed: changed.length };
-}
-
-function buildAnchorRow({ anchor }: Verification): VerificationRow {
-  const { lostHeads, anchored, found, missing } = messages.forgery;
-  const findings = (anchor?.lost ?? []).map((head) => [
-    { name: ledgerTerms.fields.journal, text: String(head.sequence) },
-    { name: anchored, text: head.digest },
-    { name: found, text: head.found ?? missing },
-  ]);
-  return { pointer: "/anchor/lost", label: lostHeads, findings };
 }
 
 function renderFailedCheck({ label, findings }: VerificationRow): HTMLElement {

@@ -1,4 +1,4 @@
-import type { Markup } from "../../markup/markup.ts";
+import type { Markup } from "@receipts/astro/views/markup.ts";
 import { resolveSteps, type StepChoices } from "../../views/race/interleavings.ts";
 import {
   getLevel,

@@ -1,6 +1,6 @@
+import { createVerdictBadge, type Markup } from "@receipts/astro/views/markup.ts";
 import { findJsonDifferences } from "@receipts/formats/json/json-difference.ts";
 import { workbenchMessages } from "../../i18n/en/workbench.ts";
-import { createVerdictBadge, type Markup } from "../../markup/markup.ts";
 import { compareBytes } from "../rerun/compare-bytes.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { fetchBytes } from "../widget/load.ts";

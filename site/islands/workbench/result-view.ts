@@ -1,14 +1,12 @@
-import { admissionMessages } from "../../i18n/en/admission.ts";
-import { workbenchMessages } from "../../i18n/en/workbench.ts";
-import { createVerdictBadge, element, type Markup } from "../../markup/markup.ts";
+import { renderBandTable } from "@receipts/astro/views/admission/bands.ts";
 import {
   type FigureRenderer,
   renderAnyOrderCost,
-  renderWitnesses,
   renderWriteRounds,
-} from "../../views/admission-figures.ts";
-import { renderBandTable } from "../../views/bands.ts";
-import { renderRichText } from "../../views/rich-text.ts";
+} from "@receipts/astro/views/admission/rounds.ts";
+import { renderVerdictTable } from "@receipts/astro/views/admission/verdict-table.ts";
+import { createVerdictBadge, element, type Markup } from "@receipts/astro/views/markup.ts";
+import { renderRichText } from "@receipts/astro/views/rich-text.ts";
 import {
   columnHead,
   numberCell,
@@ -17,8 +15,10 @@ import {
   rowHead,
   scrollable,
   table,
-} from "../../views/table.ts";
-import { renderIndependenceHints, renderVerdictTable } from "../../views/verdict-table.ts";
+} from "@receipts/astro/views/table.ts";
+import { admissionMessages } from "../../i18n/en/admission.ts";
+import { workbenchMessages } from "../../i18n/en/workbench.ts";
+import { renderIndependenceHints, renderWitnesses } from "../../views/admission-figures.ts";
 import type { AdmissionView } from "../../workers/admission-view.ts";
 import type { AdmitResponse, CertificateCheck } from "../../workers/editor-messages.ts";
 import { pageLanguage } from "../widget/define.ts";

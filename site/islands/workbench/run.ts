@@ -1,5 +1,5 @@
+import { createVerdictBadge } from "@receipts/astro/views/markup.ts";
 import { workbenchMessages } from "../../i18n/en/workbench.ts";
-import { createVerdictBadge } from "../../markup/markup.ts";
 import type { AdmitResponse } from "../../workers/editor-messages.ts";
 import { pageLanguage, queryRequired } from "../widget/define.ts";
 import {

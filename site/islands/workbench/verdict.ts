@@ -1,6 +1,6 @@
+import { createVerdictBadge, type Markup } from "@receipts/astro/views/markup.ts";
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 import { workbenchMessages } from "../../i18n/en/workbench.ts";
-import { createVerdictBadge, type Markup } from "../../markup/markup.ts";
 import type { AdmissionView } from "../../workers/admission-view.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { element, setContent } from "../widget/elements.ts";

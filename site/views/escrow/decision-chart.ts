@@ -1,26 +1,28 @@
 import {
-  type BandFrame,
-  type BandKey,
-  type BandLayout,
-  columnFrame,
-  type Deferral,
-  fixedRowHeight,
-  getExtent,
-  layOutEscrowBands,
-  layOutOvershoot,
-  narrowFrame,
-  noteY,
-} from "../../charts/escrow-bands.ts";
-import type { EscrowChartMessages } from "../../i18n/en/escrow-chart.ts";
-import { element, type Markup, withSources } from "../../markup/markup.ts";
-import {
   bandCenterY,
   describeBands,
   renderBand,
   renderCross,
   renderExcess,
   renderLabel,
-} from "../band-chart.ts";
+} from "@receipts/astro/views/admission/band-chart.ts";
+import {
+  type BandFrame,
+  columnFrame,
+  narrowFrame,
+} from "@receipts/astro/views/admission/band-frame.ts";
+import {
+  type BandKey,
+  type BandLayout,
+  type Deferral,
+  fixedRowHeight,
+  getExtent,
+  layOutEscrowBands,
+  layOutOvershoot,
+  noteY,
+} from "@receipts/astro/views/admission/band-layout.ts";
+import { element, type Markup, withSources } from "@receipts/astro/views/markup.ts";
+import type { EscrowChartMessages } from "../../i18n/en/escrow-chart.ts";
 import type { EscrowAccount, TransferDecision } from "./decide.ts";
 
 /** Transfers that the page decided itself, without the solver. */

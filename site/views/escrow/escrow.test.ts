@@ -1,12 +1,12 @@
 import { readFileSync } from "node:fs";
+import { renderBands } from "@receipts/astro/views/admission/bands.ts";
+import { renderHtml } from "@receipts/astro/views/html.ts";
+import type { Markup } from "@receipts/astro/views/markup.ts";
 import { languages } from "@receipts/formats/site/languages.ts";
 import { admissionSchema, anyAdmissionSchema } from "@receipts/formats/solver/admission.ts";
 import { describe, expect, test } from "vitest";
 import { admit } from "yichus";
 import { admissionMessages } from "../../i18n/en/admission.ts";
-import { renderHtml } from "../../markup/html.ts";
-import type { Markup } from "../../markup/markup.ts";
-import { renderBands } from "../bands.ts";
 import { approveInArrivalOrder, listBalanceSteps } from "./balance-steps.ts";
 import { decideTransfers, extractBatch, findViolatingOrder, type Transfer } from "./decide.ts";
 import {

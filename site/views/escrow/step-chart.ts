@@ -1,7 +1,12 @@
-import { createLinearScale } from "../../charts/scale.ts";
+import { renderLabel } from "@receipts/astro/views/admission/band-chart.ts";
+import { createLinearScale } from "@receipts/astro/views/admission/scale.ts";
+import {
+  createVerdictBadge,
+  element,
+  type Markup,
+  withSources,
+} from "@receipts/astro/views/markup.ts";
 import type { FailedTransferMessages } from "../../i18n/en/failed-transfer.ts";
-import { createVerdictBadge, element, type Markup, withSources } from "../../markup/markup.ts";
-import { renderLabel } from "../band-chart.ts";
 import type { BalanceStep } from "./balance-steps.ts";
 
 /** The account that a step chart draws. */

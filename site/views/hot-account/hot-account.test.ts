@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
+import { renderHtml } from "@receipts/astro/views/html.ts";
 import { expect, test } from "vitest";
 import { hotAccountMessages } from "../../i18n/en/hot-account.ts";
-import { renderHtml } from "../../markup/html.ts";
 import { runCommand } from "../../workers/run-command.ts";
 import {
   formatPayoutBatch,

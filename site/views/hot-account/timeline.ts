@@ -1,5 +1,5 @@
+import { element, type Markup } from "@receipts/astro/views/markup.ts";
 import type { HotAccountMessages } from "../../i18n/en/hot-account.ts";
-import { element, type Markup } from "../../markup/markup.ts";
 import { hotAccount, listPayouts, type PayoutOutcome, type PayoutSettings } from "./payouts.ts";
 
 /** Draws a row for each transfer and a column for each round. A row stays empty if it has no outcome. */

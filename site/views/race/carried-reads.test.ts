@@ -1,6 +1,6 @@
+import { renderHtml } from "@receipts/astro/views/html.ts";
 import { languages } from "@receipts/formats/site/languages.ts";
 import { expect, test } from "vitest";
-import { renderHtml } from "../../markup/html.ts";
 import { getVerdict, listPlayerStates, loadAcceptedView, play } from "./accepted-races.testing.ts";
 import { renderBoard } from "./board.ts";
 import { traceRead } from "./carried-reads.ts";

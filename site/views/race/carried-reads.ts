@@ -1,6 +1,6 @@
+import { element, type Markup } from "@receipts/astro/views/markup.ts";
 import type { ResolvedStep } from "@receipts/formats/solver/race-graph.ts";
 import type { WatchedColumn } from "../../i18n/race-label-types.ts";
-import { element, type Markup } from "../../markup/markup.ts";
 import type { PlayerState, RaceView } from "./race-view.ts";
 import { formatWatchedValues } from "./timeline.ts";
 

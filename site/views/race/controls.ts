@@ -1,4 +1,4 @@
-import { element, type Markup } from "../../markup/markup.ts";
+import { element, type Markup } from "@receipts/astro/views/markup.ts";
 import { getRemainingCounts, type PlayerState } from "./race-view.ts";
 import { renderFinalVerdict } from "./status-text.ts";
 

@@ -1,6 +1,6 @@
+import { element, type Markup } from "@receipts/astro/views/markup.ts";
 import { type RedeliverySender, redeliverySenders } from "@receipts/formats/site/redelivery.ts";
 import type { RedeliveryMessages } from "../../i18n/en/redelivery.ts";
-import { element, type Markup } from "../../markup/markup.ts";
 import { type Attempt, getReason, getVerdict, type Ledgers, type Step } from "./attempt.ts";
 
 /** Renders a table with a row for each step. On a wide screen, the style sheet turns its rows into columns. */

@@ -1,18 +1,3 @@
-import type { AdmissionOperation, ModelDrift } from "@receipts/formats/solver/admission.ts";
-import {
-  type BandFrame,
-  type BandLayout,
-  type BandRow,
-  fixedRowHeight,
-  getExtent,
-  layOutEscrowBands,
-  layOutOvershoot,
-  noteY,
-} from "../../charts/escrow-bands.ts";
-import type { AdmissionMessages } from "../../i18n/en/admission.ts";
-import type { WorkbenchMessages } from "../../i18n/en/workbench.ts";
-import { element, type Markup, withSources } from "../../markup/markup.ts";
-import { type AdmissionView, listDeferringKeys } from "../../workers/admission-view.ts";
 import {
   bandCenterY,
   renderBand,
@@ -20,7 +5,22 @@ import {
   renderCross,
   renderExcess,
   renderLabel,
-} from "../band-chart.ts";
+} from "@receipts/astro/views/admission/band-chart.ts";
+import type { BandFrame } from "@receipts/astro/views/admission/band-frame.ts";
+import {
+  type BandLayout,
+  type BandRow,
+  fixedRowHeight,
+  getExtent,
+  layOutEscrowBands,
+  layOutOvershoot,
+  noteY,
+} from "@receipts/astro/views/admission/band-layout.ts";
+import { element, type Markup, withSources } from "@receipts/astro/views/markup.ts";
+import type { AdmissionOperation, ModelDrift } from "@receipts/formats/solver/admission.ts";
+import type { AdmissionMessages } from "../../i18n/en/admission.ts";
+import type { WorkbenchMessages } from "../../i18n/en/workbench.ts";
+import { type AdmissionView, listDeferringKeys } from "../../workers/admission-view.ts";
 import { listObstacles } from "./selection.ts";
 
 /** A result with its selected operation, and the messages of the page's language. */

@@ -1,7 +1,7 @@
+import { columnFrame, narrowFrame } from "@receipts/astro/views/admission/band-frame.ts";
+import { createVerdictBadge, element, type Markup } from "@receipts/astro/views/markup.ts";
+import { renderRichText } from "@receipts/astro/views/rich-text.ts";
 import type { AdmissionOperation } from "@receipts/formats/solver/admission.ts";
-import { columnFrame, narrowFrame } from "../../charts/escrow-bands.ts";
-import { createVerdictBadge, element, type Markup } from "../../markup/markup.ts";
-import { renderRichText } from "../rich-text.ts";
 import { renderWorkbenchChart, type Scene } from "./chart.ts";
 import { listObstacles, type Obstacle } from "./selection.ts";
 

@@ -1,0 +1,81 @@
+import { hash } from "node:crypto";
+import { posix } from "node:path";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { publishedTools } from "@receipts/formats/site/published-tools.ts";
+import { memoizeByBytes } from "./memoize.ts";
+import type { ReadBytes } from "./results.ts";
+
+/** A program that a run uses, and that readers cannot get from a registry. */
+export type UsedTool = {
+  readonly name: string;
+  /** The installed version, or else the one with which the result was accepted. */
+  readonly version: string | undefined;
+  /** The archive that it was installed from, if the project still has it. `file` is its name in a published copy. */
+  readonly archive: { readonly file: string; readonly bytes: Uint8Array } | undefined;
+};
+
+const parseJson = memoizeByBytes((bytes): unknown => {
+  try {
+    return JSON.parse(new TextDecoder().decode(bytes));
+  } catch {
+    return undefined;
+  }
+});
+
+const getIntegrity = memoizeByBytes((bytes) => `sha512-${hash("sha512", bytes, "base64")}`);
+
+/** Lists the published tools that a run's entry names. `read` takes a path from the project's root. */
+export function listUsedTools(
+  { command, tools = [], dependencies = [] }: Run,
+  read: ReadBytes,
+): readonly UsedTool[] {
+  const words = [
+    ...command.flatMap((arg) => arg.split(/[\s/;&|]/)),
+    ...tools.map(({ name }) => name),
+  ];
+  const readField = (file: string, ...keys: readonly string[]) => {
+    const bytes = read(file);
+    const value = keys.reduce((parent, key) => Object(parent)[key], bytes && parseJson(bytes));
+    return typeof value === "string" ? value : undefined;
+  };
+  const directories = dependencies
+    .filter((name) => posix.basename(name) === "node_modules" && !name.startsWith("~"))
+    .map(posix.dirname);
+  const findInstalled = (name: string, directory: string): UsedTool | undefined => {
+    const version = readField(`${directory}/node_modules/${name}/package.json`, "version");
+    if (version === undefined) return undefined;
+    const source = ["dependencies", "devDependencies"]
+      .map((key) => readField(`${directory}/package.json`, key, name))
+      .find(Boolean);
+    // Yarn writes a path without `file:`.
+    const path = /^(?:file:|(?=\.{1,2}\/))([^/].*\.tgz)$/.exec(source ?? "")?.[1];
+    const bytes = path === undefined ? undefined : read(posix.join(directory, path));
+    // The archive may have been replaced since npm installed it.
+    const installed = readField(
+      `${directory}/node_modules/.package-lock.json`,
+      "packages",
+      `node_modules/${name}`,
+      "integrity",
+    );
+    const isInstalled =
+      bytes !== undefined && getIntegrity(bytes) === (installed ?? getIntegrity(bytes));
+    return {
+      name,
+      version,
+      archive: isInstalled ? { file: `tools/${name}.tgz`, bytes } : undefined,
+    };
+  };
+  return publishedTools
+    .filter((name) => words.includes(name))
+    .flatMap((name): readonly UsedTool[] => {
+      const installed = directories
+        .map((directory) => findInstalled(name, directory))
+        .find(Boolean);
+      if (installed !== undefined) return [installed];
+      const tool = tools.find((each) => each.name === name);
+      if (tool === undefined && command[0] !== name) return [];
+      return [
+        { name, version: tool?.version === "any" ? undefined : tool?.version, archive: undefined },
+      ];
+    });
+}
