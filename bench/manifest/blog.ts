@@ -28,8 +28,18 @@ export const blogBenchmark: BenchmarkDefinition = {
   slow: true,
   roundsMax: 5,
   figures: postCounts.flatMap((count) => [
-    { id: `manifest/save-${count}`, unit: "ms", better: "less", target: { of: "value", limit: 700 } },
-    { id: `manifest/accept-${count}`, unit: "ms", better: "less", target: { of: "ratio", limit: 1 } },
+    {
+      id: `manifest/save-${count}`,
+      unit: "ms",
+      better: "less",
+      target: { of: "value", limit: 700 },
+    },
+    {
+      id: `manifest/accept-${count}`,
+      unit: "ms",
+      better: "less",
+      target: { of: "ratio", limit: 1 },
+    },
   ]),
   measure: (rounds) =>
     withTemporaryDirectory(async (site) => {
@@ -51,18 +61,24 @@ async function installStarter(site: string): Promise<void> {
   const install = (...archives: readonly string[]) =>
     execFileSync("npm", ["install", "--no-audit", "--no-fund", ...archives], { cwd: site, env });
   const packages = [await buildEnginePackage(), await buildAstroPackage()];
-  for (const { name, bytes } of packages) writeFileSync(path.join(site, getPackageFileName(name)), bytes);
+  for (const { name, bytes } of packages)
+    writeFileSync(path.join(site, getPackageFileName(name)), bytes);
   writeFileSync(path.join(site, "package.json"), "{}\n");
   install(...packages.map(({ name }) => `./${getPackageFileName(name)}`));
   execFileSync("git", ["init", "--quiet"], { cwd: site });
   runReceipts(site, "init", "--site");
   install();
   runReceipts(site, "remove", "primes", "primes/count", "primes/time");
-  for (const name of ["primes", "src/posts/primes.mdx"]) rmSync(path.join(site, name), { recursive: true });
+  for (const name of ["primes", "src/posts/primes.mdx"])
+    rmSync(path.join(site, name), { recursive: true });
 }
 
 function runReceipts(site: string, ...args: readonly string[]): void {
-  execFileSync(process.execPath, ["node_modules/.bin/receipts", ...args], { cwd: site, env, stdio: "pipe" });
+  execFileSync(process.execPath, ["node_modules/.bin/receipts", ...args], {
+    cwd: site,
+    env,
+    stdio: "pipe",
+  });
 }
 
 /** Writes a notebook that prints `Sum: ` and the sum of its data and `offset`. */
@@ -71,8 +87,12 @@ function writePost(site: string, number: number, { offset = 0, prose = "" } = {}
   const cell = `import { readFileSync } from "node:fs";
 console.log("Sum:", Number(readFileSync("data.txt", "utf8")) + ${offset});`;
   const head = `---\ntitle: Post ${number}\ndate: 2026-01-01\nreceipt: ${id}\n---`;
-  if (mkdirSync(path.join(site, id), { recursive: true })) writeFileSync(path.join(site, id, "data.txt"), "1000\n");
-  writeFileSync(path.join(site, `src/posts/${id}.mdx`), `${head}\n\n\`\`\`{js}\n${cell}\n\`\`\`\n\n${prose}\n`);
+  if (mkdirSync(path.join(site, id), { recursive: true }))
+    writeFileSync(path.join(site, id, "data.txt"), "1000\n");
+  writeFileSync(
+    path.join(site, `src/posts/${id}.mdx`),
+    `${head}\n\n\`\`\`{js}\n${cell}\n\`\`\`\n\n${prose}\n`,
+  );
 }
 
 /** Times each save of the first post, until the development server's page has it. */
@@ -95,7 +115,10 @@ async function timeSaves(site: string, rounds: number): Promise<readonly Sample[
     const samples: Sample[] = [];
     for (let offset = 1; offset <= rounds; offset += 1) {
       const value = await save({ offset }, `Sum: ${1000 + offset}`);
-      samples.push({ value, reference: await save({ offset, prose: `Edit ${offset}.` }, `Edit ${offset}.`) });
+      samples.push({
+        value,
+        reference: await save({ offset, prose: `Edit ${offset}.` }, `Edit ${offset}.`),
+      });
     }
     await save({}, "Sum: 1000");
     return samples;
@@ -107,6 +130,10 @@ async function timeSaves(site: string, rounds: number): Promise<readonly Sample[
 
 async function waitForText(url: string, text: string): Promise<void> {
   const signal = AbortSignal.timeout(waitMsMax);
-  const readPage = () => fetch(url, { signal }).then((response) => response.text(), () => "");
+  const readPage = () =>
+    fetch(url, { signal }).then(
+      (response) => response.text(),
+      () => "",
+    );
   while (!(await readPage()).includes(text)) await sleep(50, undefined, { signal });
 }

@@ -20,12 +20,22 @@ export type PostBlock = CodeBlock & {
   readonly program: Run["command"];
 };
 
-export type Post = ReturnType<typeof parsePost>;
+export type Post = ReturnType<typeof parseText>;
 
 type Noun = "block" | "cell";
 
+/** The latest version of each post. A build reads a post twice, and a development server reads all after each save. */
+const parsedPosts = new Map<string, { readonly text: string; readonly post: Post }>();
+
 /** Finds the fenced and inline code of a post. Front matter, comments and the content of markers have none. */
-export function parsePost(file: string, text: string) {
+export function parsePost(file: string, text: string): Post {
+  const known = parsedPosts.get(file);
+  const post = known?.text === text ? known.post : parseText(file, text);
+  parsedPosts.set(file, { text, post });
+  return post;
+}
+
+function parseText(file: string, text: string) {
   const isMdx = file.endsWith(".mdx");
   const frontMatter = parseFrontMatter(text);
   const isDraft = frontMatter.isDraft || file.split("/").some((part) => part.startsWith("_"));

@@ -17,12 +17,16 @@ import { withComposedNames, withLocalNames } from "./name-spelling.ts";
 /** The checked-in manifest with its text, for comparing bytes and for naming lines. */
 export type ManifestFile = { readonly text: string; readonly manifest: Manifest };
 
+/** The last text that was read. A site's build reads the manifest for each post. */
+let decoded: ManifestFile | undefined;
+
 /** Reads the manifest. Throws `UnusableFileError`. */
 export async function readManifest(): Promise<ManifestFile> {
   let text = "";
   try {
     text = await readFile(inRoot(manifestPath), "utf8");
-    return { text, manifest: withLocalNames(decodeManifest(text)) };
+    if (decoded?.text !== text) decoded = { text, manifest: decodeManifest(text) };
+    return { text, manifest: withLocalNames(decoded.manifest) };
   } catch (error) {
     throw new UnusableFileError(describeReadError(error, text), { cause: error });
   }

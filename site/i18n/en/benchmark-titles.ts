@@ -115,10 +115,22 @@ export const benchmarkTitles = {
       title: "`receipts rerun --all`: 200 runs, all executed",
       reference: "`dvc repro --force` on the same steps",
     },
-    "manifest/save-5": { title: "a saved cell, until the page shows it: 5 posts", reference: "saved prose" },
-    "manifest/accept-5": { title: "`receipts accept`: 5 posts, no change", reference: "`receipts rerun`" },
-    "manifest/save-50": { title: "a saved cell, until the page shows it: 50 posts", reference: "saved prose" },
-    "manifest/accept-50": { title: "`receipts accept`: 50 posts, no change", reference: "`receipts rerun`" },
+    "manifest/save-5": {
+      title: "a saved cell, until the page shows it: 5 posts",
+      reference: "saved prose",
+    },
+    "manifest/accept-5": {
+      title: "`receipts accept`: 5 posts, no change",
+      reference: "`receipts rerun`",
+    },
+    "manifest/save-50": {
+      title: "a saved cell, until the page shows it: 50 posts",
+      reference: "saved prose",
+    },
+    "manifest/accept-50": {
+      title: "`receipts accept`: 50 posts, no change",
+      reference: "`receipts rerun`",
+    },
     "manifest/large-input": {
       title: "`receipts rerun`: peak memory with a 2 GiB input",
       reference: "the same run with an empty input",

@@ -109,10 +109,22 @@ export const benchmarkTitles: BenchmarkTitles = {
       title: "`receipts rerun --all`：コマンド200件をすべて実行",
       reference: "同じステップに対する`dvc repro --force`",
     },
-    "manifest/save-5": { title: "セルの保存からページへの反映まで：記事5件", reference: "文章だけを保存した場合" },
-    "manifest/accept-5": { title: "`receipts accept`：記事5件、変更なし", reference: "`receipts rerun`" },
-    "manifest/save-50": { title: "セルの保存からページへの反映まで：記事50件", reference: "文章だけを保存した場合" },
-    "manifest/accept-50": { title: "`receipts accept`：記事50件、変更なし", reference: "`receipts rerun`" },
+    "manifest/save-5": {
+      title: "セルの保存からページへの反映まで：記事5件",
+      reference: "文章だけを保存した場合",
+    },
+    "manifest/accept-5": {
+      title: "`receipts accept`：記事5件、変更なし",
+      reference: "`receipts rerun`",
+    },
+    "manifest/save-50": {
+      title: "セルの保存からページへの反映まで：記事50件",
+      reference: "文章だけを保存した場合",
+    },
+    "manifest/accept-50": {
+      title: "`receipts accept`：記事50件、変更なし",
+      reference: "`receipts rerun`",
+    },
     "manifest/large-input": {
       title: "`receipts rerun`：入力が2GiBのときの最大メモリ使用量",
       reference: "同じコマンドで入力が空の場合",
