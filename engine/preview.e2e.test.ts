@@ -215,3 +215,24 @@ test.for([
     await stall.ended();
   },
 );
+
+test("a saved post reruns its cells and the runs that read them, and leaves the others unchecked", async () => {
+  vi.stubEnv("CI", undefined);
+  newProject({
+    ...config,
+    "posts/oak.mdx": notebook("oak", "echo 1 > out.txt"),
+    "posts/elm.mdx": notebook("elm", "cat data.txt"),
+    "elm/data.txt": "before",
+  });
+  await acceptAll();
+  await added("copy", ["cat", "oak/out.txt"]);
+  await acceptAll();
+  await refreshPreview({});
+  // Only a check of elm could notice this.
+  write("elm/data.txt", "after");
+  write("posts/oak.mdx", notebook("oak", "echo 2 > out.txt"));
+  await refreshPreview({ saved: ["posts/oak.mdx"] });
+  expect(["copy", "elm"].map(readOutput)).toEqual(["2\n", expect.stringContaining("before")]);
+  await refreshPreview({ saved: ["elm/data.txt"] });
+  expect(readOutput("elm")).toContain("after");
+});

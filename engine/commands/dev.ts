@@ -64,7 +64,7 @@ async function watchRunsAndPosts(directories: readonly string[]): Promise<void> 
   let last: Preview | undefined;
   const rerun = async () => {
     try {
-      last = await rerunForPreview({ reuse: true }, printLine);
+      last = await rerunForPreview({ reuse: true }, { log: printLine });
       for (const line of [...last.report, ...(last.warnings ?? [])]) printLine(line);
       // A preview omits these, because Astro prints them when it compiles a post.
       for (const line of (await readProjectBlocks()).warnings) printLine(line);

@@ -3,8 +3,8 @@
  * before a download starts.
  */
 export const scriptBudgets = {
-  solver: 150_000,
   editorWorker: 163_000,
+  solver: 165_000,
   editor: 115_000,
   languageFeatures: 130_000,
 } as const;

@@ -161,7 +161,8 @@ function getRightMargin({ keys }: BandData, scale: Scale, frame: BandFrame): num
   const hasEndAtEdge =
     frame.hasOwnScales ||
     keys.some(
-      ({ bounds, credits }) => credits.length > 0 && bounds.every(({ kind }) => kind !== "at_most"),
+      ({ interval: { high }, initial }) =>
+        high !== initial && scale(BigInt(high)) + extraWidth + 4 * digitWidth > frame.width,
     );
   const endWidth = frame.extraWidth !== undefined && hasEndAtEdge ? 3 * digitWidth + endGap : 8;
   return extraWidth + (frame.compact && hasCapAtEdge ? limitLabelWidths.compact : endWidth);
