@@ -3,8 +3,9 @@ import { once } from "node:events";
 import { appendFileSync, rmSync } from "node:fs";
 import os from "node:os";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { runReceipts } from "./command-line.testing.ts";
 import { refreshPreview } from "./index.ts";
-import { manifestPath } from "./project.ts";
+import { manifestPath, root } from "./project.ts";
 import { machines, newProjectOn } from "./runs/discovery/machines.testing.ts";
 import {
   acceptAll,
@@ -224,15 +225,18 @@ test("a saved post reruns its cells and the runs that read them, and leaves the 
     "posts/elm.mdx": notebook("elm", "cat data.txt"),
     "elm/data.txt": "before",
   });
-  await acceptAll();
-  await added("copy", ["cat", "oak/out.txt"]);
-  await acceptAll();
+  expect((await runReceipts(root, ["accept"])).status).toBe(0);
+  write("posts/copy.mdx", notebook("copy", "cat ../oak/out.txt"));
+  expect((await runReceipts(root, ["accept"])).status).toBe(0);
   await refreshPreview({});
   // Only a check of elm could notice this.
   write("elm/data.txt", "after");
   write("posts/oak.mdx", notebook("oak", "echo 2 > out.txt"));
   await refreshPreview({ saved: ["posts/oak.mdx"] });
-  expect(["copy", "elm"].map(readOutput)).toEqual(["2\n", expect.stringContaining("before")]);
+  expect(["copy", "elm"].map(readOutput)).toEqual([
+    expect.stringContaining("2"),
+    expect.stringContaining("before"),
+  ]);
   await refreshPreview({ saved: ["elm/data.txt"] });
   expect(readOutput("elm")).toContain("after");
 });

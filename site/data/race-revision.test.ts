@@ -3,7 +3,7 @@ import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
 import { expect, test } from "vitest";
 import { getRaceRevision } from "./race-revision.ts";
 
-const run = "race/doctors";
+const run = "race/ledger-once";
 const race = decodeRace(
   readFileSync(new URL(`../../accepted/${run}/race.json`, import.meta.url), "utf8"),
 );

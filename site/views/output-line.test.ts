@@ -14,12 +14,8 @@ test.each([
   ["interleaving/overtaking", "interleaving.json/properties/0/interleavings", "(broken by [1] of"],
   ["interleaving/overtaking", "interleaving.json/explored/interleavings", "by 1 of [56])"],
   ["ledger/verify-clean", "verification.json/scanned/postings", "10 journals, [34] postings"],
-  ["race/last-ticket", "race.json/levels/0/broken", "read committed   BROKEN in [22] of 24"],
-  [
-    "race/last-ticket",
-    "race.json/levels/2/orders",
-    "serializable     the rule holds in all [24] interleavings; 22 need a retry (serialization failure)",
-  ],
+  ["race/ledger-overtaken", "race.json/levels/0/broken", "read committed   BROKEN in [8] of 36"],
+  ["race/ledger-overtaken", "race.json/levels/0/orders", "BROKEN in 8 of [36] interleavings"],
 ])(
   "finds the stdout line in which the run %s printed the JSON value at %s",
   (run, location, expected) => {

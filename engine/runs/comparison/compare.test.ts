@@ -23,7 +23,7 @@ let execution: Execution;
 
 beforeAll(async () => {
   const { text, manifest } = await readManifest();
-  const found = manifest.runs.find(({ id }) => id === "ledger/verify-broken");
+  const found = manifest.runs.find(({ id }) => id === "interleaving/lost-update");
   if (found === undefined) throw new Error("the manifest has no such row");
   run = found;
   manifestText = text;
@@ -37,13 +37,15 @@ beforeAll(async () => {
   };
 });
 
-const product = "verification.json";
+const product = "interleaving.json";
 
-/** The accepted output with its first sum, 500, changed. */
+/** The accepted output with its count of 6 interleavings changed. */
 function otherProduct(): ReadonlyMap<string, Buffer> {
   const text = String(execution.products.get(product));
-  expect(text).toContain('"sum": "500"');
-  return new Map([[product, Buffer.from(text.replace('"sum": "500"', '"sum": "501"'))]]);
+  expect(text).toContain('"interleavings": "6"');
+  return new Map([
+    [product, Buffer.from(text.replace('"interleavings": "6"', '"interleavings": "7"'))],
+  ]);
 }
 
 const about = ({ part, name }: Finding): string => `${part} ${name}`;
@@ -77,10 +79,10 @@ describe("an execution that matches the accepted result", () => {
 
 describe("an execution that did not finish as declared fails", () => {
   test.for<readonly [string, Partial<Execution>, string]>([
-    ["another exit status", { exitCode: 2 }, "exit evenly"],
+    ["another exit status", { exitCode: 2 }, "exit yichus"],
     ["no product", { products: new Map() }, `product ${product}`],
     ["a file too many", { undeclared: ["more.txt"] }, "product more.txt"],
-    ["a file it may not touch", { stderr: Buffer.from("ERR_ACCESS_DENIED") }, "process evenly"],
+    ["a file it may not touch", { stderr: Buffer.from("ERR_ACCESS_DENIED") }, "process yichus"],
   ])("%s", async ([, changed, expected]) => {
     const comparison = compareExecution(run, { ...execution, ...changed }, manifestText);
     expect(comparison.verdict).toBe("fail");
@@ -93,7 +95,7 @@ describe("an execution that did not finish as declared fails", () => {
     const comparison = compareExecution(fresh, faulty, manifestText);
     expect(comparison.verdict).toBe("fail");
     expect(comparison.findings.map(about)).toEqual([
-      "exit evenly",
+      "exit yichus",
       `product ${product}`,
       "product x",
       "product y",
@@ -104,12 +106,12 @@ describe("an execution that did not finish as declared fails", () => {
     const silent = compareExecution(run, { ...execution, exitCode: 2 }, manifestText);
     expect(silent.findings[0]?.message).toMatch(/2, expected 1$/);
     expect([silent.exitCode, silent.run.exitCode]).toEqual([2, 1]);
-    const message = { ...execution, exitCode: 2, stderr: Buffer.from("evenly: no such file\n") };
+    const message = { ...execution, exitCode: 2, stderr: Buffer.from("yichus: no such file\n") };
     const { findings } = compareExecution(run, message, manifestText);
     expect(findings[0]).toMatchObject({
       code: "wrong-exit-code",
       message: "exited with code 2, expected 1",
-      quotation: "evenly: no such file",
+      quotation: "yichus: no such file",
     });
   });
 });
@@ -122,7 +124,7 @@ describe("an execution that differs from the accepted result is bad", () => {
     expect(findings.map(about)).toEqual([`product ${product}`]);
     const [finding] = findings;
     expect(finding).toMatchObject({
-      differences: [{ pointer: "/unbalancedJournals/0/sum", before: '"500"', after: '"501"' }],
+      differences: [{ pointer: "/explored/interleavings", before: '"6"', after: '"7"' }],
       differing: 1,
       accepted: run.products[0]?.digest?.sha256,
       actual: ran.products[0]?.digest?.sha256,
@@ -130,7 +132,7 @@ describe("an execution that differs from the accepted result is bad", () => {
     const accepted = execution.products.get(product)?.toString().split("\n") ?? [];
     expect(finding?.source).toEqual({
       path: `accepted/${run.id}/${product}`,
-      line: accepted.findIndex((line) => line.includes('"sum"')) + 1,
+      line: accepted.findIndex((line) => line.includes('"interleavings": "6"')) + 1,
     });
   });
 
@@ -260,7 +262,7 @@ describe("a second execution with varied settings", () => {
     ["another product", () => ({ products: otherProduct() }), `process ${product}`],
     ["no product", () => ({ products: new Map() }), `process ${product}`],
     ["another stream", () => ({ stdout: Buffer.from("else\n") }), "process stdout.txt"],
-    ["another exit status", () => ({ exitCode: 0 }), "exit evenly"],
+    ["another exit status", () => ({ exitCode: 0 }), "exit yichus"],
     ["a file too many", () => ({ undeclared: ["more.txt"] }), "product more.txt"],
   ])("fails the run if it has %s", async ([, changed, expected]) => {
     const { once } = await first();
@@ -281,7 +283,7 @@ describe("a second execution with varied settings", () => {
     const { findings } = compareSecondExecution(before, execution, second);
     expect(findings.map(about)).toEqual([`process ${product}`, "material a.txt"]);
     expect(findings[0]).toMatchObject({
-      differences: [{ pointer: "/unbalancedJournals/0/sum", before: '"500"', after: '"501"' }],
+      differences: [{ pointer: "/explored/interleavings", before: '"6"', after: '"7"' }],
       differing: 1,
       accepted: run.products[0]?.digest?.sha256,
       actual: withDigests(run, second).products[0]?.digest?.sha256,

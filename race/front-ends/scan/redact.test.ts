@@ -72,12 +72,15 @@ test.for<[string, string?]>([
 );
 
 test("a header's value is hidden in a race's statements, rows and differences", () => {
-  const stored = readFileSync("accepted/race/shop/last-ticket/race.json", "utf8");
+  const stored = readFileSync(
+    "tests/release/fixtures/0.4.0/yichus/application/result.json",
+    "utf8",
+  );
   const race = decodeResult(stored.replaceAll('["ana"]', '["opensesame"]'));
   const differences = [{ subject: "orders.buyer", text: "orders.buyer = opensesame" }];
   const violation = { harm: "values", closest: { order: [], differences } } as const;
   Object.assign(race.levels[0]?.outcomes[0] ?? {}, { violation });
-  expect(renderRaceText(race, 100).match(/opensesame/g)).toHaveLength(3);
+  expect(renderRaceText(race, 100).match(/opensesame/g)).toHaveLength(4);
   expect(JSON.stringify(redactRace(race, requests))).not.toContain("opensesame");
 });
 

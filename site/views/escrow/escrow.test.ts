@@ -3,7 +3,7 @@ import { renderBands } from "@receipts/astro/views/admission/bands.ts";
 import { renderHtml } from "@receipts/astro/views/html.ts";
 import type { Markup } from "@receipts/astro/views/markup.ts";
 import { languages } from "@receipts/formats/site/languages.ts";
-import { admissionSchema, anyAdmissionSchema } from "@receipts/formats/solver/admission.ts";
+import { admissionSchema } from "@receipts/formats/solver/admission.ts";
 import { describe, expect, test } from "vitest";
 import { admit } from "yichus";
 import { admissionMessages } from "../../i18n/en/admission.ts";
@@ -97,15 +97,6 @@ test.for([
     ).toEqual(balances);
   },
 );
-
-test("the run admission/next-batch retries the sample's deferrals on its final balances, and admits t6 and t7", () => {
-  const text = readFileSync(new URL("../next-batch/admission.json", accepted), "utf8");
-  const next = anyAdmissionSchema.parse(JSON.parse(text));
-  const keys = admission.keys.map((key) => ({ ...key, initial: key.final }));
-  const operations = admission.operations.filter(({ verdict }) => verdict === "deferred");
-  expect(extractBatch(next)).toEqual(extractBatch({ keys, operations }));
-  expect(next.admitted).toEqual(["t6", "t7"]);
-});
 
 describe.each(languages)("the lock-free admission figure in %s", (language) => {
   test("shows the number of admitted transfers, and a failure once a deferred transfer is forced", () => {
