@@ -218,25 +218,23 @@ test.for([
 );
 
 test("a saved post reruns its cells and the runs that read them, and leaves the others unchecked", async () => {
+  const block = (id: string, code: string) => `~~~sh receipt=sums/${id}\n${code}\n~~~\n`;
   vi.stubEnv("CI", undefined);
   newProject({
     ...config,
-    "posts/oak.mdx": notebook("oak", "echo 1 > out.txt"),
+    "posts/oak.mdx": block("total", "echo 1 > n.txt"),
     "posts/elm.mdx": notebook("elm", "cat data.txt"),
     "elm/data.txt": "before",
   });
-  expect((await runReceipts(root, ["accept"])).status).toBe(0);
-  write("posts/copy.mdx", notebook("copy", "cat ../oak/out.txt"));
-  expect((await runReceipts(root, ["accept"])).status).toBe(0);
+  expect(await runReceipts(root, ["accept"])).toMatchObject({ status: 0 });
+  write("posts/copy.mdx", block("copy", "cat n.txt"));
+  expect(await runReceipts(root, ["accept"])).toMatchObject({ status: 0 });
   await refreshPreview({});
   // Only a check of elm could notice this.
   write("elm/data.txt", "after");
-  write("posts/oak.mdx", notebook("oak", "echo 2 > out.txt"));
+  write("posts/oak.mdx", block("total", "echo 2 > n.txt"));
   await refreshPreview({ saved: ["posts/oak.mdx"] });
-  expect(["copy", "elm"].map(readOutput)).toEqual([
-    expect.stringContaining("2"),
-    expect.stringContaining("before"),
-  ]);
+  expect(["sums/copy", "elm"].map(readOutput)).toEqual(["2\n", expect.stringContaining("before")]);
   await refreshPreview({ saved: ["elm/data.txt"] });
   expect(readOutput("elm")).toContain("after");
 });
