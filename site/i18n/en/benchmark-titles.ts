@@ -121,7 +121,7 @@ export const benchmarkTitles = {
     },
     "manifest/accept-5": {
       title: "`receipts accept`: 5 posts, no change",
-      reference: "`receipts rerun`",
+      reference: "`receipts rerun` on the same blog",
     },
     "manifest/save-50": {
       title: "a saved cell, until the page shows it: 50 posts",
@@ -129,7 +129,7 @@ export const benchmarkTitles = {
     },
     "manifest/accept-50": {
       title: "`receipts accept`: 50 posts, no change",
-      reference: "`receipts rerun`",
+      reference: "`receipts rerun` on the same blog",
     },
     "manifest/large-input": {
       title: "`receipts rerun`: peak memory with a 2 GiB input",

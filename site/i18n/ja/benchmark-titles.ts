@@ -115,7 +115,7 @@ export const benchmarkTitles: BenchmarkTitles = {
     },
     "manifest/accept-5": {
       title: "`receipts accept`：記事5件、変更なし",
-      reference: "`receipts rerun`",
+      reference: "同じブログでの`receipts rerun`",
     },
     "manifest/save-50": {
       title: "セルの保存からページへの反映まで：記事50件",
@@ -123,7 +123,7 @@ export const benchmarkTitles: BenchmarkTitles = {
     },
     "manifest/accept-50": {
       title: "`receipts accept`：記事50件、変更なし",
-      reference: "`receipts rerun`",
+      reference: "同じブログでの`receipts rerun`",
     },
     "manifest/large-input": {
       title: "`receipts rerun`：入力が2GiBのときの最大メモリ使用量",
