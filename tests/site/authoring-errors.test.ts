@@ -69,7 +69,7 @@ const mistakes = [
   [
     "a run with the wrong output schema",
     '<Verdicts run="ledger/rebuild" />',
-    "must have exactly one product of schema yichus.admission/1",
+    "publishes no yichus.admission document",
   ],
   [
     "a run that cannot be rerun in a browser",

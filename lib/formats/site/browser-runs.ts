@@ -31,6 +31,7 @@ export function findBrowserWorker(run: Run): string | undefined {
     run.tolerance,
     run.environment,
     run.links,
+    run.modifiedInputs,
     run.temporary,
   ].some(Boolean);
   const isPublic = [...run.materials, ...run.products].every(

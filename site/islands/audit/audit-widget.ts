@@ -14,7 +14,7 @@ import {
 } from "../widget/elements.ts";
 import { getInsecureContextMessage } from "../widget/secure-origin.ts";
 import { createProgressMeter, createTask } from "../widget/task.ts";
-import type { AuditModule } from "./audit-module.ts";
+import type { AuditedRun, AuditModule } from "./audit-module.ts";
 import { createInputEditor, type InputEditor } from "./input-editor.ts";
 import { createOptionsForm } from "./options-form.ts";
 import { createReportFooter } from "./report-footer.ts";
@@ -35,7 +35,7 @@ const messages = auditMessages[pageLanguage];
 const limitMilliseconds = 120_000;
 
 /**
- * `<audit-here data-base="…" data-titles="…">` checks the published files and repeats every
+ * `<audit-here data-base="…" data-titles="…" data-workers="…">` checks the published files and repeats every
  * run that a browser can repeat.
  */
 defineWidget("audit-here", (host) => {
@@ -43,11 +43,12 @@ defineWidget("audit-here", (host) => {
   const state: AuditState = {
     base,
     titles: JSON.parse(host.dataset["titles"] ?? "{}"),
+    workers: JSON.parse(host.dataset["workers"] ?? "{}"),
     status: createStatusArea(),
     meter: createProgressMeter(),
     resultsArea: element("div", "found"),
   };
-  const form = createOptionsForm(createSourceEditor(base));
+  const form = createOptionsForm(createSourceEditor(state));
   const { startButton, stopButton } = createTask(messages.start, async (signal) => {
     const options = form.read();
     if (options === undefined) return;
@@ -76,6 +77,8 @@ type AuditState = {
   readonly base: string;
   /** The titles of the runs, by id. */
   readonly titles: Readonly<Record<string, string>>;
+  /** The workers of the runs from `receipts add`, by id. The manifest names those of the others. */
+  readonly workers: Readonly<Record<string, string>>;
   readonly status: HTMLElement;
   readonly meter: ReturnType<typeof createProgressMeter>;
   readonly resultsArea: HTMLElement;
@@ -95,7 +98,7 @@ async function runAudit(
   meter.show(0, 0, messages.startingProgress);
   const { run, end } = createCommandRunner();
   try {
-    const module = await loadAudit(base);
+    const module = withWorkers(await loadAudit(base), state.workers);
     const results = createAuditTable(titles, signal);
     const auditResult = await runBrowserAudit(options, {
       module,
@@ -163,7 +166,7 @@ function showPartialResult(status: HTMLElement, result: BrowserAuditResult): voi
 }
 
 /** Creates the editor for the inputs of the runs that this page can repeat. */
-function createSourceEditor(base: string): InputEditor {
+function createSourceEditor({ base, workers }: AuditState): InputEditor {
   const signal = new AbortController().signal;
   const readText = async (name: string) => {
     const { addressPlace: openPublishedSite } = await loadAudit(base);
@@ -172,7 +175,7 @@ function createSourceEditor(base: string): InputEditor {
     return new TextDecoder().decode(bytes);
   };
   const listInputs = async () => {
-    const { manifestRows: parseManifestRuns } = await loadAudit(base);
+    const { manifestRows: parseManifestRuns } = withWorkers(await loadAudit(base), workers);
     const manifest = new TextEncoder().encode(await readText("deploy-manifest.json"));
     const manifestRuns = parseManifestRuns(manifest).filter(
       (manifestRun) => getUnavailableVerdict(manifestRun, true) === undefined,
@@ -189,4 +192,12 @@ function createSourceEditor(base: string): InputEditor {
 async function loadAudit(base: string): Promise<AuditModule> {
   const url = `${base}audit.js`;
   return import(/* @vite-ignore */ url);
+}
+
+function withWorkers(module: AuditModule, workers: AuditState["workers"]): AuditModule {
+  const addWorker = (run: AuditedRun): AuditedRun => {
+    const worker = Object.hasOwn(workers, run.id) ? workers[run.id] : undefined;
+    return worker === undefined ? run : { ...run, worker };
+  };
+  return { ...module, manifestRows: (bytes) => module.manifestRows(bytes).map(addWorker) };
 }
