@@ -10,7 +10,7 @@ const rootWords = toSet(
 );
 
 /** The controls that widgets share. Only `controlsFile` may style them outside a root. */
-const controlWords = toSet("box controls go meter");
+const controlWords = toSet("box controls go load-notice meter");
 const controlsFile = "site/styles/widgets.css";
 
 /** The classes of the layout and of text, which mean the same everywhere. */

@@ -10,7 +10,7 @@ const budget = {
   /** The HTML and style sheets needed to read the page. */
   reading: 62 * 1024,
   /** Scripts that load before any interaction. */
-  scripts: 26 * 1024,
+  scripts: 28 * 1024,
   fonts: 60 * 1024,
   fontFiles: 2,
 };

@@ -3,6 +3,7 @@ import { forgeryMessages } from "../i18n/en/forgeries.ts";
 import { type CorrectedBill, renderCorrection } from "../views/correction.ts";
 import { defineWidget, pageLanguage, queryRequired } from "./widget/define.ts";
 import { setContent } from "./widget/elements.ts";
+import { followControls } from "./widget/follow-controls.ts";
 
 /**
  * `<correct-bill data-bill="{…}">` lets the reader correct the price of a bill with a slider. It
@@ -14,7 +15,7 @@ defineWidget("correct-bill", (host) => {
   priceSlider.hidden = false;
   const { correction: messages } = forgeryMessages[pageLanguage];
   const bill: CorrectedBill = JSON.parse(host.dataset["bill"] ?? "{}");
-  priceSlider.addEventListener("input", () => {
+  followControls(host, () => {
     const correctPrice = BigInt(priceSlider.value);
     const text = messages.yen(formatThousands(correctPrice));
     priceSlider.setAttribute("aria-valuetext", text);

@@ -2,24 +2,31 @@ import type { RecordingSummary } from "receipts/presentation/runs.ts";
 import type { FigureMark } from "receipts/results/marks.ts";
 import { outputLineMessages } from "../i18n/en/output-line.ts";
 import { artifactLink, runLink } from "../i18n/links.ts";
-import { findOutputLine, renderOutputLine } from "../views/output-line.ts";
+import { findOutputLine, type OutputLine, renderOutputLine } from "../views/output-line.ts";
 import { formatRecordingNote } from "../views/recording-note.ts";
 import { pageLanguage } from "./widget/define.ts";
 import { button, element } from "./widget/elements.ts";
 import { fetchText } from "./widget/load.ts";
 
 /**
- * Opens a popover with the line of output that a figure (a number in the text) comes from. Throws if the line cannot
- * be fetched or found.
+ * Fetches the line of output that a figure (a number in the text) comes from. Returns a function that opens a popover
+ * with that line, or follows the figure's link if there is none.
  */
-export async function showFigurePopover(figure: HTMLAnchorElement): Promise<void> {
+export async function loadFigurePopover(figure: HTMLAnchorElement): Promise<() => void> {
   const origin = getFigureOrigin(figure);
+  // The popover reads only outputs in UTF-8.
+  if (origin.isInput || origin.encoding) return () => location.assign(figure.href);
   const [text, stdout] = await Promise.all([
     fetchText(artifactLink(origin.run, origin.file)),
-    fetchText(artifactLink(origin.run, "stdout.txt")),
+    // Standard output may be withheld.
+    fetchText(artifactLink(origin.run, "stdout.txt")).catch(() => ""),
   ]);
   const line = findOutputLine({ name: origin.file, text, stdout }, origin.pointer);
-  if (line === undefined) throw new Error(`nothing is at ${origin.pointer}`);
+  return () => (line === undefined ? location.assign(figure.href) : showPopover(figure, line));
+}
+
+function showPopover(figure: HTMLAnchorElement, line: OutputLine): void {
+  const origin = getFigureOrigin(figure);
   const messages = outputLineMessages[pageLanguage];
   const isFromStdout = line.file === "stdout.txt";
   const close = button(messages.close, "quiet", () => popover.hidePopover());
@@ -77,7 +84,9 @@ function getFigureOrigin(figure: HTMLAnchorElement) {
   const link = figure.getAttribute("href")?.startsWith("#")
     ? document.querySelector<HTMLAnchorElement>(`${figure.hash} a`)
     : figure;
-  const { run, output, pointer }: FigureMark = JSON.parse(figure.dataset["receiptsMark"] ?? "");
+  const { run, output, pointer, isInput, encoding }: FigureMark = JSON.parse(
+    figure.dataset["receiptsMark"] ?? "",
+  );
   const recordings: readonly RecordingSummary[] = JSON.parse(figure.dataset["recordings"] ?? "[]");
-  return { href: link?.href ?? "", run, file: output, pointer, recordings };
+  return { href: link?.href ?? "", run, file: output, pointer, isInput, encoding, recordings };
 }

@@ -198,6 +198,24 @@ test("the page states the size of the download before the audit starts", async (
   expect(downloaded / announced).toBeCloseTo(1, 1);
 });
 
+test("a malformed digest opens the options, and each input keeps its edit while another is shown", async () => {
+  await openAuditPage();
+  const options = page.locator("audit-here .options");
+  await options.getByText("Edit an input first").press("Enter");
+  const [list, field] = [options.locator("select"), options.locator("textarea:not([readonly])")];
+  await field.fill("mine");
+  await list.selectOption({ index: 1 });
+  await expect.poll(() => field.inputValue()).not.toBe("mine");
+  await list.selectOption({ index: 0 });
+  expect(await field.inputValue()).toBe("mine");
+
+  const digest = options.locator("input[type=text]").first();
+  await digest.fill("abc");
+  await options.locator("> summary").press("Enter");
+  await page.locator("audit-here button.go").press("Enter");
+  expect(await digest.isVisible()).toBe(true);
+});
+
 test("the audit waits after HTTP 429, says so, and passes", async () => {
   const resume = Promise.withResolvers<void>();
   let requests = 0;

@@ -411,7 +411,9 @@ describe("the admission demo's editor", () => {
     await button("editor").press("Enter");
     await editorContent().press("Control+End");
     await page.keyboard.type("x");
-    await workbench().locator(".flaws code", { hasText: "batch-sample.json" }).waitFor();
+    await workbench()
+      .locator(".flaws code", { hasText: /^batch-sample\.json:\d+:1$/ })
+      .waitFor();
     const focused = await workbench().evaluateHandle((host) => {
       const diagnostic = host.querySelector<HTMLElement>(".flaws button");
       diagnostic?.focus();
@@ -502,6 +504,22 @@ describe("the admission demo's editor", () => {
 });
 
 describe("a share link of the admission demo", () => {
+  test("survives a change of language, and says that the parity rule sets its edited spec aside", async () => {
+    await openDemo("?from=feed");
+    await button("editor").press("Enter");
+    await workbench().locator("[data-tab=spec]").press("Enter");
+    await editorContent().press("Control+End");
+    await page.keyboard.type("# mine");
+    await openFolds();
+    await control("parity").check();
+    await workbench().locator(".lessons", { hasText: "Your edited spec is set aside." }).waitFor();
+    await expect.poll(() => page.url()).toMatch(/parity=1&spec=/);
+    const link = page.url();
+    await page.locator("header a[hreflang=ja]").press("Enter");
+    await page.waitForURL(link.replace("/en/", "/ja/"));
+    await workbench().locator(".lessons", { hasText: "編集した仕様は使われていません" }).waitFor();
+  });
+
   test("restores the settings and edits in a new page", async () => {
     await openDemo();
     await button("credit-twice").press("Enter");

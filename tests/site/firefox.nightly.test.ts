@@ -3,6 +3,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import { base, dist } from "../support/built-site.ts";
 import { hasFirefox, openFirefox } from "./support/firefox.ts";
 import { type SiteServer, serveSite } from "./support/static-server.ts";
+import { testWidgetState } from "./widget-state.conformance.ts";
 
 // Smoke tests of each kind of interactive page in a stock Firefox. The other browser tests use Chromium and test each
 // page in more depth.
@@ -145,3 +146,5 @@ describe.skipIf(!hasFirefox)("in Firefox", () => {
     await waitForElement("html[data-theme=dark] article");
   });
 });
+
+describe.skipIf(!hasFirefox)("in Firefox", () => testWidgetState(openFirefox));

@@ -212,11 +212,27 @@ test("the scenario editor reproduces the published result, and runs edits of the
   expect(await workbench.locator("img").count()).toBe(0);
 });
 
-test("the edit that the page suggests fixes its scenario", async () => {
-  const { openEditor, write, run } = getLab(await open("en"));
+test("the edit that the page suggests fixes its scenario, also during a run, and outlasts another scenario and a reload", async () => {
+  const page = await open("en");
+  const { status, openEditor, choose, write, press, run } = getLab(page);
   await openEditor();
+  const { promise: isEdited, resolve } = Promise.withResolvers<void>();
+  await page.route("**/_astro/solver.worker-*.js", (route) =>
+    isEdited.then(() => route.continue()),
+  );
+  await press("Run it here");
   const scenario = readSource("correction/in-two.json");
   await write("in-two.json", scenario.replace("amend_in_two", "amend_in_one"));
+  resolve();
+  await status.getByText(/Every property holds|Violated/).waitFor();
+  expect(await status.textContent()).toContain("Every property holds.");
+
+  await openEditor();
+  await choose("lost-update");
+  await expect.poll(() => page.url()).toMatch(/lost-update$/);
+  await choose("correction-in-two");
+  await expect.poll(() => page.url()).toMatch(/&in-two\.json=/);
+  await page.reload();
   await run("Every property holds.");
 });
 

@@ -1,7 +1,7 @@
 import type { Page } from "playwright-core";
 import { beforeAll, describe, expect, test } from "vitest";
 import { nightly } from "../support/nightly.ts";
-import { openIsolatedTab } from "./support/shared-tab.ts";
+import { createSharedTab, openIsolatedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
 // Reads the pages under conditions that differ from the build's: in another time zone, and in print.
@@ -37,6 +37,29 @@ describe("a page", () => {
       expect(await readTexts(losAngelesPage)).toEqual(staticTexts);
     },
   );
+});
+
+test("a click on a number says that its output is loading, or has failed to load", async () => {
+  const page = await createSharedTab(site)();
+  await page.goto(site.url("en/blog/the-append-only-ledger/"));
+  const { promise: hasWaited, resolve } = Promise.withResolvers<void>();
+  await page.route("**/artifacts/**", (route) => hasWaited.then(() => route.abort()));
+  const figure = page.locator("a.receipts-figure:visible").first();
+  await figure.press("Enter");
+  await page.getByText("Loading…").waitFor();
+  resolve();
+  await page.getByText("could not be loaded").waitFor();
+  await page.unroute("**/artifacts/**");
+  await figure.press("Enter");
+  await page.locator(".said-line").waitFor();
+  expect(await page.locator(".load-notice").count()).toBe(0);
+});
+
+test("the language link of a translated manual leads to the same section", async () => {
+  const page = await createSharedTab(site)();
+  await page.goto(site.url("ja/docs/receipts/components/#文字コード"));
+  await page.locator("header a[hreflang=en]").press("Enter");
+  await page.waitForURL(site.url("en/docs/receipts/components/#encodings"));
 });
 
 test("a post is printed on white, with collapsed sections open, full digests and link URLs", async () => {

@@ -13,6 +13,12 @@ const watermarkPost = "blog/why-the-watermark/";
 type SearchCase = readonly [query: string, ...pages: string[]];
 
 const sharedCases: readonly SearchCase[] = [
+  ["receipts", "docs/receipts/"],
+  ["evenly", "docs/evenly/"],
+  ["yichus admit", "docs/admit/"],
+  ["Yichus race", "docs/race/"],
+  ["yichus interleave", "docs/interleave/"],
+  ["evenly limitations", "docs/evenly/limitations/"],
   ["expectNoRace", "docs/race/expect-no-race/"],
   ["csv import", "docs/evenly/import-export/"],
   ["deploy", "docs/deploying/", "docs/receipts/site/"],
@@ -172,6 +178,18 @@ describe("the search form", () => {
       await page.keyboard.type("expectNoRace");
       await page.keyboard.press("Enter");
       await page.waitForURL(/docs\/race\/expect-no-race\/$/);
+    },
+  );
+
+  test.for(["en", "ja"])(
+    "on the error page of an address in %s finds pages in that language",
+    async (language) => {
+      const page = await openFreshTab();
+      await page.goto(site.url(`${language}/no-such-page/?q=evenly`));
+      const link = page.locator(".search-results a").first();
+      expect(await link.evaluate((it: HTMLAnchorElement) => it.href)).toBe(
+        site.url(`${language}/docs/evenly/`),
+      );
     },
   );
 

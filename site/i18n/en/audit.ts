@@ -14,10 +14,11 @@ const messages = {
   invalidDigest: "A SHA-256 is 64 hexadecimal digits.",
   edit: "Edit an input first",
   editHelp:
-    "Test the audit itself: edit one input, and every run that reads it uses your version. These runs are marked as edited, because their output says nothing about the published result.",
+    "Test the audit itself: edit an input, and every run that reads it uses your version. These runs are marked as edited, because their output says nothing about the published result.",
+  optionsChanged:
+    "You have changed the options or a file since the audit started. Run it again, or undo the change to see its report.",
   editInputLabel: "Input to edit",
   editTextLabel: "Your version",
-  inputFetchFailed: "The input could not be fetched.",
   editedNotice: (path: string) => `You edited ${path}, so this run has no verdict.`,
   editedOutputIdentical: "The output still matches the published one.",
   runsEdited: (count: number) =>

@@ -8,9 +8,7 @@ const messages = {
     `This downloads the editor and the checker, up to ${kilobytes} kB compressed.`,
   run: "Run it here",
   reset: "Reset to the published files",
-  fetching: "Fetching the sources…",
   ready: "Edit the files, then run the checker.",
-  fetchFailed: (reason: string) => `The sources could not be fetched: ${reason}`,
   running: "Running…",
   stopped: "Stopped before the checker finished.",
   tookTooLong: (seconds: number) =>

@@ -117,7 +117,6 @@ export const messages = {
   anomaly: "Anomaly",
   never: "never",
   failureCount: (failing: string, all: string) => `${failing} of ${all}`,
-  fetchFailed: "PostgreSQL’s responses could not be fetched. Try again in a moment.",
   invalidLink:
     "The steps in this link are not valid for this race, so it starts from the beginning.",
   outdatedLink:

@@ -33,7 +33,6 @@ const messages = {
   },
   caption:
     "Every state comes from evenly’s relay on PostgreSQL. A and B stand for bill IDs, and amounts are Asha’s, in yen.",
-  fetchFailed: "The states could not be loaded. Check your connection, and try again.",
 };
 
 export type RedeliveryMessages = typeof messages;

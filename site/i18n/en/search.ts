@@ -12,7 +12,6 @@ const messages = {
   topResults: "Showing the best # results.",
   droppedWords: "Left out of the search: #.",
   approximateWords: "No page contains #, so similar words are shown.",
-  loadFailed: "The search index could not be loaded. Try again in a moment.",
   results: "Results",
   close: "Close",
   allPages: "All pages",

@@ -89,6 +89,18 @@ const messages = {
       "The search bound is exceeded.",
       " Too many transfers affect the invariant, and the solver does not guess. To get verdicts, drag the hot-account share to the left, or raise the search bound in Settings.",
     ],
+    "beyond any search bound": [
+      "The search bound is exceeded.",
+      " Too many transfers affect the invariant, even for the highest bound, and the solver does not guess. To get verdicts, drag the hot-account share to the left, or use fewer operations.",
+    ],
+    "spec set aside": [
+      "Your edited spec is set aside.",
+      " The parity rule has a spec of its own. Turn the rule off in Settings to use yours again.",
+    ],
+    "policy set aside": [
+      "Your edited parity spec is set aside.",
+      " Turn the parity rule on in Settings to use it again.",
+    ],
   } satisfies Record<Lesson, readonly [string, string]>,
   recorded: "The solver computed this result when the site was built.",
   settings: "Settings: batch, parity rule and search bound",
@@ -118,7 +130,6 @@ const messages = {
   // Shown if the solver itself fails to run.
   broken: (reason: string) =>
     `The solver could not run in this browser, so there is no verdict: ${reason}`,
-  editorLoadFailed: (reason: string) => `The editor could not be loaded: ${reason}`,
   outOfRange: (name: string, min: number, max: number) =>
     `${name}: enter an integer from ${min} to ${max}.`,
   counts: ({ admitted, deferred, inconclusive, refused }: VerdictCounts) =>

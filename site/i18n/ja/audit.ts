@@ -13,9 +13,10 @@ export const messages: AuditMessages = {
   edit: "先に入力を変える",
   editHelp:
     "入力を1つ変えると、その入力を読む実行を、変えた内容で再実行します。判定は「編集済み」になり、公開中の結果の判定には使いません。",
+  optionsChanged:
+    "監査の開始後に、オプションかファイルが変更されました。もう一度実行するか、変更を元に戻すと結果が表示されます。",
   editInputLabel: "変える入力",
   editTextLabel: "変更後の内容",
-  inputFetchFailed: "取得できませんでした。",
   editedNotice: (path) => `${path} を変えたので、判定できません。`,
   editedOutputIdentical: "それでも出力は公開中のものと同じです。",
   runsEdited: (count) => `${count} 件は、編集した入力を使いました。`,

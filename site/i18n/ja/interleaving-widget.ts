@@ -8,9 +8,7 @@ export const messages: InterleavingWidgetMessages = {
     `エディターとチェッカーを読み込みます（圧縮後、最大${kilobytes} kB）。`,
   run: "ここで実行する",
   reset: "公開ファイルに戻す",
-  fetching: "ソースを取得しています…",
   ready: "好きなように書き換えて、実行してください。",
-  fetchFailed: (reason) => `ソースを取得できませんでした：${reason}`,
   running: "実行しています…",
   stopped: "答えが出る前に止めました。",
   tookTooLong: (seconds) =>

@@ -23,5 +23,4 @@ export const messages: RedeliveryMessages = {
   },
   caption:
     "どの状態も、PostgreSQL上でevenlyのリレーを実行した結果です。AとBは支出のID、金額はAshaの分（円）です。",
-  fetchFailed: "状態を読み込めませんでした。接続を確認して、もう一度試してください。",
 };

@@ -10,7 +10,6 @@ export const messages: SearchMessages = {
   topResults: "上位#件を表示しています。",
   droppedWords: "#を除いて検索しました。",
   approximateWords: "#を含むページがないため、近い語で検索しました。",
-  loadFailed: "索引を取得できませんでした。少し待って、もう一度試してください。",
   results: "検索結果",
   close: "閉じる",
   allPages: "ページの一覧",

@@ -76,6 +76,18 @@ export const messages: WorkbenchMessages = {
       "探索の上限を超えました。",
       "不変条件に影響する振替が多すぎるため、ソルバーは判定しません。判定を得るには、ホット口座の割合を左に動かすか、設定で探索の上限を上げてください。",
     ],
+    "beyond any search bound": [
+      "探索の上限を超えました。",
+      "不変条件に影響する振替が、上限を最大にしても多すぎるため、ソルバーは判定しません。判定を得るには、ホット口座の割合を左に動かすか、操作の数を減らしてください。",
+    ],
+    "spec set aside": [
+      "編集した仕様は使われていません。",
+      "偶数ルールには専用の仕様があります。編集した仕様に戻すには、設定で偶数ルールをオフにしてください。",
+    ],
+    "policy set aside": [
+      "編集した偶数ルールの仕様は使われていません。",
+      "もう一度使うには、設定で偶数ルールをオンにしてください。",
+    ],
   },
   recorded: "サイトのビルド時に、ソルバーが計算した結果です。",
   settings: "設定：バッチ、偶数ルール、探索の上限",
@@ -103,7 +115,6 @@ export const messages: WorkbenchMessages = {
   },
   stopped: "判定の途中で停止しました。",
   broken: (reason) => `このブラウザーでは実行できなかったので、判定できません：${reason}`,
-  editorLoadFailed: (reason) => `エディターを読み込めませんでした：${reason}`,
   outOfRange: (name, min, max) => `${name}：${min}から${max}までの整数を入力してください。`,
   counts: ({ admitted, deferred, inconclusive, refused }) =>
     `受理${admitted}件、見送り${deferred}件、判定不能${inconclusive}件${refused > 0 ? `、却下${refused}件` : ""}。`,

@@ -12,6 +12,7 @@ import {
   showStatus,
   verdictLine,
 } from "../widget/elements.ts";
+import { followControls } from "../widget/follow-controls.ts";
 import { getInsecureContextMessage } from "../widget/secure-origin.ts";
 import { createProgressMeter, createTask } from "../widget/task.ts";
 import type { AuditedRun, AuditModule } from "./audit-module.ts";
@@ -49,13 +50,27 @@ defineWidget("audit-here", (host) => {
     resultsArea: element("div", "found"),
   };
   const form = createOptionsForm(createSourceEditor(state));
+  const outdatedNotice = element("div", { "aria-live": "polite" });
+  let auditedOptions: string | undefined;
+  // A report is hidden while the options differ from those with which it started.
+  const update = (): void => {
+    const isOutdated =
+      auditedOptions !== undefined && auditedOptions !== JSON.stringify(form.read());
+    for (const part of [state.status, state.resultsArea]) part.hidden = isOutdated;
+    if (outdatedNotice.hasChildNodes() === isOutdated) return;
+    showStatus(outdatedNotice, ...(isOutdated ? [messages.optionsChanged] : []));
+  };
   const { startButton, stopButton } = createTask(messages.start, async (signal) => {
+    if (!form.validate()) return;
     const options = form.read();
-    if (options === undefined) return;
+    auditedOptions = JSON.stringify(options);
+    update();
     await runAudit(options, signal, state);
     state.meter.host.hidden = true;
     startButton.textContent = messages.runAgain;
   });
+  // The file that a reader can forge is outside this element.
+  followControls(document.body, update);
   const notice = element("p", "soft notice", messages.downloadNotice(undefined, form.databaseSize));
   void fetchSiteSize(base).then((bytes) => {
     if (bytes === undefined) return;
@@ -66,6 +81,7 @@ defineWidget("audit-here", (host) => {
     host,
     buttonRow(startButton, stopButton, state.meter.host),
     state.status,
+    outdatedNotice,
     notice,
     form.host,
     state.resultsArea,

@@ -1,6 +1,8 @@
 import { auditMessages } from "../../i18n/en/audit.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { element } from "../widget/elements.ts";
+import { setOptions } from "../widget/fields.ts";
+import { showLoading } from "../widget/show-loading.ts";
 
 const messages = auditMessages[pageLanguage];
 
@@ -9,12 +11,12 @@ export type InputEdit = { readonly path: string; readonly text: string };
 
 export type InputEditor = {
   readonly element: HTMLElement;
-  /** Returns the reader's text if it differs from the published one. */
-  readonly getEdit: () => InputEdit | undefined;
+  /** Returns the reader's texts that differ from the published ones. */
+  readonly getEdits: () => readonly InputEdit[];
 };
 
 /**
- * Creates a collapsed editor for one input file of a run. Calls `listInputPaths` and `readInput` only after the reader
+ * Creates a collapsed editor for the input files of runs. Calls `listInputPaths` and `readInput` only after the reader
  * expands it.
  */
 export function createInputEditor(
@@ -22,25 +24,39 @@ export function createInputEditor(
   readInput: (path: string) => Promise<string>,
 ): InputEditor {
   const fileSelect = element("select", { "aria-label": messages.editInputLabel });
-  const field = element("textarea", { rows: 12, "aria-label": messages.editTextLabel });
+  const field = element("textarea", {
+    rows: 12,
+    readonly: true,
+    "aria-label": messages.editTextLabel,
+  });
   const status = element("p", { role: "status" });
-  let loadedFile = { path: "", text: "" };
-  const loadSelectedFile = async () => {
-    const path = fileSelect.value;
-    try {
-      const text = await readInput(path);
-      // Another file may have been chosen meanwhile.
-      if (path !== fileSelect.value) return;
-      status.textContent = "";
-      // A file that was selected twice is fetched twice. The second response must not overwrite the reader's edit.
-      if (path === loadedFile.path) return;
-      loadedFile = { path, text };
-      field.value = loadedFile.text;
-    } catch {
-      status.textContent = messages.inputFetchFailed;
+  /** The files that have been fetched, by path. Each keeps its edits while another is selected. */
+  const files = new Map<string, { readonly published: string; text: string }>();
+  const update = async () => {
+    if (fileSelect.options.length === 0) {
+      const paths = await showLoading(status, listInputPaths());
+      if (paths === undefined) return;
+      setOptions(
+        fileSelect,
+        paths.map((value) => ({ value, text: value })),
+      );
     }
+    const path = fileSelect.value;
+    field.readOnly = !files.has(path);
+    field.value = files.get(path)?.text ?? "";
+    const published = await showLoading(
+      status,
+      Promise.resolve(files.get(path)?.published ?? readInput(path)),
+    );
+    if (published === undefined || files.has(path)) return;
+    files.set(path, { published, text: published });
+    if (path === fileSelect.value) await update();
   };
-  fileSelect.addEventListener("change", () => void loadSelectedFile());
+  fileSelect.addEventListener("change", () => void update());
+  field.addEventListener("input", () => {
+    const file = files.get(fileSelect.value);
+    if (file !== undefined) file.text = field.value;
+  });
   const details = element(
     "details",
     "edit",
@@ -50,17 +66,14 @@ export function createInputEditor(
     field,
     status,
   );
-  details.addEventListener("toggle", async () => {
-    if (!details.open || fileSelect.options.length > 0) return;
-    const paths = await listInputPaths().catch(() => []);
-    fileSelect.append(...paths.map((path) => new Option(path, path)));
-    await loadSelectedFile();
+  details.addEventListener("toggle", () => {
+    if (details.open) void update();
   });
   return {
     element: details,
-    getEdit: () =>
-      loadedFile.path === "" || field.value === loadedFile.text
-        ? undefined
-        : { path: loadedFile.path, text: field.value },
+    getEdits: () =>
+      [...files].flatMap(([path, { published, text }]) =>
+        text === published ? [] : { path, text },
+      ),
   };
 }

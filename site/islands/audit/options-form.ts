@@ -10,7 +10,7 @@ import { getTamperedFile } from "./tampered-file.ts";
 
 const messages = auditMessages[pageLanguage];
 
-/** Creates the audit's collapsible options. If a digest is malformed, `read` shows the error and returns undefined. */
+/** Creates the audit's collapsible options. If a digest is malformed, `validate` shows the error and returns false. */
 export function createOptionsForm(inputEditor: InputEditor) {
   const [pagesCheckbox, databaseCheckbox] = [checkbox(true), checkbox(true)];
   const [manifestDigestInput, executionDigestInput] = [textInput(), textInput()];
@@ -25,26 +25,29 @@ export function createOptionsForm(inputEditor: InputEditor) {
     field(messages.executionDigest, executionDigestInput),
     inputEditor.element,
   );
-  const read = (): BrowserAuditOptions | undefined => {
-    if (![manifestDigestInput, executionDigestInput].every(validateDigest)) return undefined;
+  const read = (): BrowserAuditOptions => {
     return {
       withPages: pagesCheckbox.checked,
       withDatabase: databaseCheckbox.checked,
       manifest: readDigest(manifestDigestInput),
       execution: readDigest(executionDigestInput),
-      edit: inputEditor.getEdit(),
+      edits: inputEditor.getEdits(),
       tampered: getTamperedFile(),
     };
   };
-  return { host, read, databaseSize: size };
+  const validate = (): boolean =>
+    [manifestDigestInput, executionDigestInput].every((input) => validateDigest(input, host));
+  return { host, read, validate, databaseSize: size };
 }
 
 function readDigest(input: HTMLInputElement): string | undefined {
   return input.value.trim().toLowerCase() || undefined;
 }
 
-function validateDigest(input: HTMLInputElement): boolean {
+function validateDigest(input: HTMLInputElement, options: HTMLDetailsElement): boolean {
   const isValid = /^(?:[0-9a-f]{64})?$/.test(readDigest(input) ?? "");
   input.setCustomValidity(isValid ? "" : messages.invalidDigest);
+  // A browser reports nothing for a field that is folded away.
+  if (!isValid) options.open = true;
   return input.reportValidity();
 }

@@ -44,7 +44,7 @@ export type BrowserAuditOptions = {
   /** The expected digest of `execution.json`, if the reader supplied one. */
   readonly execution: string | undefined;
   /** The reader's replacement for one input. */
-  readonly edit: InputEdit | undefined;
+  readonly edits: readonly InputEdit[];
   /** A published file that the reader changed on the page, to see the audit detect it. */
   readonly tampered: TamperedFile | undefined;
 };
@@ -116,7 +116,7 @@ export async function runBrowserAudit(
     context.onProgress("runProgress", runs.size, manifestRuns.length);
     const verdict =
       getUnavailableVerdict(manifestRun, options.withDatabase) ??
-      (await rerunAndCompare(manifestRun, options.edit, served, context));
+      (await rerunAndCompare(manifestRun, options.edits, served, context));
     runs.set(manifestRun.id, verdict);
     context.onRun(manifestRun, verdict);
   }
@@ -140,14 +140,15 @@ function getUnreportedFiles(report: AuditReport, filesRead: readonly string[]): 
 
 async function rerunAndCompare(
   manifestRun: AuditedRun,
-  edit: InputEdit | undefined,
+  edits: readonly InputEdit[],
   served: PublishedCopy,
   context: BrowserAuditContext,
 ): Promise<RerunVerdict> {
   const plan = createRerunPlan(manifestRun, context.base);
   // A manifest lists the input files of a run under the key `materials`.
-  const editedIndex = manifestRun.materials.findIndex(({ name }) => name === edit?.path);
-  const editedName = plan.inputs[editedIndex]?.name;
+  const used = manifestRun.materials.flatMap(({ name }, index) =>
+    edits.filter(({ path }) => path === name).map((edit) => ({ ...edit, index })),
+  );
   const result = await rerun(plan, {
     limitMilliseconds: context.limitMilliseconds,
     onStage: () => {},
@@ -158,12 +159,11 @@ async function rerunAndCompare(
       return bytes;
     },
     signal: context.signal,
-    ...(editedName === undefined || edit === undefined
-      ? {}
-      : { inputOverrides: new Map([[editedName, edit.text]]) }),
+    inputOverrides: new Map(used.map(({ index, text }) => [plan.inputs[index]?.name ?? "", text])),
   });
   const verdict = checkRerun(plan, result);
-  return editedName === undefined || verdict.mark === "unknown" || edit === undefined
+  const path = used.map((edit) => edit.path).join(", ");
+  return used.length === 0 || verdict.mark === "unknown"
     ? verdict
-    : { mark: "edited", result, path: edit.path, isSame: verdict.mark === "good" };
+    : { mark: "edited", result, path, isSame: verdict.mark === "good" };
 }

@@ -3,6 +3,7 @@ import { tamperMessages } from "../../i18n/en/tamper-file.ts";
 import { renderDigestDigits, renderDigestStatus } from "../../views/digest-comparison.ts";
 import { defineWidget, pageLanguage, queryRequired } from "../widget/define.ts";
 import { setContent } from "../widget/elements.ts";
+import { followControls } from "../widget/follow-controls.ts";
 import { getInsecureContextMessage } from "../widget/secure-origin.ts";
 
 /**
@@ -29,12 +30,11 @@ defineWidget("forge-file", (host) => {
     );
     resetButton.disabled = digest === accepted.digest;
   };
-  field.addEventListener("input", () => void updateDigest());
+  followControls(host, () => void updateDigest());
   resetButton.addEventListener("click", () => {
     field.value = accepted.text;
     field.focus();
-    void updateDigest();
+    // The audit reads this field too.
+    field.dispatchEvent(new Event("input", { bubbles: true }));
   });
-  // A browser may restore the typed text when the page is reloaded.
-  if (field.value !== accepted.text) void updateDigest();
 });

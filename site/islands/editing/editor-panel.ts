@@ -53,6 +53,12 @@ export function createEditorPanel<Name extends string>(
     tabs.select(name);
     editor?.goTo(name, region);
   };
+  const locate = ({ path, region }: SourceDiagnostic): string => {
+    const name = findFile(path);
+    if (name === undefined) return path;
+    const lines = getText(name).slice(0, region.start).split("\n");
+    return `${path}:${lines.length}:${[...(lines.at(-1) ?? "")].length + 1}`;
+  };
   const load = lazy(async () => {
     const { openEditor } = await import("../../editor/open-editor.ts");
     host.hidden = false;
@@ -95,7 +101,10 @@ export function createEditorPanel<Name extends string>(
         return name === undefined ? [] : [{ ...item, name }];
       });
       editor?.setDiagnostics(diagnostics);
-      replaceDiagnosticList(list, isListed ? createDiagnosticList(checkResult, goTo) : undefined);
+      replaceDiagnosticList(
+        list,
+        isListed ? createDiagnosticList(checkResult, goTo, locate) : undefined,
+      );
     },
     mark: (name: Name, position: { readonly line: number; readonly column: number }) => {
       tabs.select(name);
@@ -120,11 +129,12 @@ function replaceDiagnosticList(list: HTMLElement, content: Content): void {
 function createDiagnosticList(
   { located, printed }: CheckDiagnostics,
   goTo: (diagnostic: SourceDiagnostic) => void,
+  locate: (diagnostic: SourceDiagnostic) => string,
 ): Content {
   if (located.length === 0) return line(printed === "" ? messages.noProblems : printed.trim());
   const items = located.map((diagnostic) => {
     const hint = diagnostic.hint && element("span", "soft", ` ${diagnostic.hint}`);
-    const label = [element("code", "", diagnostic.path), ` ${diagnostic.message}`, hint];
+    const label = [element("code", "", locate(diagnostic)), ` ${diagnostic.message}`, hint];
     return element(
       "li",
       "",

@@ -8,6 +8,7 @@ import { renderSummary, renderTimeline } from "../../views/hot-account/timeline.
 import { defineWidget, pageLanguage, queryRequired } from "../widget/define.ts";
 import { setContent } from "../widget/elements.ts";
 import { formatFailure, toTaskFailure } from "../widget/failure.ts";
+import { followControls } from "../widget/follow-controls.ts";
 import { lazy } from "../widget/load.ts";
 import { openPayoutSolver } from "./solve-payouts.ts";
 
@@ -38,12 +39,10 @@ defineWidget("hot-account", (host) => {
       .then(show, (error: unknown) => show([], formatFailure(toTaskFailure(error), messages)))
       .finally(() => clearTimeout(timer));
   };
-  host.addEventListener("input", update);
+  followControls(host, update);
   // The figure fills the first screen, so a pointer above it is no reason to download the solver.
   const warmUp = () => void solve(readSliders(host)).catch(() => undefined);
   host.addEventListener("input", warmUp, { once: true });
-  // The reader may have used a control before this script arrived.
-  if ([...host.querySelectorAll("input")].some(isChanged)) update();
 });
 
 function readSliders(host: HTMLElement): PayoutSettings {
@@ -61,8 +60,4 @@ function draw(
   const timeline = renderTimeline(settings, outcomes, messages);
   setContent(queryRequired(host, "[data-part=picture]"), timeline);
   setContent(queryRequired(host, "[role=status]"), notice ?? renderSummary(outcomes, messages));
-}
-
-function isChanged(input: HTMLInputElement): boolean {
-  return input.value !== input.defaultValue || input.checked !== input.defaultChecked;
 }

@@ -1,16 +1,9 @@
 import { scriptBudgets } from "@receipts/formats/site/script-budgets.ts";
-import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { interleavingWidgetMessages } from "../../i18n/en/interleaving-widget.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";
-import {
-  button,
-  buttonRow,
-  createStatusArea,
-  element,
-  setContent,
-  showStatus,
-} from "../widget/elements.ts";
+import { button, buttonRow, createStatusArea, element, setContent } from "../widget/elements.ts";
 import { lazy } from "../widget/load.ts";
+import { showLoading } from "../widget/show-loading.ts";
 import type { InterleavingDemo } from "./demo.ts";
 import type { Lab } from "./lab.ts";
 
@@ -27,14 +20,11 @@ defineWidget("interleave-here", (host) => {
   const container = element("div", "lab", status);
   const page = { host: container, status, demos, demoSelect };
   const load = lazy(async () => (await import("./lab.ts")).mountLab(page));
-  const runLabAction = (action: keyof Lab) =>
-    load()
-      .then((lab) => lab[action]())
-      .catch((error: unknown) => showStatus(status, messages.broken(getErrorMessage(error))));
+  const runLabAction = async (action: keyof Lab) => (await showLoading(status, load()))?.[action]();
   const followHash = (): void => {
     if (/^#i\d+:/.test(location.hash)) void runLabAction("followLink");
   };
-  const editButton = button(messages.edit, "edit", () => runLabAction("openSelectedDemo"));
+  const editButton = button(messages.edit, "edit", () => runLabAction("update"));
   const { editor, editorWorker, languageFeatures } = scriptBudgets;
   const kilobytes = (editor + editorWorker + languageFeatures) / 1000;
   setContent(

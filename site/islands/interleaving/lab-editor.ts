@@ -1,19 +1,35 @@
 import type { SourceText } from "../../workers/editor-messages.ts";
 import { debounce } from "../editing/debounce.ts";
-import { createEditorPanel, type EditorPanel } from "../editing/editor-panel.ts";
+import { createEditorPanel } from "../editing/editor-panel.ts";
 import type { EditorWorker } from "../editing/editor-worker.ts";
 import { element } from "../widget/elements.ts";
-import { type DemoDrafts, getDraftText, isScenario } from "./demo.ts";
+import {
+  type DemoDrafts,
+  fetchDrafts,
+  getDraftText,
+  type InterleavingDemo,
+  isScenario,
+} from "./demo.ts";
+
+/** A demo whose files have been fetched, with their editor. */
+export type OpenDemo = {
+  readonly demo: InterleavingDemo;
+  readonly drafts: DemoDrafts;
+  readonly host: HTMLElement;
+  /** Shows and checks the drafts, after they were changed outside the editor. */
+  readonly refresh: () => void;
+};
 
 /**
- * Creates an editor for a demo's files, with a tab for each. Edits are stored in the drafts, and checked when the
- * reader stops typing.
+ * Fetches a demo's files, and creates an editor with a tab for each. Edits are stored in the drafts, and checked when
+ * the reader stops typing.
  */
-export function createLabEditor(
-  drafts: DemoDrafts,
+export async function openLabEditor(
+  demo: InterleavingDemo,
   worker: EditorWorker,
   onEdit: () => void,
-): { readonly host: HTMLElement; readonly panel: EditorPanel<string> } {
+): Promise<OpenDemo> {
+  const drafts = await fetchDrafts(demo);
   const names = [...drafts.published.keys()];
   const host = element("div", { class: "editor-panel", id: "lab" });
   const getTexts = (predicate: (name: string) => boolean): readonly SourceText[] =>
@@ -42,6 +58,11 @@ export function createLabEditor(
     sources: { worker, getPrograms: () => [getSources()] },
     findFile: (path) => names.find((name) => name === path),
   });
+  await panel.open();
   check();
-  return { host, panel };
+  const refresh = (): void => {
+    panel.refresh(names);
+    check();
+  };
+  return { demo, drafts, host, refresh };
 }

@@ -16,40 +16,30 @@ import type { InterleavingWidgetMessages } from "../../i18n/en/interleaving-widg
 import { renderPropertyTable } from "../../views/property-table.ts";
 import { getServerExecutions, renderSchedule } from "../../views/schedule.ts";
 import { pageLanguage } from "../widget/define.ts";
-import { element, line, setContent, verdictLine } from "../widget/elements.ts";
+import { type Content, element, line, verdictLine } from "../widget/elements.ts";
 import { type DemoDrafts, getDraftText, type InterleavingDemo, isScenario } from "./demo.ts";
 import type { DraftsResult } from "./run-drafts.ts";
 import { createSchedulePanel } from "./schedule-panel.ts";
 
-/** The elements, inputs and messages needed to show a result. */
-export type ResultTarget = {
+/** The inputs and messages needed to render a result. */
+type ResultSource = {
   readonly messages: InterleavingWidgetMessages;
-  readonly status: HTMLElement;
-  readonly result: HTMLElement;
   readonly demo: InterleavingDemo;
   readonly drafts: DemoDrafts;
 };
 
-/** Shows the verdicts and the first schedule, using the same views as the build. */
+/** Renders the verdicts and the first schedule, using the same views as the build. */
 export async function renderDraftsResult(
   response: DraftsResult,
-  target: ResultTarget,
-): Promise<void> {
-  const { messages, status, result, drafts } = target;
-  if (response.result === undefined) {
-    status.replaceChildren(
-      element("p", "", messages.invalidInput),
-      element("pre", "", response.problems),
-    );
-    result.replaceChildren();
-    return;
-  }
+  { messages, demo, drafts }: ResultSource,
+): Promise<{ readonly status: Content; readonly result?: Content }> {
+  if (response.result === undefined)
+    return { status: [line(messages.invalidInput), element("pre", "", response.problems)] };
   const interleaving = decodeInterleaving(response.result);
   const scheduleMessages = interleavingMessages[pageLanguage];
   const [schedule] = interleaving.schedules;
-  const executed = response.matchesPublished ? await fetchServerResult(target.demo) : undefined;
-  setContent(
-    result,
+  const executed = response.matchesPublished ? await fetchServerResult(demo) : undefined;
+  const result = [
     renderPropertyTable(interleaving, scheduleMessages),
     schedule &&
       renderSchedule({
@@ -62,12 +52,13 @@ export async function renderDraftsResult(
       }),
     schedule &&
       createDatabasePanel({ interleaving, schedule, executed, drafts, messages: scheduleMessages }),
-  );
-  status.replaceChildren(
+  ];
+  const status = [
     createComparisonLine(response, drafts.edited.size > 0, messages),
     element("p", "", formatVerdict(interleaving, messages)),
     ...(response.problems === "" ? [] : [element("pre", "", response.problems)]),
-  );
+  ];
+  return { status, result };
 }
 
 const figureId = "schedule-here";

@@ -1,15 +1,14 @@
 import { defineWidget, queryRequired } from "../widget/define.ts";
 import { lazy, preload } from "../widget/load.ts";
+import { showLoading } from "../widget/show-loading.ts";
 
 /** `<redelivery-here data-artifact="…">` loads its code and the recorded states when the reader first approaches it. */
 defineWidget("redelivery-here", (host) => {
   const load = lazy(async () => (await import("./play-redelivery.ts")).playRedelivery(host));
   preload(host, load);
-  const reportFailure = () =>
-    queryRequired(host, "[role=status]").replaceChildren(host.dataset["failure"] ?? "");
+  const status = queryRequired(host, "[role=status]");
   for (const button of host.querySelectorAll("button"))
-    button.addEventListener(
-      "click",
-      () => void load().then((press) => press(button.value), reportFailure),
+    button.addEventListener("click", async () =>
+      (await showLoading(status, load()))?.(button.value),
     );
 });

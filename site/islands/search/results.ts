@@ -1,4 +1,6 @@
+import type { Language } from "@receipts/formats/site/languages.ts";
 import { searchMessages } from "../../i18n/en/search.ts";
+import { pageLink } from "../../i18n/links.ts";
 import {
   createSearch,
   getExcerpt,
@@ -9,34 +11,32 @@ import {
 import { pageLanguage, queryRequired } from "../widget/define.ts";
 import { element, line } from "../widget/elements.ts";
 import { fetchText, lazy, preload } from "../widget/load.ts";
+import { showLoading } from "../widget/show-loading.ts";
 
 const excerptLength = 180;
-const messages = searchMessages[pageLanguage];
 
 /**
  * Makes the page's search form show results as the reader types. Returns a function that shows the results for the
- * field's current text. The index of the page's language is fetched when the reader is about to type.
+ * field's current text. The language's index is fetched when the reader is about to type.
  */
-export function mountResults(): () => Promise<void> {
+export function mountResults(language: Language = pageLanguage): () => Promise<void> {
   const field = queryRequired<HTMLInputElement>(document, "#query");
   const status = queryRequired(document, ".search-status");
   const list = queryRequired(document, ".search-results");
-  const home = field.form?.dataset["home"] ?? "";
+  const home = pageLink(language, "");
   const loadSearch = lazy(async () =>
     createSearch(JSON.parse(await fetchText(`${home}search.json`))),
   );
   const showResults = async () => {
     const query = field.value.trim();
-    try {
-      const results = (await loadSearch())(query);
-      if (field.value.trim() !== query) return;
-      status.textContent = query === "" ? "" : formatStatus(results);
-      list.replaceChildren(
-        ...results.sections.map((section) => renderResult(section, query, home)),
-      );
-    } catch {
-      status.textContent = messages.loadFailed;
-    }
+    const search = await showLoading(status, loadSearch());
+    if (field.value.trim() !== query) return;
+    if (search === undefined) return list.replaceChildren();
+    const results = search(query);
+    status.textContent = query === "" ? "" : formatStatus(results, language);
+    list.replaceChildren(
+      ...results.sections.map((section) => renderResult(section, query, language)),
+    );
   };
   preload(field, loadSearch);
   field.addEventListener("input", () => void showResults());
@@ -62,7 +62,11 @@ function moveFocus(event: KeyboardEvent, stops: readonly HTMLElement[]): void {
   }
 }
 
-function formatStatus({ sections, dropped, approximate }: SearchResult): string {
+function formatStatus(
+  { sections, dropped, approximate }: SearchResult,
+  language: Language,
+): string {
+  const messages = searchMessages[language];
   if (sections.length === 0) return messages.noResults;
   const countTemplate =
     { 1: messages.oneResult, [resultsMax]: messages.topResults }[sections.length] ??
@@ -81,14 +85,14 @@ function formatStatus({ sections, dropped, approximate }: SearchResult): string 
 function renderResult(
   { address, group, title, parent, heading, text, lang }: SearchSection,
   query: string,
-  home: string,
+  language: Language,
 ) {
   const label = [title, parent, heading].filter(Boolean).join(" › ");
   // A section's `address` is its URL relative to the home page.
   const link = element(
     "a",
-    { href: home + address },
-    group && element("small", { lang: pageLanguage }, `${group} `),
+    { href: pageLink(language, "") + address },
+    group && element("small", { lang: language }, `${group} `),
     element("span", {}, label),
   );
   return element("li", { lang }, link, line(getExcerpt(text, query, excerptLength)));

@@ -1,5 +1,6 @@
 import { queryRequired } from "../widget/define.ts";
 import { lazy } from "../widget/load.ts";
+import { showLoading } from "../widget/show-loading.ts";
 
 // Opens the search dialog with `/`, Ctrl+K or Cmd+K. The search page has no dialog, so there the keys focus its field.
 // The dialog opens before the search code has loaded, so that no keystroke is lost.
@@ -46,10 +47,7 @@ dialog?.addEventListener("click", ({ target, clientX, clientY }) => {
 
 async function showResults(): Promise<void> {
   const status = queryRequired(document, ".search-status");
-  await loadResults().then(
-    (show) => show(),
-    () => status.replaceChildren(status.dataset["failure"] ?? ""),
-  );
+  await (await showLoading(status, loadResults()))?.();
 }
 
 function isSearchShortcut(event: KeyboardEvent): boolean {

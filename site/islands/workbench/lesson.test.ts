@@ -43,6 +43,14 @@ test.each<readonly [string, Inputs, readonly Lesson[]]>([
     { spec: paritySpec, batch: generateBatch(defaultGeneratorParams) },
     ["beyond search bound"],
   ],
+  [
+    "the parity rule and more transfers than any bound allows",
+    {
+      spec: paritySpec,
+      batch: generateBatch({ ...defaultGeneratorParams, count: 80, hotShare: 100 }),
+    },
+    ["beyond any search bound"],
+  ],
 ])("the workbench lists the lessons of %s", async (_, inputs, expected) => {
   const { handlers = published.text, spec = "ledger.spec.bosatsu", batch, changes = [] } = inputs;
   const result = await admit({

@@ -11,10 +11,10 @@ import {
   showStatus,
 } from "../widget/elements.ts";
 import { formatFailure, toTaskFailure } from "../widget/failure.ts";
+import type { RunTicket } from "../widget/latest-run.ts";
 import { renderComparison } from "./comparison.ts";
 import { drawPicture } from "./draw.ts";
-import type { RunTicket } from "./latest-run.ts";
-import { type Lesson, listLessons } from "./lesson.ts";
+import { type Lesson, listLessons, listUnusedEdits } from "./lesson.ts";
 import { renderCertificate, renderResult } from "./result-view.ts";
 import type { WorkbenchState } from "./state.ts";
 import { buildInputs } from "./texts.ts";
@@ -55,13 +55,15 @@ export async function runAdmission(state: WorkbenchState, ticket: RunTicket): Pr
     }
     const published = settings.parity ? plan.parity : plan.limits;
     const comparison = await renderComparison(decision.bytes, changes, published);
-    state.shown = { view: decision.view, batch: batch.text };
-    if (ticket.isLatest()) delete host.dataset["outdated"];
-    // An outdated result is drawn too, so that the bands follow a slider while it moves.
-    drawPicture(state);
-    const lessons = listLessons(decision.view.admission, handlers, changes);
-    showVerdict(host, decision.view, lessons);
     if (!ticket.isLatest()) return;
+    state.shown = { view: decision.view, batch: batch.text };
+    delete host.dataset["outdated"];
+    drawPicture(state);
+    const lessons = [
+      ...listUnusedEdits(settings, editedTexts),
+      ...listLessons(decision.view.admission, handlers, changes),
+    ];
+    showVerdict(host, decision.view, lessons);
     showStatus(status, comparison);
     showLessons(host, lessons);
     await showDetails(state, decision, milliseconds);

@@ -1,5 +1,7 @@
 import { defineWidget, queryRequired } from "../widget/define.ts";
+import { followControls, listChangedControls } from "../widget/follow-controls.ts";
 import { lazy, preload } from "../widget/load.ts";
+import { showLoading } from "../widget/show-loading.ts";
 
 /**
  * `<admission-workbench data-plan="…">` contains the controls of the admission demo and the picture of a recorded run.
@@ -11,26 +13,29 @@ defineWidget("admission-workbench", (host) => {
   const load = lazy(async () => {
     const { mountWorkbench } = await import("./workbench.ts");
     earlyListenerController.abort();
+    // The workbench reads most controls, but keeps the selection and the amounts elsewhere.
+    const changed = hasShareLink() ? [] : listChangedControls(host);
     mountWorkbench(host);
+    for (const control of changed) control.dispatchEvent(new Event("input", { bubbles: true }));
+    return true;
   });
-  const loadThen = (next?: () => void): void => {
+  const loadThen = async (next?: () => void): Promise<void> => {
     host.dataset["outdated"] = "running";
-    load().then(next, () => {
-      host.dataset["outdated"] = "failed";
-    });
+    if (await showLoading(queryRequired(host, ".said"), load())) next?.();
+    else host.dataset["outdated"] = "failed";
   };
   preload(host, load);
   const { signal } = earlyListenerController;
-  // Repeat the events that arrive before the workbench has attached its listeners.
-  const onInput = ({ target }: Event): void =>
-    loadThen(() => target?.dispatchEvent(new Event("input", { bubbles: true })));
+  // Repeat a click that arrives before the workbench has attached its listeners.
   const onClick = ({ target }: Event): void => {
-    if (target instanceof HTMLButtonElement) loadThen(() => target.click());
+    if (target instanceof HTMLButtonElement) void loadThen(() => target.click());
   };
   const loadForShareLink = (): void => {
-    if (/^#w\d+:/.test(location.hash)) loadThen();
+    if (hasShareLink()) void loadThen();
   };
-  host.addEventListener("input", onInput, { signal });
+  followControls(host, () => {
+    if (!signal.aborted) void loadThen();
+  });
   host.addEventListener("click", onClick, { signal });
   addEventListener("hashchange", loadForShareLink, { signal });
   loadForShareLink();
@@ -46,3 +51,7 @@ defineWidget("admission-workbench", (host) => {
     link.addEventListener("click", () => button.click());
   }
 });
+
+function hasShareLink(): boolean {
+  return /^#w\d+:/.test(location.hash);
+}

@@ -5,6 +5,20 @@ import { requireChromium } from "../../../scripts/install/browser.ts";
 /** How long a test waits for a page to show something. A busy machine may need all of it. */
 const timeoutMs = 120_000;
 
+export const chromiumArgs = [
+  "--headless",
+  "--no-sandbox",
+  "--disable-gpu",
+  "--disable-quic",
+  "--no-first-run",
+  "--disable-background-networking",
+  "--disable-component-update",
+  "--disable-sync",
+  "--disable-smooth-scrolling",
+  // Render all pages of the site in one process. Starting one per page took longer than rendering it.
+  "--process-per-site",
+];
+
 /** Browser features that a test can turn off. */
 export type BrowserOptions = {
   /**
@@ -41,20 +55,7 @@ function canDrawInProcess(executable: string): boolean {
 export async function openBrowser(extraArgs: readonly string[] = []): Promise<Browser> {
   const browser = await chromium.launch({
     executablePath: requireChromium(),
-    args: [
-      "--headless",
-      "--no-sandbox",
-      "--disable-gpu",
-      "--disable-quic",
-      "--no-first-run",
-      "--disable-background-networking",
-      "--disable-component-update",
-      "--disable-sync",
-      "--disable-smooth-scrolling",
-      // Render all pages of the site in one process. Starting one per page took longer than rendering it.
-      "--process-per-site",
-      ...extraArgs,
-    ],
+    args: [...chromiumArgs, ...extraArgs],
   });
   // Wrap `newContext` to set the timeout. `browser.newPage` also creates its context through this method.
   const newContext = browser.newContext.bind(browser);

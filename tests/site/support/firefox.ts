@@ -23,6 +23,8 @@ export function openFirefox(): Promise<Browser> {
       "javascript.options.wasm_optimizingjit": false,
       "dom.ipc.processPrelaunch.enabled": false,
       "browser.newtab.preload": false,
+      // Back loads a page again, and restores only its controls.
+      "browser.sessionhistory.max_total_viewers": 0,
       // Frames per second.
       "layout.frame_rate": 15,
     },

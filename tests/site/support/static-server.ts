@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { createServer, type ServerResponse } from "node:http";
 import path from "node:path";
-import { type HostHeaders, readHostHeaders } from "./host-headers.ts";
+import { type HostHeaders, readHostHeaders } from "../../../scripts/pages/host-headers.ts";
 
 const mediaTypes: Readonly<Record<string, string>> = {
   ".css": "text/css; charset=utf-8",
@@ -24,15 +24,21 @@ export type SiteServer = {
 /**
  * Serves a built site under `base` as a static host does. It serves files unchanged, serves `index.html` for a
  * directory, and responds to any other path, including those outside `base`, with `404.html` and status 404. It sends
- * the headers from `_headers`, so the pages and workers must work under the strictest policy.
+ * the headers from `_headers`, so the pages and workers must work under the strictest policy. A test can delay
+ * a request, or make it fail, through `isAvailable`.
  */
-export async function serveSite(directory: string, base: string): Promise<SiteServer> {
+export async function serveSite(
+  directory: string,
+  base: string,
+  isAvailable: (pathname: string) => Promise<boolean> = async () => true,
+): Promise<SiteServer> {
   if (!existsSync(path.join(directory, "404.html"))) {
     throw new Error(`${directory} holds no site: build it first`);
   }
   const getHeaders = readHostHeaders(directory);
-  const server = createServer((request, response) => {
+  const server = createServer(async (request, response) => {
     const { pathname } = new URL(request.url ?? "/", "http://localhost");
+    if (!(await isAvailable(pathname))) return void response.writeHead(503).end();
     respond({ directory, base, getHeaders }, decodeURIComponent(pathname), response);
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
@@ -57,8 +63,8 @@ function respond(site: Site, pathname: string, response: ServerResponse): void {
   const servedFile = file ?? path.join(directory, "404.html");
   const bytes = readFileSync(servedFile);
   response.writeHead(file === undefined ? 404 : 200, {
-    ...getHeaders(`/${name ?? "404.html"}`),
     "content-type": mediaTypes[path.extname(servedFile)] ?? "application/octet-stream",
+    ...getHeaders(file === undefined ? "/404.html" : `/${name}`),
     "content-length": bytes.length,
   });
   response.end(bytes);
