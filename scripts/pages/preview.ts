@@ -1,7 +1,10 @@
+import { existsSync } from "node:fs";
+import type { Server } from "node:http";
 import path from "node:path";
 import { preview } from "astro";
 import { inRoot } from "../common/paths.ts";
 import { findFreePort } from "../servers/free-port.ts";
+import { readHostHeaders } from "./host-headers.ts";
 
 /** A built site, served on this machine until it is stopped. */
 export type PreviewServer = {
@@ -15,14 +18,31 @@ export type PreviewServer = {
  * The server runs in this process, because the `astro preview` command does not start while another instance is
  * running.
  */
-export async function startPreview(outDirectory: string): Promise<PreviewServer> {
+export async function startPreview(
+  outDirectory: string,
+  { port, host = false }: { readonly port?: number; readonly host?: boolean } = {},
+): Promise<PreviewServer> {
   process.env["ASTRO_TELEMETRY_DISABLED"] = "1";
+  const outDir = path.resolve(inRoot(), outDirectory);
   const server = await preview({
     root: inRoot(),
-    outDir: path.resolve(inRoot(), outDirectory),
+    outDir,
     logLevel: "error",
-    server: { port: await findFreePort() },
+    server: { port: port ?? (await findFreePort()), host },
   });
   const base = (process.env["RECEIPTS_BASE"] ?? "/").replace(/\/*$/, "/");
+  if ("server" in server) applyMediaTypes(server.server as Server, outDir, base);
   return { url: `http://localhost:${server.port}${base}`, stop: () => server.stop() };
+}
+
+/** Sends the media types that `_headers` gives. Astro's server reads no such file, and takes no plugins. */
+function applyMediaTypes(server: Server, directory: string, base: string): void {
+  const getHeaders = readHostHeaders(directory);
+  server.prependListener("request", ({ url = "" }, response) => {
+    const name = url.replace(/\?.*/s, "").slice(base.length - 1);
+    const mediaType = getHeaders(name)["content-type"];
+    // The page of an input is a directory with the input's name.
+    const isPage = existsSync(path.join(directory, name, "index.html"));
+    if (mediaType !== undefined && !isPage) response.setHeader("content-type", mediaType);
+  });
 }

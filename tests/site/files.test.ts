@@ -6,6 +6,7 @@ import { parse } from "postcss";
 import { beforeAll, describe, expect, test } from "vitest";
 import { inRoot, root } from "../../scripts/common/paths.ts";
 import type { BuiltPage } from "../../scripts/pages/built-pages.ts";
+import { readHostHeaders } from "../../scripts/pages/host-headers.ts";
 import { samplePagePaths } from "../../scripts/pages/page-kinds.ts";
 import { findExceededBudgets, measurePageSizes } from "../../scripts/pages/page-sizes.ts";
 import { getRepositoryUrl } from "../../site/data/repository-url.ts";
@@ -17,7 +18,6 @@ import {
   listSiteFiles,
   readSiteFile,
 } from "../support/built-site.ts";
-import { readHostHeaders } from "./support/host-headers.ts";
 
 let pages: readonly BuiltPage[] = [];
 let files: ReadonlySet<string> = new Set();

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { readHostHeaders } from "../../scripts/pages/host-headers.ts";
 import { base, dist, listContentPages, listSiteFiles } from "../support/built-site.ts";
-import { readHostHeaders } from "./support/host-headers.ts";
 import { openIsolatedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 

@@ -1,6 +1,7 @@
 import type { Browser, Page } from "playwright-core";
 import { addressPlace, audit } from "receipts/audit/standalone/index.ts";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { startPreview } from "../../scripts/pages/preview.ts";
 import { findNginx, serveWithNginx } from "../../scripts/servers/nginx.ts";
 import { base, dist, listSiteFiles } from "../support/built-site.ts";
 import { includesNightly, nightly } from "../support/nightly.ts";
@@ -14,6 +15,22 @@ const nginx = findNginx();
 
 test("robots.txt is published only when the site is at the root of its host", () => {
   expect(listSiteFiles().includes("robots.txt")).toBe(base === "/");
+});
+
+test("the preview server names the encoding of raw files, but not for the page of an input", async () => {
+  const { url, stop } = await startPreview(dist);
+  onTestFinished(stop);
+  const getType = async (name: string) => (await fetch(url + name)).headers.get("content-type");
+  const rawFiles = listSiteFiles().filter((name) =>
+    /^(?:sources|artifacts)\/.*(?<!\.svg)$/.test(name),
+  );
+  const samples = new Map(rawFiles.map((name) => [name.replace(/\/.*\./, " "), name]));
+  expect(samples.size).toBeGreaterThan(4);
+  for (const name of samples.values())
+    expect(await getType(name), name).toMatch(/; charset=utf-8$/);
+  expect(await getType("en/sources/content/demos/admission/batch-sample.json")).toMatch(
+    /^text\/html/,
+  );
 });
 
 describe.skipIf(nginx === undefined)("on nginx", () => {
