@@ -7,7 +7,7 @@ export type App = { readonly pool: pg.Pool; readonly ledger: Ledger };
 /** A request of a user whom the caller has authenticated. `seed` is the client's idempotency key. */
 export type Request = App & { readonly user: string; readonly seed: string };
 
-const ledgerOptions = { exactNames: true, decimalMark: "." } as const;
+const ledgerOptions = { decimalMark: "." } as const;
 
 /** Connects to a database that has a ledger and the tables of `schema.sql`. */
 export async function openApp(url: string): Promise<App> {
@@ -34,16 +34,12 @@ export async function withTransaction<Value>(
   work: (client: pg.PoolClient, ledger: Ledger) => Promise<Value>,
 ): Promise<Value> {
   const client = await pool.connect();
-  const request = new AbortController();
   try {
     await client.query("begin");
-    const ledger = await join(client, { ...ledgerOptions, signal: request.signal });
-    const value = await work(client, ledger);
-    request.abort();
+    const value = await work(client, await join(client, ledgerOptions));
     await client.query("commit");
     return value;
   } catch (error) {
-    request.abort();
     await client.query("rollback");
     throw error;
   } finally {

@@ -9,6 +9,7 @@ import {
   orThrow,
   pay,
   remove,
+  undo,
   type WriteResult,
 } from "evenly";
 import { type Request, toWriteOptions, withTransaction } from "./app.ts";
@@ -51,13 +52,18 @@ export async function repay(
   orThrow(await pay(request.ledger, payment, toWriteOptions(request)));
 }
 
-/** Removes the entry of a form, or restores it if the form is that of a removed entry. */
-export async function toggleRemoved(
-  request: Request,
-  { group, entry }: Readonly<Record<"group" | "entry", string>>,
-): Promise<void> {
+type Selection = Readonly<Record<"group" | "entry", string>>;
+
+/** Removes the entry of a form. Fails with `undone_already` if someone else was faster. */
+export async function removeEntry(request: Request, { group, entry }: Selection): Promise<void> {
   await requireMember(request, group);
   orThrow(await remove(request.ledger, { group, entry }, toWriteOptions(request)));
+}
+
+/** Reverses the last change to the entry of a form, which restores a removed entry. */
+export async function undoChange(request: Request, { group, entry }: Selection): Promise<void> {
+  await requireMember(request, group);
+  orThrow(await undo(request.ledger, { group, entry }, toWriteOptions(request)));
 }
 
 /** Stores an entry and its note together, and returns the entry's id. A late retry keeps a newer note. */

@@ -16,8 +16,8 @@ const order = { title: "Order 42", amount: "30 EUR", paid: "user-7", for: "user-
 
 beforeAll(async () => {
   const database = await ledgers.fresh();
-  registerDatabase(ledger, database);
-  registerDatabase(exact, database, { exactNames: true });
+  registerDatabase(ledger, database, { exactNames: false });
+  registerDatabase(exact, database);
   for (const name of [group, "Secret North", "Secret South"]) {
     const members = ["user-7", "user-42", "Jonas"];
     orThrow(await addPeople(ledger, { group: name, members }, { at, seed: name }));

@@ -31,7 +31,7 @@ async function overlap(first: Write, second: Write) {
 }
 
 test("a write that waits for its group sees the new balances and takes the next number", async () => {
-  const debt = { group: "Flat", creditor: "Ann", debtor: "Bea", amount: "6 EUR" };
+  const debt = { group: "Flat", creditor: "Ann", debtor: "Bea", amount: "6 EUR", force: true };
   const { later } = await overlap(
     (on) => add(on, tea, now()),
     (on) => evenly.forgive(on, debt, now()),
@@ -63,20 +63,14 @@ test("a retry that waits for its first call returns that call's result", async (
   expect(orThrow(later)).toEqual(earlier);
 });
 
-test.for([
-  ["another function succeeds", "pay", "ok"],
-  ["the same function is refused", "add", "told_differently"],
-] as const)("with the seed of an open write to another group, %s", async ([, name, code]) => {
+test("with the seed of an open write to another group, the same function is refused", async () => {
   const key = now();
-  const payment = { group: "Trip", from: "Bea", to: "Ann", amount: "1 EUR" };
   const { later, ledger } = await overlap(
     (on) => add(on, tea, key),
-    (on) =>
-      name === "pay" ? evenly.pay(on, payment, key) : add(on, { ...tea, group: "Trip" }, key),
+    (on) => add(on, { ...tea, group: "Trip" }, key),
   );
-  expect(getCode(later)).toBe(code);
-  const [log] = orThrow(await evenly.log(ledger, { group: "Trip" }));
-  expect(log?.entries).toHaveLength(code === "ok" ? 1 : 0);
+  expect(getCode(later)).toBe("told_differently");
+  expect(orThrow(await evenly.log(ledger, { group: "Trip" }))[0]?.entries).toEqual([]);
 });
 
 test("a retry does not wait for a transaction that has locked its group", async () => {

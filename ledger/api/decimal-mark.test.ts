@@ -13,7 +13,8 @@ orThrow(await addPeople(ledger, { group: "Flat", members: ["Ann", "Bea"] }, { at
 orThrow(await add(ledger, rent, { at, seed: "rent" }));
 
 test.each([
-  ["9.995 USD", undefined, 999500n],
+  ["9.995 USD", undefined, "rejected"],
+  ["9,995 USD", undefined, "rejected"],
   ["9.995 USD", ".", "rejected"],
   ["9.995 USD", ",", 999500n],
   ["9,995 USD", ".", 999500n],

@@ -237,7 +237,7 @@ test("each write returns its group's id, and its entries as log has them, also i
     ["pay", repayment],
     ["edit", { entry: "6", amount: "6 EUR" }],
     ["remove", { entry: "8" }],
-    ["remove", { entry: "9" }],
+    ["undo", { entry: "9" }],
     ["forgive", { creditor: "Ann", debtor: "Cy", amount: "1 EUR" }],
     ["undo", { entry: "Coffee" }],
     ["settle", { rates }],

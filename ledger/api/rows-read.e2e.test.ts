@@ -117,7 +117,6 @@ async function fill(ledger: evenly.Ledger, otherGroups: number, ownEntries: numb
 
 /** Runs each request in a transaction that is rolled back, and counts the rows that its table and index scans return. */
 async function countRowsRead(client: pg.Client, requests: Requests) {
-  const joined = await evenly.join(client, { exactNames: true });
   const readCounter = async () => {
     const { rows } =
       await client.query(`select sum(pg_stat_get_xact_tuples_returned(oid))::integer as rows
@@ -128,7 +127,7 @@ async function countRowsRead(client: pg.Client, requests: Requests) {
   for (const [name, request] of Object.entries(requests)) {
     await client.query("begin");
     const before = await readCounter();
-    orThrow(await request(joined));
+    orThrow(await request(await evenly.join(client)));
     counts[name] = (await readCounter()) - before;
     await client.query("rollback");
   }

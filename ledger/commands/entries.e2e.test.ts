@@ -77,10 +77,7 @@ test("commands accept amounts, dates, names and confirmations in localized and i
   expect(await runLine("pay Jonas Asha 4800円 --yes")).toContain("4,800 JPY");
   expect(await runLine("pay Jonas Asha 12 --yes")).toContain("could be in EUR or JPY");
   expect(await runLine("edit Tea --amount 12 --yes")).toContain("12.00 EUR");
-  expect(await run(..."edit Tea --amount 12.345 --yes".split(" "))).toMatchObject({
-    status: 0,
-    err: "warning: 12.345 is read as 12,345.00 EUR, not as a decimal number\n",
-  });
+  expect(await runLine("edit Tea --amount 12.345 --yes")).toContain("is ambiguous");
 });
 
 test("a write is previewed, and saved only after the user confirms", async () => {

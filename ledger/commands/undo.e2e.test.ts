@@ -65,7 +65,7 @@ describe("undo", () => {
     expect(await write("undo")).toContain("Removed from Flat: Bea.");
     expect(await write("undo")).toBe("Renamed Bee back to Bea.\n");
     expect(await members()).toBe(before);
-    expect(await write("add Tea 4 EUR --paid Be --date 2026-11-30")).toContain(
+    expect(await write("add Tea 4 EUR --paid Bea --date 2026-11-30")).toContain(
       "Ann 2.00 EUR, Bea 2.00 EUR.",
     );
   });
@@ -121,13 +121,13 @@ describe("undo", () => {
 });
 
 describe("guards against user mistakes", () => {
-  test("forgiving a debt that does not exist is rejected, and forgiving too much warns", async () => {
+  test("forgiving a debt that does not exist is rejected, and forcing too much warns", async () => {
     const { run, balances } = await setUpFlatGroup(rent);
     expect(await run("forgive Bea Ann 50 EUR --yes")).toMatchObject({
       status: 2,
-      err: "evenly: Ann owes Bea nothing (Ann has 60.00 EUR and Bea has -30.00 EUR): name the creditor first, then the debtor, or pass --force if other debts offset this one\n",
+      err: "evenly: Ann owes Bea nothing (Ann has 60.00 EUR and Bea has -30.00 EUR): name the creditor first, then the debtor, or run `forgive` with --force (the option `force`) if other debts offset this one\n",
     });
-    expect(await run("forgive Ann Bea 50 EUR", { answers: [""] })).toMatchObject({
+    expect(await run("forgive Ann Bea 50 EUR --force", { answers: [""] })).toMatchObject({
       status: 1,
       err: "warning: 50.00 EUR is forgiven, but Bea owes only 30.00 EUR\nnothing was written\n",
       prompts: ["Write this? [y/N] "],
@@ -138,7 +138,9 @@ describe("guards against user mistakes", () => {
 
   test("a name that differs only in case is not a second member", async () => {
     const { write, run } = await setUpFlatGroup();
-    expect(await write("group add Flat ann")).toContain("Flat already has these members");
+    expect((await run("group add Flat ann", { answers: ["y"] })).out).toContain(
+      "Flat already has these members",
+    );
     expect((await run("group add Flat Dora dora --yes")).err).toContain("dora is named twice");
     expect((await run("group rename Bea ANN --group Flat --yes")).err).toContain(
       "the name Ann is already used",
@@ -169,7 +171,7 @@ describe("guards against user mistakes", () => {
 
   test("the error for an entry that was already edited cites the entry number that the log command shows", async () => {
     const { run } = await setUpFlatGroup(rent, "edit 1 --amount 5");
-    expect((await run("edit 1 --title X --yes")).err).toContain("edited or reversed by entry 3\n");
+    expect((await run("edit 1 --title X --yes")).err).toContain("edited or reversed by entry 3,");
     expect((await run("log")).out).toMatch(/^ {2}3 .*Corrected/m);
   });
 });

@@ -1,5 +1,7 @@
 import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { findTable, type ParsedTable } from "@receipts/formats/tables/find-table.ts";
+import { hasPlausibleYear } from "@receipts/formats/tables/normalize-date.ts";
+import { splitRows } from "@receipts/formats/tables/split-rows.ts";
 import { isCospendHeader, readCospend } from "./formats/read-cospend.ts";
 import { isSettleUpHeader, readSettleUp } from "./formats/read-settle-up.ts";
 import { readSplitwise } from "./formats/read-splitwise.ts";
@@ -31,13 +33,39 @@ export function readExport(
   text: string,
   hints: ImportHints = {},
 ): Result<ParsedExport, ImportProblem> {
+  const row = findLongRow(text);
+  if (row !== undefined) return failure({ code: "long_cell", row, max: cellLengthMax });
   const file =
     hints.commonDay === undefined ? readFile(text, hints) : readUndatedSheet(text, hints);
-  const { currency } = hints;
-  if (!file.ok || currency === undefined) return file;
-  const { sums } = file.value;
+  if (!file.ok) return file;
+  const { currency, today } = hints;
+  const { entries, sums } = file.value;
+  const rows = entries
+    .filter(({ day }) => !hasPlausibleYear(day, today))
+    .map(({ row, day }) => ({ row, code: "year", day }) as const);
+  if (rows.length > 0) return failure({ code: "rows", rows });
+  if (currency === undefined) return file;
   const isUsed = sums.length === 0 || sums.some((each) => each.currency === currency);
   return isUsed ? file : failure({ code: "other_currency", currency });
+}
+
+/** A file with a longer cell is rejected. Spreadsheets allow half as much, or less. */
+const cellLengthMax = 100_000;
+
+/** Returns the first row that has too long a cell with every separator that splits the text. */
+function findLongRow(text: string): number | undefined {
+  if (text.length <= cellLengthMax) return undefined;
+  let row: number | undefined;
+  for (const separator of [",", ";", "\t"] as const) {
+    const rows = splitRows(text, separator);
+    if (!rows.ok) continue;
+    const index = rows.value.findIndex((cells) =>
+      cells.some(({ length }) => length > cellLengthMax),
+    );
+    if (index === -1) return undefined;
+    row ??= index + 1;
+  }
+  return row;
 }
 
 function readFile(text: string, hints: ImportHints): Result<ParsedExport, ImportProblem> {

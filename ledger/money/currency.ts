@@ -51,10 +51,10 @@ const FORMER_BY_WITHDRAWAL_MONTH: readonly (readonly [month: string, codes: stri
   ["2017-01", "BYR"],
   ["2017-12", "MRO STD"],
   ["2018-08", "VEF"],
-  ["2021-01", "CUC"],
+  ["2021-06", "CUC"],
   ["2023-01", "HRK"],
   ["2023-12", "SLL"],
-  ["2024-08", "ZWL"],
+  ["2024-09", "ZWL"],
   ["2025-03", "ANG"],
   ["2026-01", "BGN"],
 ];

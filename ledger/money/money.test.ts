@@ -1,6 +1,6 @@
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { describe, expect, test } from "vitest";
-import { formatAmount, parseAmount } from "./amount.ts";
+import { formatAmount } from "./amount.ts";
 import { convertAmount } from "./convert.ts";
 import {
   findWithdrawalBefore,
@@ -57,34 +57,6 @@ describe("former currencies", () => {
 
 describe("parse and format", () => {
   // Each case is the input text, the currency, and the expected minor units or problem code.
-  test.each([
-    ["1234.5", "JPY", "too_many_decimals"],
-    ["1.2345", "KWD", "too_many_decimals"],
-    ["1.234", "KWD", 1234n],
-    ["12.34", "HUF", 1234n],
-    ["1.234", "IQD", 1234n],
-    ["-0.05", "EUR", -5n],
-    ["-0", "EUR", 0n],
-    ["12", "EUR", 1200n],
-    ["12.3", "EUR", 1230n],
-    ["9223372036854775807", "JPY", 9223372036854775807n],
-    ["-9223372036854775807", "JPY", -9223372036854775807n],
-    ["9223372036854775808", "JPY", "out_of_range"],
-    ["-9223372036854775808", "JPY", "out_of_range"],
-    ["92233720368547758.08", "EUR", "out_of_range"],
-    ["1,000", "JPY", "malformed_amount"],
-    ["1.000,00", "EUR", "malformed_amount"],
-    ["", "EUR", "malformed_amount"],
-    [".5", "EUR", "malformed_amount"],
-    ["5.", "EUR", "malformed_amount"],
-    ["+5", "EUR", "malformed_amount"],
-    ["1e3", "EUR", "malformed_amount"],
-    ["٣", "EUR", "malformed_amount"],
-    ["5", "ABC", "unknown_currency"],
-  ] as const)("%s %s -> %s", (text, currency, expected) => {
-    const parsed = parseAmount(text, currency);
-    expect(parsed.ok ? parsed.value : parsed.error.code).toBe(expected);
-  });
 
   test.each([
     [116000n, "INR", "1,160.00"],

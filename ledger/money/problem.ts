@@ -3,7 +3,6 @@ export type MoneyProblem =
   | { readonly code: "unknown_currency"; readonly currency: string }
   /** The currency was withdrawn from circulation before the date of the entry. `ended` is the month of the withdrawal. */
   | { readonly code: "former_currency"; readonly currency: string; readonly ended: string }
-  | { readonly code: "malformed_amount"; readonly text: string; readonly currency: string }
   | {
       readonly code: "too_many_decimals";
       readonly text: string;

@@ -21,7 +21,7 @@ import type { Ledger, Result, WriteOptions, WriteResult } from "../types.ts";
 
 let ledger: Ledger;
 beforeAll(async () => {
-  ledger = orThrow(await open({ memory: true }));
+  ledger = orThrow(await open({ memory: true, exactNames: false }));
 });
 afterAll(() => ledger.close());
 

@@ -28,7 +28,9 @@ describe("splitting a refund of 30 EUR", () => {
 
   test("an amount for every member gives their shares", async () => {
     const { run, balances } = await createFlat();
-    await run(refund("Ann=-10.00,Bea=-20.00"));
+    expect((await run(refund("Ann=-10.00,Bea=-20.00"))).out).toContain(
+      "Ann -10.00 EUR, Bea -20.00 EUR.",
+    );
     expect(await balances()).toEqual(["Ann 10.00 EUR", "Bea 20.00 EUR", "Carl -30.00 EUR"]);
   });
 
@@ -48,7 +50,7 @@ test("forgiving a debt in a circle of debts is refused with a hint, and recorded
   );
   expect(await run("forgive Ann Bea 10 EUR --yes")).toMatchObject({
     status: 2,
-    err: expect.stringContaining("pass --force"),
+    err: expect.stringContaining("with --force"),
   });
   await write("forgive Ann Bea 10 EUR --force");
   expect(await balances()).toEqual(["Ann -10.00 EUR", "Bea 10.00 EUR"]);

@@ -1,9 +1,5 @@
 import type { Row, SqlValue } from "./database.ts";
 
-/** Names the one cause of a wrong column type that is not a bug in evenly. */
-export const adapterAdvice =
-  "If you use `join`, pass the pg client itself, or make your adapter pass on the `types` of each query";
-
 /** Parses an integer `numeric`, such as a sum of int8, as a BigInt. Other numerics stay text. */
 export function parseNumeric(text: string): bigint | string {
   return /^-?\d+$/.test(text) ? BigInt(text) : text;
@@ -18,7 +14,7 @@ export function keepAsText(text: string): string {
 export function toExactRow(row: Readonly<Record<string, unknown>>): Row {
   if (isExact(row)) return row;
   const name = Object.keys(row).find((column) => !isSqlValue(row[column]));
-  throw new TypeError(`column ${name} has a type that the ledger does not read. ${adapterAdvice}`);
+  throw new TypeError(`column ${name} has a type that the ledger does not read`);
 }
 
 function isExact(row: Readonly<Record<string, unknown>>): row is Row {

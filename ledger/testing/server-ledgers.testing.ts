@@ -25,7 +25,7 @@ export async function useServerLedgers() {
       orThrow(await migrate({ server: url }));
     });
     const url = server.url("postgres", name);
-    const ledger = orThrow(await open({ server: url, exactNames: true }));
+    const ledger = orThrow(await open({ server: url }));
     onTestFinished(ledger.close);
     orThrow(await addPeople(ledger, { group: "Flat", members: ["Ann", "Bea"] }, now()));
     return { url, ledger, client: await connect(url) };

@@ -51,6 +51,12 @@ const filesWithAmbiguousDots = {
 
 test.each<[string, Files, string, string]>([
   [
+    "a currency sign in place of the decimal mark",
+    { batch: toBatchCsv("a,ann,bo,35€99"), state: "account,balance\nann,€5000.00\nbo,0\n" },
+    "--scale 2",
+    "account,balance\nann,4964.01\nbo,35.99\n",
+  ],
+  [
     "a comma as the declared decimal mark",
     filesWithAmbiguousDots,
     "--decimal-mark ,",
@@ -162,6 +168,13 @@ test.each<[Files, string, string]>([
     "",
     'state: row 2: column "balance": "12.000" is ambiguous (12 or 12000); pass --decimal-mark',
   ],
+  [{ batch: toBatchCsv("a,ann,bo,$12", "b,ann,bo,50¢") }, "--scale 2", '"50¢" is not a number'],
+  [
+    { batch: toBatchCsv("a,ann,bo,$12", "b,ann,bo,5", "c,ann,bo,€5") },
+    "",
+    'row 4: column "amount": "€5": the column has amounts in $ and €',
+  ],
+  [{ state: "account,balance\nann,£12\nbo,¥5\n" }, "", "the column has amounts in £ and ¥"],
   [{ batch: toBatchCsv("a,ann,bo,12.500") }, "", '"12.500" is ambiguous (12.5 or 12500)'],
   [
     { batch: toBatchCsv("a,ann,bo,12.345") },

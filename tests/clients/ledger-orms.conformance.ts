@@ -21,8 +21,6 @@ export function describeJoinedOrms(server: Pick<PostgresServer, "url">, packages
       mkdirSync("build", { recursive: true });
       project = mkdtempSync(path.resolve("build/ledger-orms-"));
       symlinkSync(packages, path.join(project, "node_modules"));
-      const helper = recipes.find(({ text }) => text.includes("function withJoined"));
-      writeFileSync(path.join(project, "with-joined.ts"), helper?.text ?? "");
     });
     afterAll(() => rmSync(project, { recursive: true, force: true }));
 

@@ -56,7 +56,8 @@ test("a note and the weights of a split survive an edit, a removal and a late re
   );
   expect(await expenses.addExpense(first, { ...tea, note: "Green" })).toBe(id);
   for (const isRemoved of [true, false]) {
-    await expenses.toggleRemoved(as(ann), (await open()).form);
+    const change = isRemoved ? expenses.removeEntry : expenses.undoChange;
+    await change(as(ann), (await open()).form);
     expect(await open()).toMatchObject({ id, isRemoved, note: "Black" });
   }
   expect(await groups.listMyGroups(as(bea))).toMatchObject([
@@ -76,7 +77,8 @@ test("the feed has pages, and only a member can read it or write to it", async (
     () => expenses.readFeed(as(bea), { group }),
     () => expenses.addExpense(as(bea), tea),
     () => expenses.saveForm(as(bea), { group, entry: "1", title: "Mine" }),
-    () => expenses.toggleRemoved(as(bea), { group, entry: "1" }),
+    () => expenses.removeEntry(as(bea), { group, entry: "1" }),
+    () => expenses.undoChange(as(bea), { group, entry: "1" }),
     () => expenses.repay(as(bea), { group, to: ann, amount: "1 EUR" }),
     () => groups.listMembers(as(bea), group),
     () => groups.invite(as(bea), group, bea),
@@ -106,7 +108,8 @@ test("an expense is stored neither without its note, nor by a late branch of a f
 test("each change notifies the members once, under the entry's id, even if events repeat", async () => {
   const { app, as, ann, bea, group, tea, client } = await startApp();
   const entry = await expenses.addExpense(as(ann), tea);
-  for (const number of ["1", "2"]) await expenses.toggleRemoved(as(ann), { group, entry: number });
+  await expenses.removeEntry(as(ann), { group, entry: "1" });
+  await expenses.undoChange(as(ann), { group, entry: "2" });
   orThrow(await forgive(app.ledger, { group, creditor: ann, debtor: bea, amount: "1" }, now()));
   await expenses.saveForm(as(ann), { group, entry: "3", for: ann });
   const expected = [

@@ -135,7 +135,7 @@ const entryPoints: readonly (readonly [string, string, string, string, Call])[] 
   ["pay", "dates", "date", "shape", (keys) => evenly.pay(ledger, { from: "Bo", to: "Ann", amount: "1 EUR", ...keys }, preview)],
   ["forgive", "froce", "force", "shape", (keys) => evenly.forgive(ledger, { creditor: "Ann", debtor: "Bo", amount: "1 EUR", ...keys }, preview)],
   ["settle", "rate", "rates", "shape", (keys) => evenly.settle(ledger, keys, preview)],
-  ["the rates of settle", "rate", "rates.rates", "shape", (keys) => evenly.settle(ledger, { rates: { into: "EUR", rates: [], ...keys } }, preview)],
+  ["the rates of settle", "rate", "rates", "shape", (keys) => evenly.settle(ledger, { rates: { into: "EUR", rates: [], ...keys } }, preview)],
   ["edit", "titel", "title", "shape", (keys) => evenly.edit(ledger, { entry: "Dinner", amount: "12 EUR", ...keys }, preview)],
   ["remove", "goup", "group", "shape", (keys) => evenly.remove(ledger, { entry: "Dinner", ...keys }, preview)],
   ["undo", "entries", "entry", "shape", (keys) => evenly.undo(ledger, keys, preview)],
@@ -176,7 +176,17 @@ test.for(entryPoints)("%s rejects the key %s, and names %s", async ([, key, name
 /** Keys of configurations and database rows. Several are one letter away from an option. */
 const ordinaryKeys = "url host port name user role data code stage status model sale guest review";
 
-test.for(entryPoints)(
+/** evenly's calls have this code. */
+const isLedgerCall = ([, , , code]: (typeof entryPoints)[number]) => code === "shape";
+
+test.for(entryPoints.filter(isLedgerCall))(
+  "%s rejects any other unknown key",
+  async ([, , , , call]) => {
+    expect(await findError(call, { colour: "value" })).toMatch(/^shape: .*unknown option "colour"/);
+  },
+);
+
+test.for(entryPoints.filter((each) => !isLedgerCall(each)))(
   "%s ignores other unknown keys, with one warning",
   async ([title, , , , call]) => {
     const spy = vi.spyOn(console, "warn").mockImplementation(() => undefined);

@@ -1,7 +1,5 @@
-import { mkdirSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { copyOfFixture } from "./fixture-files.ts";
 import { installedPackages, runNode } from "./installed-packages.ts";
 import { startPostgres } from "./support.ts";
 
@@ -9,20 +7,10 @@ const installed = installedPackages("evenly");
 const server = await startPostgres();
 afterAll(server.stop);
 
-test("a program of release 0.13.0 that joins a client and a wrapper, and closes twice, still passes", () => {
-  const directory = copyOfFixture("0.13.0/evenly");
-  const modules = path.join(directory, "node_modules");
-  mkdirSync(modules);
-  symlinkSync(installed.directoryOf("evenly"), path.join(modules, "evenly"));
-  symlinkSync(path.resolve("node_modules/pg"), path.join(modules, "pg"));
-  const { status, stderr } = runNode(["join.mjs", server.url], directory);
-  expect(status, stderr).toBe(0);
-});
-
 /** Runs a program beside the installed package. Its ledger has an expense of 30 EUR, which Ann shares with Bea. */
 function runProgram(body: string) {
   const program = `
-    import { add, addPeople, balances, edit, join, migrate, open, orThrow } from "evenly";
+    import { add, addPeople, balances, migrate, open, orThrow } from "evenly";
     import pg from ${JSON.stringify(import.meta.resolve("pg"))};
     const server = process.argv[1], group = "Flat " + crypto.randomUUID();
     const now = () => ({ at: new Date().toISOString(), seed: crypto.randomUUID() });
@@ -39,31 +27,6 @@ function runProgram(body: string) {
   const project = path.resolve(installed.directoryOf("evenly"), "../..");
   return runNode(["--input-type=module", "-e", program, server.url], project);
 }
-
-test.for([
-  { total: "50.00", paidBy: "user-7", split: "equal" },
-  { total: { cents: 5000 }, paidBy: [{ id: 7 }], split: { mode: "even" } },
-  { total: null, split: true },
-  { paid_by: 7, splits: [], totals: {} },
-])("edit ignores the keys of an application's row %j with a warning", (row) => {
-  const { stdout, stderr } = runProgram(
-    `orThrow(await edit(ledger, { ...${JSON.stringify(row)}, group, entry: "1", title: "Coffee" }, now()));`,
-  );
-  expect(stdout, stderr).toBe("15.00 EUR\n");
-  for (const key of Object.keys(row)) expect(stderr).toContain(`"${key}"`);
-});
-
-test.for([{ signal: "SIGTERM" }, { signal: null }, { signals: ["SIGTERM"] }])(
-  "join ignores the setting %j with a warning",
-  (settings) => {
-    const { status, stderr } = runProgram(
-      `await client.query("begin");
-      orThrow(await balances(await join(client, ${JSON.stringify(settings)}), { group }));`,
-    );
-    expect(status, stderr).toBe(0);
-    expect(stderr).toContain(`"${Object.keys(settings)}"`);
-  },
-);
 
 test("an application's trigger on the journals finds the expense and its delivery", () => {
   const { stdout, stderr } = runProgram(`

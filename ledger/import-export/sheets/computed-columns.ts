@@ -69,8 +69,8 @@ function isRunningTotal(cells: readonly CheckedCell[]): boolean {
 
 /** Returns the cell's value under each decimal mark, scaled to `billDigits` decimals. A dash or an empty cell is 0. */
 export function parseCell(text: string): readonly bigint[] {
+  if (/^[\s\p{Pd}\p{Sc}]*$/u.test(text)) return [0n];
   const { number } = splitAmountCell(text);
-  if (/^[\s\p{Pd}]*$/u.test(number)) return [0n];
   return ([".", ","] as const).flatMap((decimalMark) => {
     const parsed = parseBillNumber(0, number, decimalMark);
     return parsed.ok ? [parsed.value] : [];

@@ -18,10 +18,19 @@ test.each([
   ["Jonsa", 'there is no "Jonsa" in Trip; did you mean Jonas?'],
   ["Zoë", 'there is no "Zoë" in Trip: choose from Ana María, Ann, Anna, Jonas, Mia and Mia'],
   ["", 'there is no "" in Trip: choose from Ana María, Ann, Anna, Jonas, Mia and Mia'],
-])("findName resolves %j to: %s", (input, expected) => {
-  const result = findName(input, { candidates, scope: "Trip" });
+])("for a preview, findName resolves %j to: %s", (input, expected) => {
+  const result = findName(input, { candidates, scope: "Trip", guess: true, rejectsTypos: true });
   expect(result.ok ? result.value.name : result.error.message).toBe(expected);
 });
+
+test.each(["Jo", "jonas", "Jonás"])(
+  "without a preview, %j is unknown, and the error suggests Jonas",
+  (input) => {
+    expect(findName(input, { candidates, scope: "Trip" })).toMatchObject({
+      error: { code: "unknown_name", message: expect.stringContaining("did you mean Jonas?") },
+    });
+  },
+);
 
 test("findName accepts the closest name and reports the guess if guessing is allowed", () => {
   const guesses: string[] = [];
@@ -77,7 +86,8 @@ test.each([
   for (const guess of [false, true]) {
     for (const rule of ["command", "library", "exact"] as const) {
       const match = findName(input, { ...search, rule, guess });
-      expect(match.ok && match.value.name, rule).toBe(expected.includes(rule) && names[0]);
+      const applied = rule === "command" && !guess ? "exact" : rule;
+      expect(match.ok && match.value.name, rule).toBe(expected.includes(applied) && names[0]);
     }
   }
 });

@@ -1,6 +1,6 @@
 import { isCalendarDate } from "@receipts/formats/ledger/ledger-values.ts";
 import { success } from "@receipts/formats/result.ts";
-import { normalizeDate } from "@receipts/formats/tables/normalize-date.ts";
+import { hasPlausibleYear, normalizeDate } from "@receipts/formats/tables/normalize-date.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import type { OperationResult } from "../base/result.ts";
 import { apiFailure } from "../base/result.ts";
@@ -18,6 +18,7 @@ export function parseDateInput(
   const normalized = text.normalize("NFKC").trim().toLowerCase();
   const candidates = [...new Set(getCandidateDates(normalized, today))]
     .filter((day) => day !== undefined)
+    .filter((day) => hasPlausibleYear(day, undefined))
     .sort();
   const [firstCandidate, secondCandidate] = candidates;
   if (firstCandidate !== undefined && secondCandidate === undefined) return success(firstCandidate);
@@ -69,7 +70,7 @@ function getCandidateDates(normalized: string, today: string | undefined): Candi
   const mayStartWithYear = /^\d\d([-/])\d{1,2}\1\d\d$/.test(normalized);
   return [
     ...parseInBothOrders(named),
-    mayStartWithYear ? normalizeDate(`20${normalized}`) : undefined,
+    mayStartWithYear ? normalizeDate(normalized, "year") : undefined,
   ];
 }
 

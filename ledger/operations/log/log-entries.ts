@@ -3,7 +3,7 @@ import { compareNames } from "../../messages/name-order.ts";
 import { formatMoney } from "../../messages/problem-messages.ts";
 import { buildFeedEntries } from "../../reads/feed.ts";
 import type { LoggedGroup } from "../../reads/snapshot.ts";
-import type { Entry, Log, MemberAmount, Money } from "../../types.ts";
+import type { Entry, EntryValues, Log, MemberAmount, Money } from "../../types.ts";
 
 /** Returns each group's log in recording order. An entry's number is the sequence number of its last journal. */
 export function buildLogs(snapshot: LedgerSnapshot): readonly Log[] {
@@ -84,9 +84,17 @@ export function toEntryParts(
 }
 
 /** Formats an entry as one line. If the cost is split among several members, their shares are listed too. */
-export function formatLogEntry({ number, date, text, parts }: Entry): string {
+export function formatLogEntry({
+  number,
+  date,
+  text,
+  parts,
+  total,
+  isReversal,
+}: Entry & Partial<EntryValues>): string {
+  const isRefund = total !== undefined && total.minor < 0n && !isReversal;
   const debits = parts
-    .filter(({ minor }) => minor < 0n)
+    .filter(({ minor }) => (isRefund ? minor > 0n : minor < 0n))
     .sort((one, other) => compareNames(one.name, other.name));
   const shares = debits.map((part) => `${part.name} ${formatMoney(-part.minor, part.currency)}`);
   const isShared = debits.length > 1 && new Set(debits.map(({ currency }) => currency)).size === 1;

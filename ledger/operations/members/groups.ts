@@ -8,6 +8,7 @@ import { getOnlyRow, getText } from "../../store/row.ts";
 import type { OperationResult } from "../base/result.ts";
 import { apiFailure } from "../base/result.ts";
 import { findName, type NamedEntity, type NameMatching } from "../input/find-name.ts";
+import { checkNewName, removeInvisible } from "../input/visible-text.ts";
 import { buildChangesQuery, type MembershipGap, toMembership } from "./membership.ts";
 
 /** A group of people who share expenses, with its members ordered by name. */
@@ -190,6 +191,20 @@ export async function findGroupOrReserveName(
   const [first, ...others] = await listGroupsOrReserveName(session, nameOrId);
   if (others.length === 0) return success(first);
   return apiFailure("ambiguous", `several groups are called ${nameOrId}: rename one`);
+}
+
+/** Rejects a new name for a group that cannot be seen, or that differs from another group's only in invisible characters. */
+export async function checkNewGroupName(
+  session: Session,
+  name: string,
+  ownId?: string,
+): Promise<OperationResult<never> | undefined> {
+  const visible = removeInvisible(name);
+  const others = visible === name ? [] : await queryGroupsIgnoringCase(session, visible);
+  return checkNewName(
+    name,
+    others.filter(({ id }) => id !== ownId),
+  );
 }
 
 async function queryGroupsIgnoringCase(

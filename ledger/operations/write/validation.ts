@@ -4,6 +4,7 @@ import { getEventMembers } from "../../delivery/event.ts";
 import { formatMoney } from "../../messages/problem-messages.ts";
 import type { OperationResult } from "../base/result.ts";
 import { apiFailure } from "../base/result.ts";
+import { checkForgivenAmount } from "../input/write-off.ts";
 import type { GroupMember, GroupWithMembers } from "../members/groups.ts";
 import type { MembershipGap } from "../members/membership.ts";
 import type { PlannedEntries } from "./plan-entries.ts";
@@ -103,41 +104,24 @@ export function describeLateArrivals(
   });
 }
 
-/**
- * Rejects a write-off if the debtor owed nothing and the creditor was owed nothing, unless it is forced. Warns if it
- * exceeds either balance: balances are net amounts, so a debt between two members can be hidden by their debts with
- * a third. An edit that changes no balance passes.
- */
+/** Checks a write-off against the balances without it. An edit that forgives no more than before passes. */
 export function checkWriteOff(
-  { debtor, creditor, amount: { currency, minor } }: WriteOffRecorded,
+  { debtor, creditor, amount }: WriteOffRecorded,
   snapshot: WriteSnapshot,
   { group: { members }, force }: { readonly group: GroupWithMembers; readonly force: boolean },
 ): OperationResult<readonly string[]> {
-  if (getBalanceBefore(snapshot, debtor, currency) === getBalance(snapshot, debtor, currency))
+  const { currency, minor } = amount;
+  if (getBalance(snapshot, debtor, currency) <= getBalanceBefore(snapshot, debtor, currency))
     return success([]);
-  const getName = (member: string) => members.find(({ id }) => id === member)?.name ?? member;
-  const format = (amount: bigint) => formatMoney(amount, currency);
-  const debtorOwes = minor - getBalance(snapshot, debtor, currency);
-  const creditorBalance = minor + getBalance(snapshot, creditor, currency);
-  if (debtorOwes <= 0n && creditorBalance <= 0n && !force) {
-    const balances = `${getName(debtor)} has ${format(-debtorOwes)} and ${getName(creditor)} has ${format(creditorBalance)}`;
-    const hint =
-      "name the creditor first, then the debtor, or pass --force if other debts offset this one";
-    return apiFailure(
-      "no_debt",
-      `${getName(debtor)} owes ${getName(creditor)} nothing (${balances}): ${hint}`,
-      getName(debtor),
-    );
-  }
-  const forgiven = `${format(minor)} is forgiven, but`;
-  const formatOnly = (amount: bigint) => (amount > 0n ? `only ${format(amount)}` : "nothing");
-  if (debtorOwes < minor)
-    return success([`${forgiven} ${getName(debtor)} owes ${formatOnly(debtorOwes)}`]);
-  return success(
-    creditorBalance < minor
-      ? [`${forgiven} ${getName(creditor)} is owed ${formatOnly(creditorBalance)}`]
-      : [],
-  );
+  const toParty = (member: string, change: bigint) => ({
+    name: members.find(({ id }) => id === member)?.name ?? member,
+    balance: getBalance(snapshot, member, currency) - change,
+  });
+  return checkForgivenAmount(amount, {
+    debtor: toParty(debtor, minor),
+    creditor: toParty(creditor, -minor),
+    force,
+  });
 }
 
 function getBalance({ balances }: WriteSnapshot, member: string, currency: string): bigint {

@@ -1,13 +1,12 @@
-import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { setImmediate } from "node:timers/promises";
 import pg from "pg";
 import { describe, expect, test } from "vitest";
-import { add, balances, type Client, edit, join, orThrow } from "../../index.ts";
-import { connect, now, tea, useServerLedgers } from "../../testing/server-ledgers.testing.ts";
+import { type Client, join } from "../../index.ts";
+import { connect, useServerLedgers } from "../../testing/server-ledgers.testing.ts";
 import { holdDuringTasks } from "./hold-client.ts";
 
-const { server, setUp } = await useServerLedgers();
+const { server } = await useServerLedgers();
 
 /** Holds a client for two statements, which append `a` and `b` to the table `steps`. */
 function hold(client: pg.Client): Promise<void> {
@@ -144,52 +143,14 @@ describe("a held client", () => {
   });
 });
 
-describe("a client that cannot be held", () => {
-  test("still writes, and is not changed", async () => {
-    const { client, ledger } = await setUp();
-    const wrappers: (() => Client)[] = [
-      () => ({ query: (config) => client.query(config) }),
-      () => new Proxy(client, {}),
-      () => Object.assign(Object.create(client), { query: client.query.bind(client) }),
-      () => Object.seal(client),
-    ];
-    await client.query("begin");
-    for (const wrap of wrappers) {
-      const wrapper = wrap();
-      const { query } = wrapper;
-      const added = add(await join(wrapper), tea, now());
-      expect(wrapper.query).toBe(query);
-      orThrow(await added);
-    }
-    await client.query("commit");
-    expect(orThrow(await balances(ledger)).map(({ minor }) => minor)).toContain(2000n);
-  });
-
-  test("gets one warning for each process, unlike a client of pg or of a race", () => {
-    const program = `
-      import pg from "pg";
-      import { holdDuringTasks } from "./ledger/store/joined/hold-client.ts";
-      import { createRacePool } from "./race/front-ends/functions/pool.ts";
-      const race = createRacePool(pg, async () => ({ onNotice() {}, getInfo: () => ({}) }), 1);
-      const clients = [new pg.Client(), await race.connect(), new race.Client(), new pg.Pool(), { query() {} }];
-      for (const [index, client] of clients.entries()) {
-        process.removeAllListeners("warning").on("warning", ({ message }) => console.log(index, message));
-        holdDuringTasks(client);
-        await new Promise(setImmediate);
-      }`;
-    expect(String(execFileSync(process.execPath, ["--input-type=module", "-e", program]))).toMatch(
-      /^3 .*a part of a write\. Pass the pg client itself.*\n$/,
-    );
-  });
-
-  test("gets an error that names the fix, and writes nothing, if it drops types", async () => {
-    const { client } = await setUp();
-    await client.query("begin");
-    const joined = await join({ query: ({ text, values }) => client.query(text, values) });
-    // `add` reads no int8, so it needs none of the parsers.
-    expect(orThrow(await add(joined, tea, now())).entries).toMatchObject([{ number: 1 }]);
-    const edited = edit(joined, { group: "Flat", entry: "1", title: "Jam" }, now());
-    await expect(edited).rejects.toThrow(/pg client itself.*`types`/);
-    expect((await client.query("table expense_versions")).rowCount).toBe(1);
-  });
+test("join refuses a wrapper, a proxy, a pool and a sealed client", async () => {
+  const client = await connect(server.url());
+  const wrappers: (() => Client)[] = [
+    () => ({ query: (config) => client.query(config) }),
+    () => new Proxy(client, {}),
+    () => Object.assign(Object.create(client), { query: client.query.bind(client) }),
+    () => new pg.Pool(),
+    () => Object.seal(client),
+  ];
+  for (const wrap of wrappers) await expect(join(wrap())).rejects.toThrow("Pass the pg client");
 });

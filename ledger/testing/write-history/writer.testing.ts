@@ -39,7 +39,7 @@ export const START = "2026-10-03T09:00:00.000Z";
 
 export function createWriter(database: Database): Writer {
   const ledger = { close: async () => undefined };
-  registerDatabase(ledger, database);
+  registerDatabase(ledger, database, { exactNames: false });
   const shell = createTestShell(database);
   const lines: string[] = [];
   const observe: Writer["observe"] = async (label, outcome) => {

@@ -214,6 +214,7 @@ function mapColumnsByOperation(
 ): ReadonlyMap<string, readonly Column[]> {
   const { header, names, inputs, style, options } = table;
   const amounts = findAmountFieldsByOperation(program, options);
+  const signs = names.map(() => new Set<string>());
   const getColumns = (operation: string, { fields }: Variant): readonly Column[] =>
     names.flatMap((normalizedName, index) => {
       const field = fields.find(({ name }) => normalizeName(name) === normalizedName);
@@ -223,7 +224,14 @@ function mapColumnsByOperation(
       const amountFields = amounts.get(operation);
       const isAmount = typeof amountFields === "object" && amountFields.has(field?.name ?? "");
       const scale = isAmount || options.scale === undefined ? options.scale : 0;
-      return [{ index, name: header.heading[index] ?? "", field, style: { ...style, scale } }];
+      return [
+        {
+          index,
+          name: header.heading[index] ?? "",
+          field,
+          style: { ...style, scale, signs: signs[index] },
+        },
+      ];
     });
   return new Map(Array.from(inputs, ([name, struct]) => [name, getColumns(name, struct)]));
 }

@@ -1,0 +1,169 @@
+import { expect, test } from "vitest";
+import * as evenly from "../index.ts";
+import {
+  connect,
+  createLedgerAt,
+  getCode,
+  now,
+  tea,
+  useServerLedgers,
+} from "../testing/server-ledgers.testing.ts";
+
+const { add, consume, join, orThrow } = evenly;
+const { server, setUp } = await useServerLedgers();
+
+const group = "Flat";
+
+test("after the abort, an earlier call finishes, and later ones return `closed` and send nothing", async () => {
+  const { client, ledger } = await setUp();
+  const request = new AbortController();
+  const joined = await join(client, { signal: request.signal });
+  await client.query("begin");
+  const earlier = [add(joined, tea, now()), add(joined, { ...tea, title: "Queued" }, now())];
+  request.abort();
+  await client.query("commit; begin");
+  expect((await Promise.all(earlier)).map(getCode)).toEqual(["ok", "ok"]);
+  let replies = 0;
+  client.connection.on("readyForQuery", () => replies++);
+  const later = await Promise.all([
+    add(joined, { ...tea, title: "Late" }, now()),
+    evenly.entries(joined, { group }),
+    evenly.balances(joined),
+    evenly.record(joined, {}),
+    evenly.deliver(joined, now()),
+    evenly.verify(joined),
+    consume(joined, { consumer: "mail" }, async () => undefined),
+  ]);
+  expect(later.map(getCode)).toEqual(later.map(() => "closed"));
+  expect(replies).toBe(0);
+  // Neither the abort nor `close` affects another ledger on the same client.
+  const next = await join(client);
+  await next.close();
+  orThrow(await add(next, { ...tea, title: "Next" }, now()));
+  await client.query("commit");
+  const titles = orThrow(await evenly.entries(ledger, { group })).map(({ title }) => title);
+  expect(titles).toEqual(["Next", "Queued", "Tea"]);
+});
+
+test("a consume that is aborted in its handler returns `closed`, and saves only the earlier batches", async () => {
+  const { client, ledger } = await setUp();
+  for (const title of ["One", "Two"]) orThrow(await add(ledger, { ...tea, title }, now()));
+  const options = { consumer: "mail", size: 1 };
+  const request = new AbortController();
+  const joined = await join(client, { signal: request.signal });
+  await client.query("begin");
+  // Another transaction of the server, such as ANALYZE, can hold the events back for a moment.
+  const consumeUntilAbort = () =>
+    consume(joined, options, async ([event]) => {
+      if (event?.payload["title"] === "Two") request.abort();
+    }).then(getCode);
+  await expect.poll(consumeUntilAbort).not.toBe("ok");
+  expect(await consumeUntilAbort()).toBe("closed");
+  await client.query("commit");
+  const titles: unknown[] = [];
+  await consume(ledger, options, async ([event]) => void titles.push(event?.payload["title"]));
+  expect(titles).toEqual(["Two"]);
+});
+
+test.for([
+  "commit, begin",
+  "rollback, begin",
+  "commit and chain",
+  "rollback and chain",
+  "rollback; begin",
+  "select 1 / 0, commit, begin",
+])(
+  "after `%s`, a late call returns `closed`, and leaves the next transaction alone",
+  async (statements) => {
+    const { client, ledger } = await setUp();
+    // The call is made before the replies have arrived, and then after them.
+    for (const isAwaited of [false, true]) {
+      await client.query("begin");
+      const joined = await join(client);
+      const ended = Promise.allSettled(statements.split(", ").map((sql) => client.query(sql)));
+      if (isAwaited) await ended;
+      expect(getCode(await add(joined, tea, now()))).toBe("closed");
+      await client.query("set transaction isolation level serializable");
+      expect(await client.query("commit")).toMatchObject({ command: "COMMIT" });
+    }
+    expect(orThrow(await evenly.entries(ledger, { group }))).toEqual([]);
+  },
+);
+
+test("a joined ledger outlives a rollback to a savepoint", async () => {
+  const { client, ledger } = await setUp();
+  await client.query("begin");
+  const joined = await join(client);
+  await client.query("savepoint step");
+  await expect(client.query("select 1 / 0")).rejects.toThrow("division");
+  await client.query("rollback to savepoint step");
+  orThrow(await add(joined, tea, now()));
+  await client.query("commit");
+  expect(orThrow(await evenly.entries(ledger, { group }))).toHaveLength(1);
+});
+
+test.for([
+  ["commit", "ok", []],
+  ["rollback", "closed", ["One", "Two"]],
+] as const)(
+  "a consume whose handler ends the transaction with %s returns %s",
+  async ([end, code, remaining]) => {
+    const { client, ledger } = await setUp();
+    for (const title of ["One", "Two"]) orThrow(await add(ledger, { ...tea, title }, now()));
+    const options = { consumer: "mail", size: 1 };
+    await client.query("begin");
+    const joined = await join(client);
+    expect(
+      getCode(
+        await consume(joined, options, async () => void (await client.query(`${end}; begin`))),
+      ),
+    ).toBe(code);
+    expect(getCode(await consume(joined, options, async () => undefined))).toBe("closed");
+    await client.query("commit");
+    const titles: unknown[] = [];
+    await consume(ledger, options, async ([event]) => void titles.push(event?.payload["title"]));
+    expect(titles).toEqual(remaining);
+  },
+);
+
+test.for(["repeatable read", "serializable"])(
+  "at %s, a joined ledger reads, but refuses to write",
+  async (level) => {
+    const { client } = await setUp();
+    await client.query(`begin isolation level ${level}`);
+    const joined = await join(client);
+    const groups = [
+      { id: crypto.randomUUID(), name: "Trip", members: [{ id: crypto.randomUUID(), name: "Di" }] },
+    ];
+    const results = [
+      await evenly.addPeople(joined, { group, members: ["Di"] }, now()),
+      await evenly.record(joined, { groups }),
+      await evenly.members(joined, { group }),
+    ];
+    expect(results.map(getCode)).toEqual(["isolation", "isolation", "ok"]);
+    expect(await client.query("commit")).toMatchObject({ command: "COMMIT" });
+  },
+);
+
+test("a joined write on schema 0017 names migrate", async () => {
+  const client = await connect(server.url("postgres", await createLedgerAt(server, "0017")));
+  await client.query("begin");
+  expect(
+    await evenly.addPeople(await join(client), { group, members: ["Di"] }, now()),
+  ).toMatchObject({
+    problem: { message: expect.stringContaining("`evenly migrate`") },
+  });
+});
+
+test.each([[undefined], ["postgres:///ledger"], [{ raw: () => undefined }]])(
+  "join names the fix if its client is %j",
+  async (client) => {
+    await expect(join(client as never)).rejects.toThrow("Pass the pg client of your transaction");
+  },
+);
+
+test("join rejects a controller in place of its signal", async () => {
+  const client = { query: async () => ({ rows: [] }) };
+  const signal = new AbortController() as never;
+  await expect(join(client, { signal })).rejects.toThrow("controller.signal");
+});

@@ -1,0 +1,52 @@
+import { expect, test } from "vitest";
+import { runEvenlyWith } from "../testing/evenly.ts";
+
+/** Converts a sheet whose rows have a date and an amount. Returns each expense's values, or the error. */
+async function convert(rows: readonly string[], flags = ""): Promise<string> {
+  const lines = rows.map((row, index) => `${row};Tea;${index === 0 ? "Ann" : "Bea"}\n`);
+  const files = [{ name: "a.csv", text: `Date;Amount;Description;Payer\n${lines.join("")}` }];
+  const args = `import a.csv --group Trip ${flags}`.trim().split(" ");
+  const { status, out, err } = await runEvenlyWith({ files }, args);
+  if (status !== 0) return `exit ${status}: ${err}`;
+  const events: { date: string; total: Record<string, string> }[] = JSON.parse(out).events;
+  return events
+    .map(({ date, total }) => `${date} ${total["minor"]} ${total["currency"]}`)
+    .join(", ");
+}
+
+test.each([
+  ["Rs.500", "INR", "50000 INR"],
+  ["Rs. 12000", "INR", "1200000 INR"],
+  ["35€99", "EUR", "3599 EUR"],
+  ["£.90", "GBP", "90 GBP"],
+  ["(£6.00)", "GBP", "-600 GBP"],
+  ["\\1,110", "JPY", "1110 JPY"],
+  ["50¢", "USD", "does not identify one currency"],
+  ["USD.50", "USD", "is not a valid amount"],
+])("the cell %s in %s gives: %s", async (cell, currency, expected) => {
+  expect(await convert([`2026-10-01;${cell}`, "2026-10-02;7"], `--currency ${currency}`)).toContain(
+    expected,
+  );
+});
+
+test.each([
+  ["26/10/01 26/10/15", "", 'exit 2: evenly: a.csv: "26/10/01" may start with its year'],
+  ["26/10/01 26/10/15", "--dates year-first", "2026-10-01 700 EUR, 2026-10-15 700 EUR"],
+  ["26/10/01 26/10/15", "--dates day-first", "2001-10-26 700 EUR, 2015-10-26 700 EUR"],
+  ["15/10/26 16/10/26", "", "2026-10-15 700 EUR, 2026-10-16 700 EUR"],
+  ["15/10/2569 16/10/2569", "", "row 2: 2569-10-15 is too far from today"],
+  ["1405/07/23 1405/07/24", "", "row 3: 1405-07-24 is too far from today"],
+])("the dates %s with the flags %j give: %s", async (dates, flags, expected) => {
+  expect(
+    await convert(
+      dates.split(" ").map((date) => `${date};€7`),
+      flags,
+    ),
+  ).toContain(expected);
+});
+
+test("a cell of millions of characters is refused with a short message", async () => {
+  expect(await convert([`2026-10-01;${"x".repeat(12e6)}`])).toBe(
+    "exit 2: evenly: a.csv: row 2 has a cell of more than 100000 characters: shorten it, or close its quote\n",
+  );
+});
