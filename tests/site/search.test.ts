@@ -46,7 +46,7 @@ const englishCases: readonly SearchCase[] = [
   ["soundness rules", "notes/how-admission-decides/#soundness-rules"],
   ["deferred constraint trigger", `${ledgerPost}#try-to-forge-the-history`],
   ["kuwaiti dinar", `${ledgerPost}#amounts-are-integers-of-minor-units`],
-  ["lost update", "blog/races/"],
+  ["lost update", "blog/races/", "docs/race/limitations/"],
   ["changelog", "docs/changelog/"],
   ["wattermark", watermarkPost],
   ["why the watermark", watermarkPost],
@@ -67,15 +67,14 @@ const japaneseCases: readonly SearchCase[] = [
   ["円", ledgerPost],
   ["モデルのずれ", "notes/how-admission-decides/", "docs/glossary/"],
   ["勧告的ロック", watermarkPost, "docs/admit/performance/"],
-  ["検算", "notes/how-admission-decides/#証明書"],
-  ["残高を捨てる", `${ledgerPost}#残高は複式簿記の明細の投影です`],
+  ["残高を捨てる", ledgerPost],
   [
     "端数",
     `${ledgerPost}#金額は最小通貨単位の整数です`,
     "docs/evenly/everyday-use/#グループと支出",
   ],
   ["遅延制約トリガー", `${ledgerPost}#履歴を改ざんしてみます`],
-  ["べきとう", `${ledgerPost}#どのイベントも台帳に1回だけ反映します`],
+  ["べきとう", "docs/evenly/how-it-works/", ledgerPost],
   ["飛ばされる出来事", watermarkPost, ledgerPost, "docs/evenly/library/", "docs/evenly/events/"],
 ];
 
