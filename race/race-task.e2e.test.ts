@@ -48,12 +48,12 @@ test("a broken rule makes the command print the simplest failing interleaving an
   });
 });
 
-test("--expect warns when the results match because neither race was decided", async () => {
+test("--expect exits with 1 when the results match because neither race was decided", async () => {
   const race = (...flags: readonly string[]) =>
     runInProcess(shellProgram, {}, ["race", "last-ticket.sql", "--runs", "1", ...flags], directory);
   await race("--result", "undecided.json");
   expect(await race("--expect", "undecided.json")).toMatchObject({
-    status: 0,
+    status: 1,
     stderr: expect.stringContaining("the race is not decided"),
   });
 });

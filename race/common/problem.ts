@@ -13,7 +13,7 @@ export class RaceProblem extends Error {
   }
 }
 
-/** An error in the SQL of a rule. */
+/** An error in a rule. */
 export class RuleProblem extends RaceProblem {}
 
 /** Thrown to stop exploring interleavings before it is known whether the race passes. */

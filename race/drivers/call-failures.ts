@@ -10,11 +10,7 @@ import type { SerialOptions } from "./serial-options.ts";
 import type { SerialRun, SerialRunner } from "./serial-runs.ts";
 import { hasThrown, isSameError, replacesClientError } from "./thrown-errors.ts";
 
-export type FailureComparison = SerialOptions &
-  Pick<SerialRunner, "maskedReturns"> & {
-    /** Whether the numbers and codes of exceptions are compared, as they always are if conflicts are declared. */
-    readonly comparesErrorsExactly?: boolean;
-  };
+export type FailureComparison = SerialOptions & Pick<SerialRunner, "maskedReturns">;
 
 const errorCharactersMax = 80;
 
@@ -35,15 +31,12 @@ export function failsAsInOrder(
   executed: ExecutedInterleaving,
   serial: ExecutedInterleaving,
   call: number,
-  { areFunctions, conflicts, comparesErrorsExactly, maskedReturns }: FailureComparison,
+  { areFunctions, maskedReturns }: FailureComparison,
 ): boolean {
   const isSimilar = isSimilarFailure(executed.ended[call], serial.ended[call]);
   if (!areFunctions || !hasThrown(serial.ended[call])) return isSimilar;
   const pair = { executed, serial, call, varying: maskedReturns };
-  if (hasThrown(executed.ended[call])) {
-    if (isSameError(pair)) return true;
-    if (conflicts !== undefined || comparesErrorsExactly) return false;
-  }
+  if (hasThrown(executed.ended[call])) return isSameError(pair);
   return isSimilar && !replacesClientError(pair);
 }
 

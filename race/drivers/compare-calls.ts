@@ -42,13 +42,12 @@ export async function compareCalls(
         failsAsInOrder(finished.executed, executed, index, comparison),
     );
   const matchingRuns = serialRuns.filter(hasSameFailures);
-  // Where conflicts are declared, no other exception lets a call be left out.
+  // A function that throws is left out only if it reports a declared conflict.
   const remaining = included.filter(
-    (index) => succeeded.includes(index) || (comparison.conflicts && hasThrown(ended[index])),
+    (index) => succeeded.includes(index) || (comparison.areFunctions && hasThrown(ended[index])),
   );
   const hasNewError =
-    (matchingRuns.length === 0 &&
-      !included.every((index) => isSuccessOrExpected(ended[index], comparison))) ||
+    (matchingRuns.length === 0 && succeeded.length < included.length) ||
     hasGraphqlServerError(finished.executed, serialRuns, comparison);
   const findMatch = async (options: Comparison) => {
     const matches = (serial: SerialRun) => isEqual(finished, serial, succeeded, options);
@@ -117,10 +116,6 @@ async function classifyFailure(
   const { difference, ...harm } = acceptance;
   const differences = [difference, ...closest.differences];
   return { ...serialRule, violation: { ...harm, closest: { ...closest, differences } } };
-}
-
-function isSuccessOrExpected(outcome: CallOutcome | undefined, options: SerialOptions): boolean {
-  return outcome?.ok !== false || options.isExpectedError?.(outcome.error) === true;
 }
 
 function isRefusal(

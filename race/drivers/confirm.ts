@@ -18,6 +18,7 @@ import {
   type FinishedRun,
   type SerialRunner,
 } from "./serial-runs.ts";
+import { isSerial } from "./serial-steps.ts";
 
 /** The state of one isolation level's checks. `baseline` has the latest serial orders. */
 type SerialCheck = SerialRunner & { readonly options: SerialOptions; baseline: Baseline };
@@ -99,7 +100,7 @@ async function confirm(
   const recurring = await judge(check, second, after);
   if (isSameSort(found, recurring)) return recurring;
   learnBetween(check, earlier, after);
-  if (isSerial(first.executed)) check.learn(first, second);
+  if (isSerial(first.executed.steps)) check.learn(first, second);
   const remaining = await judge(check, first, earlier);
   const repeated = await judge(check, second, after);
   return isSameSort(remaining, repeated) ? repeated : withDoubt(remaining ?? found, check.options);
@@ -122,12 +123,6 @@ function learnBetween({ learn }: SerialRunner, one: Baseline, other: Baseline): 
   for (const [key, runs] of one.cache) {
     for (const [index, run] of runs.entries()) learn(run, other.cache.get(key)?.[index] ?? run);
   }
-}
-
-function isSerial({ steps }: ExecutedInterleaving): boolean {
-  const callIndexes = steps.map(({ participantIndex }) => participantIndex);
-  const turns = callIndexes.filter((call, index) => call !== callIndexes[index - 1]);
-  return new Set(turns).size === turns.length;
 }
 
 function withDoubt(finding: SerialFinding, { calls }: SerialOptions): SerialFinding {

@@ -37,13 +37,10 @@ test("the line that is printed for a loser makes its race pass, and a trace stil
     reason: "stale",
     request: randomUUID(),
   });
-  const warning = await judge(pages, edit(onLost));
-  expect(warning).toMatch(/^passes.*WARNING.*With conflicts: \[\], this fails/s);
-  const failure = await judge(pages, edit(onLost), { conflicts: [] });
+  const failure = await judge(pages, edit(onLost));
   expect(failure).toMatch(fails);
-  for (const report of [warning, failure])
-    expect(report).toContain('\n  conflicts: [{ reason: "stale" }]\n');
-  const pasted = readPastedOption(warning);
+  expect(failure).toContain('\n  conflicts: [{ reason: "stale" }]\n');
+  const pasted = readPastedOption(failure);
   expect(await judge(pages, edit(onLost), { ...pasted, strict: true })).toMatch(quiet);
   const leaveTrace: Call = (pool, name) => log(pool, name).then(() => onLost(pool, name));
   expect(await judge(pages, edit(leaveTrace), pasted)).toMatch(/^fails.*must leave no trace/s);
@@ -212,19 +209,18 @@ const signUp =
   };
 
 const answer = (status: number) => () => raise(`The server answered ${status}`);
-const similar = /^passes.*WARNING.*differs from that of a serial order.*\n {2}conflicts: \[.+\]\n/s;
 const rule = () => true;
 
 test.for<[string, Call, RegExp, Partial<RaceOptions>?]>([
   ["a 5xx status in its message", signUp(answer(409), answer(500)), fails],
   ["a 5xx status under a rule", signUp(answer(409), answer(500)), fails, { rule }],
-  ["another 4xx status", signUp(answer(409), answer(422)), similar, { strict: true }],
-  ["another 4xx status under a rule", signUp(answer(409), answer(422)), similar, { rule }],
+  ["another 4xx status", signUp(answer(409), answer(422)), fails],
+  ["another 4xx status under a rule", signUp(answer(409), answer(422)), fails, { rule }],
 ])("an error with %s is told from the usual one", async ([, call, expected, options]) => {
   expect(await judge(users, call, options)).toMatch(expected);
 });
 
-test("the line that is printed for an error with another status removes the warning", async () => {
+test("the line that is printed for an error with another status makes its race pass", async () => {
   const call = signUp(answer(409), answer(422));
   expect(await judge(users, call, readPastedOption(await judge(users, call)))).toMatch(quiet);
 });

@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { expect, test } from "vitest";
 import { getNoteText } from "../common/note.ts";
 import { readPastedOption } from "./judge.testing.ts";
-import { getLoserHint, getLoserWarning } from "./loser-notes.ts";
+import { getLoserHint } from "./loser-notes.ts";
 import {
   declareConflicts,
   isPassing,
@@ -40,15 +40,11 @@ test.for<[string, () => unknown, string]>([
         if (leavesTrace) slot.save("trace");
         return returnOrThrow(onLost());
       };
-    const excused = await simulateRace(edit(false));
-    const failure = await simulateRace(edit(false), declareConflicts([]));
-    expect([excused, failure].map(isPassing)).toEqual([true, false]);
-    const notes = [
-      ...getLoserWarning(excused?.losers ?? []),
-      ...getLoserHint(failure?.losers ?? [], undefined),
-    ];
+    const failure = await simulateRace(edit(false));
+    expect(isPassing(failure)).toBe(false);
+    const notes = getLoserHint(failure?.losers ?? [], undefined);
     const line = `  conflicts: [${item}]`;
-    expect(notes.map((note) => getNoteText(note).split("\n").at(-1))).toEqual([line, line]);
+    expect(notes.map((note) => getNoteText(note).split("\n").at(-1))).toEqual([line]);
     const pasted = declareConflicts(readPastedOption(line).conflicts);
     expect(await simulateRace(edit(false), { ...pasted, isStrict: true })).toBeUndefined();
     const traced = await simulateRace(edit(true), pasted);
@@ -66,17 +62,9 @@ const signUp =
     throw createError("Request failed", late);
   };
 
-test("an error with a 5xx statusCode does not pass for the usual one with a 4xx statusCode", async () => {
-  const race = (statusCode: number) => simulateRace(signUp({ statusCode: 409 }, { statusCode }));
-  expect([await race(503), await race(422)]).toMatchObject([
-    { harm: "error" },
-    { harm: "similar" },
-  ]);
-});
-
-test("with declared conflicts, an error with another code does not pass for the usual one", async () => {
+test("an error with another code does not pass for the usual one", async () => {
   const call = signUp({ code: "TAKEN" }, { code: "UNKNOWN" });
-  expect(await simulateRace(call, declareConflicts([]))).toMatchObject({
+  expect(await simulateRace(call)).toMatchObject({
     harm: "error",
     losers: [{ item: '{ code: "UNKNOWN" }' }],
   });

@@ -10,7 +10,6 @@ const judge = await createJudge();
 const fails = /^fails.*BROKEN/s;
 const byReads = /^fails.*gets another query result/s;
 const byWrites = /^passes.*its query results match none/s;
-const backsOut = /^passes.*a call backs out/s;
 
 const bills = `create table bills (id int, is_sent bool); insert into bills values (1, false);
   create table reminders (id serial, bill int primary key, detail text);
@@ -137,22 +136,8 @@ const tag =
 const readPage = async (pool: pg.Pool) => (await pool.query("table pages")).rows[0];
 const sayConflict: Answer = (saved) => (saved ? "saved" : "conflict");
 
-// `undeclared-losers.test.ts` has the further forms of the answers.
-
-test("a loser that reports its conflict passes with a note", async () => {
-  expect(await judge(pages, tag(sayConflict))).toMatch(backsOut);
-});
-
-test("a loser that returns undefined is shown in a warning, and fails once conflicts are declared", async () => {
-  const call = tag((saved) => saved);
-  const report = await judge(pages, call);
-  expect(report).toMatch(/^passes.*WARNING.*\n {2}conflicts: \[.+\]\n/s);
-  expect(report).toContain("not saved: ana returns undefined; ben returns undefined. ");
-  expect(await judge(pages, call, { conflicts: ["stale"] })).toMatch(fails);
-});
-
 test.for<[string, Answer, Partial<RaceOptions>?]>([
-  ["reports it in a strict race", sayConflict, { strict: true }],
+  ["reports a conflict that is not declared", sayConflict],
   ["answers as the winner does", () => "saved"],
   ["returns the winner's row", (saved, pool) => saved ?? readPage(pool)],
   ["ends in a database error", (saved, pool) => saved ?? pool.query("select 1 / 0")],

@@ -47,6 +47,7 @@ export async function simulateRace(
     ...{ dbState, areFunctions, comparesReturns: areFunctions, level: "read committed" },
     ...{ varying: createVaryingValues(), coverage: {}, ignoredOids: new Set() },
     calls: names.map((name) => ({ name, run: async () => undefined })),
+    ...(areFunctions && declareConflicts([])),
     ...overrides,
   };
   const runner = createSerialRunner(options);

@@ -68,15 +68,6 @@ test("without a rule, a deadlock fails the race", async () => {
   expect(text).toContain("4: ana failed: 40P01, deadlock; no serial order has this error");
 });
 
-test("with a rule that holds, a deadlock is mentioned in the summary line and fails the race only in strict mode", async () => {
-  const result = await runRace({ ...deadlockRace, rule: "select min(n) = max(n) from t" });
-  expect(renderRaceText(result, 110)).toContain(
-    "the rule holds in all 12 interleavings; 8 deadlock\n",
-  );
-  expect([isPassingRace(result), isPassingRace(result, true)]).toEqual([true, false]);
-  expect(renderRaceText(result, 110, true)).toMatch(/FAILED \(--strict\)[\s\S]*→ failed: 40P01/);
-});
-
 test("without a rule, a serialization failure is reported as needing a retry", async () => {
   const ana = `begin isolation level repeatable read; ${incrementSql(1)} commit;`;
   expect(await renderRace({ setup, ana })).toContain("in all 4 interleavings; 2 need a retry");
@@ -377,10 +368,11 @@ test.for([
   expect(text.match(/^Note: .*/gm) ?? []).toEqual(note ? [expect.stringContaining(note)] : []);
 });
 
-test("if only the pass with overlapping writes reaches the run limit, the race passes unless it is strict, and every report says so", async () => {
-  const result = await runRace({ setup, ana: incrementSql(1), ben: incrementSql(1) }, 3);
+test("if only the pass with overlapping writes reaches the run limit, after two preemptions, the race passes unless it is strict, and every report says so", async () => {
+  const ana = [1, 1, 1].map(incrementSql).join(" ");
+  const result = await runRace({ setup, ana }, 60);
   expect([isPassingRace(result), isPassingRace(result, true)]).toEqual([true, false]);
-  const headline = "good in all 2 interleavings; overlapping writes were not fully checked\n";
+  const headline = "good in all 20 interleavings; overlapping writes were not fully checked\n";
   expect(renderRaceText(result, 110)).toContain(`committed   ${headline}`);
   expect(renderRaceText(result, 110, true)).toContain(`FAILED (--strict): ${headline}`);
   expect(result.levels[0]?.notes?.join()).toContain("Overlapping writes were not fully checked");

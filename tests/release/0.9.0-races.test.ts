@@ -45,37 +45,13 @@ class ConflictError extends Error {}
 
 const conflictError = new ConflictError("someone was faster");
 const ok = { ok: true };
-const used = { ok: false, reason: "used" };
-const conflict = { ok: false, reason: "conflict" };
-
-const vouchers = "create table vouchers (owner text); insert into vouchers values (null)";
-
-test.for<[string, Verdict, refused: unknown, lost: unknown, Partial<RaceOptions>?]>([
-  ["has its own wording", "warns", used, conflict],
-  ["throws its own error", "warns", new Error("already used"), conflictError],
-  ["has its own wording in a strict race", "fails", used, conflict, { strict: true }],
-  ["reports success", "fails", used, { ...ok, remark: "nothing changed" }],
-  ["throws a TypeError", "fails", used, new TypeError("no row")],
-])(
-  "as in release 0.9.0, a race whose loser passes a check and %s %s",
-  async ([, verdict, refused, lost, options]) => {
-    const redeem: Call = async (pool, name) => {
-      if ((await pool.query("table vouchers")).rows[0].owner !== null) return give(refused);
-      const claim = "update vouchers set owner = $1 where owner is null";
-      return (await pool.query(claim, [name])).rowCount ? ok : give(lost);
-    };
-    expect(await judge(vouchers, redeem, options)).toBe(verdict);
-  },
-);
 
 const wallets = "create table wallets (cents int); insert into wallets values (0)";
 const rule = () => true;
 
 test.for<[string, Verdict, lost: unknown, Partial<RaceOptions>?]>([
-  ["returns undefined", "warns", undefined],
   ["answers as the winner does", "fails", ok],
   ["throws an unlisted error", "fails", conflictError, { expectedErrors: ["stale"] }],
-  ["returns a listed text", "warns", "stale", { expectedErrors: ["stale"] }],
   [
     "throws a listed class",
     "passes",
@@ -126,17 +102,6 @@ test("as in release 0.9.0, a reference to the other call's random text key fails
     return "queued";
   };
   expect(await judge(users, signUp)).toBe("fails");
-});
-
-test("as in release 0.9.0, amounts of 400 and 500 in a refusal are not taken for HTTP statuses", async () => {
-  const withdraw: Call = async (pool) => {
-    const { cents } = (await pool.query("table wallets")).rows[0];
-    const take = "update wallets set cents = cents - 100 where cents >= 450";
-    if ((await pool.query(take)).rowCount) return ok;
-    throw new Error(`cannot withdraw from a balance of ${cents}`);
-  };
-  const schema = `${wallets}; update wallets set cents = 500`;
-  expect(await judge(schema, withdraw, { rule })).not.toBe("fails");
 });
 
 test("as in release 0.9.0, a schema may create a client's extension again through a tool that rewords errors", async () => {

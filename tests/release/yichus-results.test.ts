@@ -41,11 +41,19 @@ test.for([
   ["0.12.0/race", "stamps.sql --expect stamps.json"],
   ["0.13.0/race", "hive.sql --expect hive.json --strict"],
   ["0.14.0/race", "shelves.sql --expect shelves.json"],
-  ["0.14.0/race", "level.sql --expect level.json"],
   ["0.16.0/race", "admins.sql --expect admins.json"],
   ["0.16.0/race", "nowait.sql --expect nowait.json"],
 ] as const)("the race in %s matches its saved result: %s", ([fixture, args]) => {
   openYichusFixture(installed, fixture).yichus(`race ${args}`);
+});
+
+test("the deadlock that release 0.14.0 only noted under a rule now differs from its saved result", () => {
+  const { yichus } = openYichusFixture(installed, "0.14.0/race");
+  const { stdout, stderr } = yichus("race level.sql --expect level.json", 1);
+  expect([stdout, stderr]).toEqual([
+    expect.stringContaining("40P01"),
+    expect.stringContaining("level.json: "),
+  ]);
 });
 
 test("the trigger of release 0.16.0 that locks with nowait fails a strict race", () => {
@@ -110,13 +118,17 @@ test.for(listReleasesWith("yichus/scan/scan.json"))(
   "the scan of release %s gives its stored routes, pairs and verdicts",
   (release) => {
     const { yichus, readText } = openYichusApplication(installed, `${release}/yichus/scan`);
-    const { stdout } = yichus([
-      ..."race --no-sandbox --expect scan.json --format json".split(" "),
-      "--setup=psql -Xq -v ON_ERROR_STOP=1 -f schema.sql",
-      "--serve=node server.mjs",
-      "--scan=node client.mjs",
-      ...(scanOptions[release] ?? []),
-    ]);
+    const status = readText("scan.json").includes('"verdict": "undecided"') ? 1 : 0;
+    const { stdout } = yichus(
+      [
+        ..."race --no-sandbox --expect scan.json --format json".split(" "),
+        "--setup=psql -Xq -v ON_ERROR_STOP=1 -f schema.sql",
+        "--serve=node server.mjs",
+        "--scan=node client.mjs",
+        ...(scanOptions[release] ?? []),
+      ],
+      status,
+    );
     expect(summarizeScan(stdout)).toMatchObject(summarizeScan(readText("scan.json")));
   },
 );

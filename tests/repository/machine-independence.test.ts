@@ -23,12 +23,11 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
     "random numbers",
     /\bMath\.random\b|\brandom(?:Bytes|Int|UUID)\(|\bgetRandomValues\(/,
     "crypto.getRandomValues(bytes)",
-    // Used for the names of temporary cache files and directories, the ids of entries that a user appends (which no
+    // Used for the names of temporary directories, the ids of entries that a user appends (which no
     // run in the manifest does), the tag by which an admitter finds its statements on the server, its savepoints, and
     // the ports and secrets of an application race.
     [
       "ledger/journal/random-bits.ts",
-      "lib/disk/cache.ts",
       "lib/disk/cleanup-on-exit.ts",
       "solver/admission/postgres/backends.ts",
       "solver/admission/postgres/commit/savepoint-name.ts",
@@ -60,6 +59,7 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
       "solver/admission/postgres/queue/submission.ts",
       // Whether a masked value, which no result contains, follows the clock.
       "race/drivers/future-times.ts",
+      "race/drivers/overwritten-numbers.ts",
       "race/drivers/serial-runs.ts",
       // Deadlines for an application's processes and connections.
       "race/front-ends/applications/computing.ts",
@@ -80,8 +80,9 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
     "the locale",
     /\blocaleCompare\b|\.toLocale\w+\(|\bIntl\./,
     "a.localeCompare(b)",
-    // Splits text into graphemes, with a fixed locale. A saved finding records the time zone of its rows.
+    // Splits text into graphemes and joins names, with a fixed locale. A saved finding records the time zone of its rows.
     [
+      "lib/formats/text/join-with-and.ts",
       "race/front-ends/applications/recording.ts",
       "race/front-ends/scan/postpone-expiry.ts",
       "race/front-ends/scan/save-findings.ts",
@@ -92,11 +93,12 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
     "names of the machine, its user or its directories",
     /\bos\.(?:hostname|userInfo|homedir|tmpdir|cpus|arch|platform)\b|\bprocess\.(?:pid|arch|platform)\b/,
     "os.hostname()",
-    // Lock owners, the default ledger directory, features that need Linux, and temporary directories.
+    // Lock owners, the default ledger directory, features that need Linux, signals, and temporary directories.
     [
       "ledger/commands/file-lock.ts",
       "ledger/commands/shell-user.ts",
-      "solver/language-server/library-files.ts",
+      "lib/disk/defer-signals.ts",
+      "lib/disk/staging.ts",
       "race/database/start-server.ts",
       "race/front-ends/applications/sandbox.ts",
       "race/front-ends/applications/server-copy.ts",

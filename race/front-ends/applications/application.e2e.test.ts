@@ -20,9 +20,6 @@ afterEach(() => void vi.unstubAllEnvs());
 const nodeCommand = `'${process.execPath}'`;
 const soldOnceRule = "select count(*) <= 1 from orders";
 
-/** Enough runs for two calls of two statements, but not for their pass with overlapping writes. */
-const firstPassRuns = 6;
-
 type RaceOverrides = Partial<ApplicationFlags & ApplicationOptions> & {
   readonly restart?: boolean;
 };
@@ -144,7 +141,6 @@ test("a passing application race begins its notes with a warning for each rule t
       ...testedRules,
       ...Object.keys(untestedTables),
     ],
-    runsMax: firstPassRuns,
   });
   expect(isPassingRace(result)).toBe(true);
   expect(result.levels[0]?.notes?.filter((note) => note.includes("coalesce"))).toEqual(

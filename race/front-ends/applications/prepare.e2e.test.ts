@@ -26,7 +26,7 @@ const send = (user: string, ...paths: string[]) =>
 const sendAsBoth = (...paths: string[]) =>
   ["ana", "ben"].map((user) => `${user}: $ ${send(user, ...paths)}`);
 
-function raceStore(flags: Partial<ApplicationFlags>, runsMax = 2000): Promise<RaceResult> {
+function raceStore(flags: Partial<ApplicationFlags>): Promise<RaceResult> {
   const settings = parseSettingsFlags({
     serve: `exec '${process.execPath}' store.mjs`,
     prepare: logIn,
@@ -38,7 +38,7 @@ function raceStore(flags: Partial<ApplicationFlags>, runsMax = 2000): Promise<Ra
   return raceApplication(server.directory, settings, {
     source: { path: "store", sha256: "0".repeat(64) },
     levels: ["read committed"],
-    runsMax,
+    runsMax: 2000,
     stopsAtFirst: true,
     directory: fileURLToPath(new URL("fixture", import.meta.url)),
     watchMs: 20,
@@ -94,15 +94,11 @@ test("a server error in a command's last request fails the race although the com
 });
 
 test("a pass has a note for each error response after which a command continued", async () => {
-  // The limit cuts short only the pass with overlapping writes.
-  const race = await raceStore(
-    {
-      prepare: `${logIn}; ${send("nobody", "cart")}`,
-      call: sendAsBoth("missing", "fragile", "ping"),
-      rule: ["select n = 1 from stock"],
-    },
-    10,
-  );
+  const race = await raceStore({
+    prepare: `${logIn}; ${send("nobody", "cart")}`,
+    call: sendAsBoth("missing", "fragile", "ping"),
+    rule: ["select n = 1 from stock"],
+  });
   expect(race.levels[0]?.notes).toEqual(
     expect.arrayContaining([
       expect.stringContaining("In the prepare command, POST /cart got HTTP 401"),

@@ -74,9 +74,9 @@ const expectedOutcomes = {
   ],
   "lost-update": ["12 broken: ok, ok; 2: ok, ok", "14: ok, ok", "14: ok, ok"],
   transfer: [
-    "4: 40P01, ok; 4: ok, 40P01; 4: ok, ok",
-    "4: 40P01, ok; 4: ok, 40P01; 2: ok, ok; 1: 40001, ok; 1: ok, 40001",
-    "4: 40P01, ok; 4: ok, 40P01; 2: ok, ok; 1: 40001, ok; 1: ok, 40001",
+    "4 broken: 40P01, ok; 4 broken: ok, 40P01; 4: ok, ok",
+    "4 broken: 40P01, ok; 4 broken: ok, 40P01; 2: ok, ok; 1: 40001, ok; 1: ok, 40001",
+    "4 broken: 40P01, ok; 4 broken: ok, 40P01; 2: ok, ok; 1: 40001, ok; 1: ok, 40001",
   ],
   voucher: [
     "18 broken: ok, ok; 2: ok, ok",

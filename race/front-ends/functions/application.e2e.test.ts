@@ -44,14 +44,8 @@ describe("expectNoRace with calls that throw", () => {
   };
   const rule = () => true;
 
-  test("a database error that the application wraps is reported as a warning if the rule holds, and fails the race in strict mode", async () => {
-    expect((await raceTwoCopies(insertOnce, { rule })).errors).toEqual([
-      { code: "23505", orders: "4" },
-    ]);
-    expect(warnings.join()).toContain("the rule holds in all 6 interleavings; 4 end in 23505");
-    await expect(raceTwoCopies(insertOnce, { rule, strict: true })).rejects.toThrow(
-      "4 of 6 interleavings",
-    );
+  test("a database error that the application wraps fails the race, even though the rule holds", async () => {
+    await expect(raceTwoCopies(insertOnce, { rule })).rejects.toThrow("4 of 6 interleavings");
   });
 
   test("an exception that occurs in no serial order fails the race, even though the rule holds", async () => {

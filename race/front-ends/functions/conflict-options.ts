@@ -15,11 +15,10 @@ type ErrorMatcher = (error: unknown) => boolean;
 
 /** Reads the options `conflicts` and `expectedErrors`. A database error matches only as the cause of a declared conflict. */
 export function readConflictOptions({
-  conflicts: items,
+  conflicts: items = [],
   expectedErrors,
-}: RaceOptions): Pick<SerialOptions, "conflicts" | "isExpectedError"> {
+}: RaceOptions): Pick<SerialOptions, "conflicts"> {
   const isExpectedError = createExpectedErrorMatcher(expectedErrors);
-  if (items === undefined) return { isExpectedError };
   const matches = (outcome: CallOutcome) => {
     if (!outcome.ok && getSqlState(outcome.error) !== undefined)
       return items.some((item) => matchesTranslatedViolation(item, outcome.error));

@@ -92,29 +92,9 @@ test.for<readonly [string, Partial<RaceOptions>, RegExp]>([
   expect(await getReport(options)).toMatch(expected);
 });
 
-const loserWarning =
-  /^passed .*WARNING.*throws Error: stale document.*conflicts: \["stale document"\]$/s;
-
-test("the replay of an interleaving in which a call backs out has the warning", async () => {
-  const replay = /replay: "(.+)"/.exec(await getReport({ strict: true }))?.[1] ?? "";
-  expect(await getReport({ replay })).toMatch(loserWarning);
-});
-
-test("a call that backs out only if its parallel queries run in reverse has the warning", async () => {
-  const save: Call = async (pool) => {
-    const order: number[] = [];
-    await Promise.all([1, 2].map((n) => pool.query(`select ${n}`).then(() => order.push(n))));
-    if (order[0] === 2) return createSave()(pool);
-    return pool.query("update documents set version = version + 1").then(() => true);
-  };
-  expect(await getReport({ calls: forBothCalls(save) })).toMatch(loserWarning);
-});
-
 const setVersion = (version: number) => (pool: pg.Pool) =>
   pool.query(`update documents set version = ${version}`);
 const overwrites = { ana: setVersion(1), ben: setVersion(2) };
-const notBoolean =
-  /^passed .*Note: POSSIBLY UNTESTED: the rule returned data instead of true or false/s;
 const inconclusive = /^passed .*Note: The rule returned null or undefined in 1 of 2 interleavings/s;
 
 test.for<readonly [string, NonNullable<RaceOptions["rule"]>, RegExp]>([
@@ -128,26 +108,6 @@ test.for<readonly [string, NonNullable<RaceOptions["rule"]>, RegExp]>([
     async (db) =>
       (await db.query("select true as ok from documents where version = 1")).rows[0]?.ok,
     inconclusive,
-  ],
-  [
-    "returns a row or undefined has a note",
-    async (db) => (await db.query("select from documents where version = 1")).rows[0],
-    /The rule returned null or undefined in 1 of 2 interleavings/,
-  ],
-  [
-    "returns a query result has a note",
-    (db) => db.query("select version = 1 from documents"),
-    notBoolean,
-  ],
-  [
-    "returns a row with false has a note",
-    async (db) => (await db.query("select false as ok from documents")).rows[0],
-    notBoolean,
-  ],
-  [
-    "returns a count has a note",
-    async (db) => (await db.query("select from documents where version = 1")).rowCount,
-    notBoolean,
   ],
   [
     "only asserts has no note",
@@ -176,15 +136,11 @@ test.for<readonly [string, NonNullable<RaceOptions["rule"]>, RegExp]>([
   expect(await getReport({ calls: overwrites, rule: checkedRule })).toMatch(expected);
 });
 
-test.for([
-  [false, /^passed .*good in all 2 interleavings; overlapping writes were not fully checked/],
-  [true, /^The race between ana and ben is not decided with overlapping autocommit writes/],
-] as const)(
-  "a second pass that reaches the limit is reported, and fails only in strict mode (strict: %s)",
-  async ([strict, expected]) => {
-    expect(await getReport({ calls: overwrites, runs: 3, strict })).toMatch(expected);
-  },
-);
+test("a second pass that reaches the limit before two preemptions fails the test", async () => {
+  expect(await getReport({ calls: overwrites, runs: 3 })).toMatch(
+    /^The race between ana and ben is not decided with overlapping autocommit writes.*option runs/s,
+  );
+});
 
 test.for([
   ["text", /^passed .*not compared with serial orders: stamps\.value\./s],

@@ -35,17 +35,17 @@ export function groupRaces(earlier: Scan, current: Scan, judge: RaceJudge): read
     const [expected, raced] = [select(earlier.races), select(current.races)];
     const extras = listNewExtras(expected, raced, judge);
     const chosen = raced.filter((race) => !extras.includes(race));
-    // The earlier release could not have run these races.
+    // The earlier release could not have run these races. An undecided one fails all the same.
     const excused = [
       ...extras,
       ...(earlier.counts.routePairs === undefined ? listAddedRaces(expected, chosen, earlier) : []),
-    ];
+    ].filter(({ verdict }) => verdict !== "undecided");
     const found = raced.filter((race) => !excused.includes(race));
     const savedKeys = [...new Set(expected.map(toSavedKey))].filter((saved) => saved !== key);
     const warnings = [
       ...savedKeys.map((saved) => `compared with ${saved}, which has an id in its route`),
       ...excused
-        .filter(({ verdict }) => verdict === "differs" || verdict === "undecided")
+        .filter(({ verdict }) => verdict === "differs")
         .map(
           (race) =>
             `the earlier version did not race this pair; found ${judge.formatVerdict(race)}`,

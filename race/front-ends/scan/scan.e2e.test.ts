@@ -101,6 +101,12 @@ test("a scan races each distinct request that wrote from the state before it, al
   expect(status).toBe(1);
 });
 
+test("a scan whose command fails exits with 1, although its races pass", async () => {
+  const { status, races, out } = await scan(`${runSteps("/close/kim")}; exit 1`);
+  expect(races).toEqual(["differs #1 GET /close/kim twice"]);
+  expect([status, out]).toEqual([1, expect.stringContaining("That fails the scan.")]);
+});
+
 test("a scan exits with 0 if only a status differs, as after a repeated delete or a reported conflict", async () => {
   const { status, races, out } = await scan(runSteps("/close/kim", "/bonus/lee"));
   expect(races).toEqual([

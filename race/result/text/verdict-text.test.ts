@@ -46,8 +46,7 @@ test.for<[SampleName, SampleName, boolean, readonly string[]]>([
   ["passing", "deadlock", true, [`${overlap} FAILED`]],
   ["deadlock", "deadlock", true, ["FAILED"]],
   ["deadlock", "broken", true, [`${overlap} BROKEN`]],
-  ["passing", "undecided", false, ["good", `${overlap} NOT DECIDED`]],
-  ["passing", "undecided", true, ["FAILED"]],
+  ["passing", "undecided", false, [`${overlap} NOT DECIDED`]],
   ["empty", "passing", false, ["NOT DECIDED"]],
 ])(
   "a level whose passes are %s and %s (strict: %s) has the verdicts %j",
