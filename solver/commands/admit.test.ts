@@ -171,6 +171,16 @@ test("--carry creates and rewrites the queue, and reports repeatedly deferred op
     join(directory, batchName),
     '[{"id": "u1", "operation": "transfer", "input": {"source": "A", "target": "B", "amount": 150}}]',
   );
+  // Without a state, the admitted amounts could be spent again.
+  expect(await yichus(...carry)).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining("--state is missing"),
+  });
+  const queue = join(directory, "deferred.json");
+  writeFileSync(
+    queue,
+    JSON.stringify({ ...JSON.parse(readFileSync(queue, "utf8")), admitted: [] }),
+  );
   // Queued operations are decided first, so this time the new operation lacks headroom.
   expect(await yichus(...carry)).toMatchObject({ status: 0, stderr: "" });
   expect(readAges()).toEqual(["u1 1"]);

@@ -64,7 +64,10 @@ test("a renamed table with two ids tables keeps the one that release 0.14.0 chos
   };
   psql(`create table accounts (account text primary key, balance int not null);
     insert into accounts values ('ann', 0);`);
-  await pay("payment", { table: "accounts" });
+  // A second table can now be created only while the first is empty.
+  await pay("import", { table: "accounts", idsTable: "yichus_applied_imports" });
+  psql("delete from yichus_applied_imports;");
+  await pay("payment", { table: "accounts", idsTable: "yichus_applied_accounts_balance" });
   await pay("import", { table: "accounts", idsTable: "yichus_applied_imports" });
   psql("alter table accounts rename to wallets;");
   onNotice.mockClear();

@@ -15,6 +15,9 @@ describe("batches committed by release 0.6.0 with date and enum keys", () => {
     onTestFinished(stop);
     psql(fixtureDump("0.6.0/yichus/database/nights.sql"));
     const { yichus, readText, directory } = openDatabaseFixture();
+    // Release 0.6.0 ran these writes once for the batch, which the rules must now say.
+    const rules = { ...JSON.parse(readText("rules.json")), writesPer: "batch" };
+    writeFileSync(path.join(directory, "rules.json"), JSON.stringify(rules));
     const flags = `--database ${url} --key-column room,night --balance-column booked --format json`;
     const admit = (batch: string, table: string) =>
       JSON.parse(yichus(`admit rules.json --batch ${batch} --table ${table} ${flags}`).stdout);

@@ -31,7 +31,7 @@ describe("yichus admit --database", () => {
     const run = await db.admit(batch, { result: "result.json", explain: true });
     expect(run).toMatchObject({
       exitCode: 0,
-      stderr: `Created the table "${db.role}"."yichus_applied_accounts_balance" to record applied ids. If an ORM manages your schema, declare the table there (see docs/admit/orms.md). If an earlier one was dropped, restore it, or retries are applied twice.\n`,
+      stderr: `Created the table "${db.role}"."yichus_applied_accounts_balance" to record applied ids. If an ORM manages your schema, declare the table there (see docs/admit/orms.md).\n`,
     });
     expect(run.stdout).toContain("gift is deferred by no overdraft");
     expect(run.stdout).toContain(`Committed 1 operation to "${db.role}"."accounts".`);
@@ -334,7 +334,7 @@ const failures: readonly (readonly [problem: string, FailureCase, message: strin
   ["a trigger that skips updates", { sql: createTriggerSql("return null") }, "skipped or altered an update"],
   ["a trigger that alters balances", { sql: createTriggerSql("new.balance = 1; return new") }, "skipped or altered an update"],
   ["a batch without ids", { files: { "batch.csv": "source,target,amount\nann,bo,1\n" } }, "row 2: the operation has no id"],
-  ["an id with NUL", { files: createCsvBatch("a\0,ann,bo,1") }, "cannot be stored"],
+  ["an id with NUL", { files: { "batch.json": JSON.stringify([{ id: "a\0", operation: "transfer", input: { source: "ann", target: "bo", amount: 1 } }]) }, flags: { batch: "batch.json" } }, "cannot be stored"],
   ["a limit on a misspelled key", { files: { "rules.json": createRulesFile({ limits: { cap: { atMost: 99, key: "Bo" } } }).text } }, 'did you mean "bo"?'],
   ["a sum over a missing key", { files: { "rules.json": createRulesFile({ limits: { all: { atMost: 99, sumOf: ["dee"] } } }).text } }, "insert its row"],
   ["a handler that lists all balances", { files: withEditedSpec("if is_positive(amount) else", "if is_positive(amount).and(now.items() matches [_, *_]) else") }, "A handler lists all balances"],

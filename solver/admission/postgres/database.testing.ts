@@ -42,14 +42,24 @@ export const accountsTableSql = `
 create table accounts (account text primary key, balance bigint not null, note text default 'kept');
 insert into accounts values ('ann', 200), ('bo', 60), ('cy', 40)`;
 
+const dropSchemasSql = `
+do $$ declare name text; begin
+  for name in select nspname from pg_namespace where nspname !~ '^(pg_|public$|information_schema$)' loop
+    execute format('drop schema %I cascade', name);
+  end loop;
+end $$`;
+
 let sharedServer: Promise<PostgresServer> | undefined;
 let roleCount = 0;
 
 /**
  * Connects a test file to the server that this process shares, and that stops when the process ends. Each file starts
  * with an empty database. Each call to `createDatabase` creates a schema and a role that owns it.
+ *
+ * Like any tenant, such a schema must name its ids table, which the helpers do. With `namesIdsTable: false`, they use the
+ * default name, and `createDatabase` first deletes the earlier schemas.
  */
-export async function useTestServer() {
+export async function useTestServer({ namesIdsTable = true } = {}) {
   sharedServer ??= startSharedServer();
   const server = await sharedServer;
   // All tests of a file send their own SQL through `owner`, because a new backend costs more than most tests.
@@ -63,10 +73,11 @@ export async function useTestServer() {
     roleCount += 1;
     const role = `shop${roleCount}`;
     await owner.query("discard all");
+    if (!namesIdsTable) await owner.query(dropSchemasSql);
     await owner.query(
       `create role ${role} login; create schema authorization ${role}; set session authorization ${role}`,
     );
-    const db = openTestDatabase(server.url(role), owner);
+    const db = openTestDatabase(server.url(role), owner, namesIdsTable);
     await db.sql(setup);
     return { ...db, role };
   };
@@ -100,7 +111,9 @@ async function recreateDatabase(server: PostgresServer): Promise<void> {
 const blockedSessionsSql = `select from pg_locks join pg_stat_activity using (pid) where not granted and usename = user`;
 
 /** Returns test helpers for a database. `owner` acts as its role, and new connections close when the test ends. */
-function openTestDatabase(url: string, owner: pg.Client) {
+function openTestDatabase(url: string, owner: pg.Client, namesIdsTable: boolean) {
+  const nameIdsTable = (table: string, column: string) =>
+    namesIdsTable ? `yichus_applied_${table.split(".").at(-1)}_${column}` : undefined;
   const connect = async (): Promise<pg.Client> => {
     const client = new pg.Client(url);
     await client.connect();
@@ -126,7 +139,9 @@ function openTestDatabase(url: string, owner: pg.Client) {
       expect.poll(() => sql(blockedSessionsSql), { interval: 5 }).toHaveLength(count),
     open: async (options: Partial<AdmitterOptions> = {}) => {
       const defaults = { ...tableOptions, sources: [createRulesFile()], onNotice: () => undefined };
-      const admitter = (await openAdmitter({ ...defaults, ...options })) as MonitoredAdmitter;
+      const all = { ...defaults, ...options };
+      const idsTable = nameIdsTable(all.table, all.balanceColumn);
+      const admitter = (await openAdmitter({ idsTable, ...all })) as MonitoredAdmitter;
       onTestFinished(admitter.close);
       return admitter;
     },
@@ -139,9 +154,14 @@ function openTestDatabase(url: string, owner: pg.Client) {
         "balance-column": "balance",
         ...flags,
       };
-      const args = Object.entries<string | true>(allFlags).flatMap(([name, value]) =>
-        value === true ? [`--${name}`] : [`--${name}`, value],
-      );
+      const idsTable = nameIdsTable(String(allFlags.table), String(allFlags["balance-column"]));
+      const args = Object.entries<string | true | undefined>({
+        "ids-table": idsTable,
+        ...allFlags,
+      }).flatMap(([name, value]) => {
+        if (value === undefined) return [];
+        return value === true ? [`--${name}`] : [`--${name}`, value];
+      });
       const spec = "spec.bosatsu" in files ? "spec.bosatsu" : "rules.json";
       const fileEntries = Object.entries({ "rules.json": createRulesFile().text, ...files });
       const inputFiles = fileEntries.map(([name, text]) => ({ name, text }));

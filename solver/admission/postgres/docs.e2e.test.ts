@@ -14,7 +14,7 @@ import type { Operation } from "../../index.ts";
 import { collectOutcomes, transfer, useTestServer } from "./database.testing.ts";
 import type { Admitter } from "./index.ts";
 
-const { createDatabase } = await useTestServer();
+const { createDatabase } = await useTestServer({ namesIdsTable: false });
 
 const PATH = [dirname(process.execPath), process.env["PATH"]].join(delimiter);
 

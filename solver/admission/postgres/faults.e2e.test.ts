@@ -330,6 +330,7 @@ test.for(routes.flatMap((route) => workloads.map((workload) => [route, ...worklo
       table: "accounts",
       keyColumn: "account",
       balanceColumn: "balance",
+      idsTable: "yichus_applied_accounts_balance",
     };
     const sqlWriter = await db.connect();
     const { onVerdict, finish } = createSqlWriters(sqlWriter, await db.connect());

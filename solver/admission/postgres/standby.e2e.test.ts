@@ -18,6 +18,7 @@ import { type AdmitterOptions, openAdmitter, type Verdict } from "./index.ts";
 
 const settings = { wal_level: "replica", max_wal_senders: "4", wal_keep_size: "16MB" };
 const rent = transfer("rent", "ann", "bo", 30);
+const sharedLimit = { shared: { atLeast: { sql: "(select 0 * count(*) from accounts o)" } } };
 const waitingCommitsSql = "select from pg_stat_activity where wait_event = 'SyncRep'";
 const admitterSessionsSql = "select from pg_stat_activity where application_name = 'yichus'";
 
@@ -45,8 +46,7 @@ test("a retry waits for the standby even if it has no row to lock", async () => 
 
 test("the verdicts of a loop wait for the synchronous standby, also if a restart interrupts its commit", async () => {
   const { primary, standby } = await startPair();
-  const shared = { atLeast: { sql: "(select 0 * count(*) from accounts o)" } };
-  const admitter = await open(primary, { sources: [createRulesFile({ limits: { shared } })] });
+  const admitter = await open(primary, { sources: [createRulesFile({ limits: sharedLimit })] });
   await standby.halt();
   const submitted = admitter.submit(rent);
   // These fill a second loop, which is sent behind the commit of the first.
@@ -85,6 +85,39 @@ test("without the standby, close waits only for submissions that have no outcome
   expect(await submitted).toMatchObject({ verdict: "admitted" });
   await closed;
   await expect.poll(() => query(primary, admitterSessionsSql)).toEqual([]);
+});
+
+test("no path acknowledges an operation or its retry after a canceled wait for the standby, even if the role hides warnings", async () => {
+  const { primary, standby } = await startPair();
+  const database = `${primary.url()}&options=-cclient_min_messages%3Derror`;
+  const paths: readonly Partial<AdmitterOptions>[] = [
+    {},
+    { write: () => undefined },
+    { sources: [createRulesFile({ limits: sharedLimit })] },
+  ];
+  for (const [index, options] of paths.entries()) {
+    const admitter = await open(primary, { database, ...options });
+    await standby.halt();
+    const submitted = admitter.submit(transfer(`t${index}`, "ann", "bo", 1));
+    const listWaiting = () =>
+      query(primary, "select pid from pg_stat_activity where wait_event = 'SyncRep'");
+    const observe = () => Promise.race([submitted, listWaiting()]);
+    await expect.poll(observe).toEqual([{ pid: expect.any(Number) }]);
+    for (const _ of ["the commit", "its retry"]) {
+      const [canceled] = await query(
+        primary,
+        "select pid, pg_cancel_backend(pid) from pg_stat_activity where wait_event = 'SyncRep'",
+      );
+      await expect
+        .poll(observe)
+        .toEqual([expect.not.objectContaining({ pid: Object(canceled).pid })]);
+    }
+    await standby.restart();
+    expect(await submitted).toMatchObject({ verdict: "already applied" });
+  }
+  expect(await query(primary, "select balance from accounts where account = 'bo'")).toEqual([
+    { balance: "63" },
+  ]);
 });
 
 test("the error on a read-only server names target_session_attrs, with or without an ids table", async () => {

@@ -83,40 +83,25 @@ test.for([
 );
 
 describe("a service without writesPer", () => {
-  test.for([
-    ["ordinal from admitted", 1, 0],
-    ["ordinal from admitted on conflict do nothing", 3, 1],
-    ["(select max(n) from log) + ordinal from admitted order by ordinal", 3, 1],
-    ["length(to_jsonb(a)::text) from admitted a order by ordinal on conflict do nothing", 3, 1],
-    ["place from admitted a (place) on conflict do nothing", 3, 1],
-    ["row_number() over (order by ordinal) from admitted", 3, 1],
-    ["2 * delta from admitted order by account, ordinal", 1, 1],
-    ["(select count(*) from admitted) from admitted", 1, 1],
-  ] as const)(
-    "that inserts %s commits %i times, with %i notices",
-    async ([rest, commits, notices]) => {
-      const writes = [`insert into log select ${rest}`];
-      const unset = await admitThree("", { writes });
-      expect([unset.commits, unset.countNotices("writesPer")]).toEqual([commits, notices]);
-      const set = await admitThree("", { writes, writesPer: "operation" });
-      expect([set.commits, set.countNotices("writesPer")]).toEqual([1, 0]);
-    },
-  );
+  const toWrites = (rest: string) => [`insert into log select ${rest}`];
 
-  test.for(["on", "off"])(
-    "shows each balance to a callback beside a row's limit, with enable_seqscan %s",
-    async (setting) => {
-      const write: WriteCallback = async (_, { query }) => {
-        await query(`set local enable_seqscan = ${setting}`);
-        await query("insert into log select balance from accounts where account = 'bo'");
-      };
-      const setup = "alter table accounts add floor int default 0; analyze accounts";
-      const { log, countNotices } = await admitThree(
-        setup,
-        { limits: { floor: { atLeast: { sql: "floor" } } } },
-        write,
-      );
-      expect([log, countNotices("writesPer")]).toEqual(["61,62,63", 1]);
-    },
-  );
+  test.for([
+    "ordinal from admitted",
+    "2 * delta from admitted order by account, ordinal",
+    "(select count(*) from admitted) from admitted",
+  ])("that inserts %s commits once", async (rest) => {
+    expect(await admitThree("", { writes: toWrites(rest) })).toMatchObject({ commits: 1 });
+  });
+
+  test.for([
+    "ordinal from admitted on conflict do nothing",
+    "(select max(n) from log) + ordinal from admitted order by ordinal",
+    "length(to_jsonb(a)::text) from admitted a order by ordinal on conflict do nothing",
+    "place from admitted a (place) on conflict do nothing",
+    "row_number() over (order by ordinal) from admitted",
+  ])("that inserts %s is refused, until it has the field", async (rest) => {
+    const writes = toWrites(rest);
+    await expect(admitThree("", { writes })).rejects.toThrow('depends on "ordinal"');
+    expect(await admitThree("", { writes, writesPer: "operation" })).toMatchObject({ commits: 1 });
+  });
 });

@@ -46,7 +46,7 @@ type Case = {
 async function createVenue({ sql, check, except, writes, setup = "" }: Case) {
   const db = await createDatabase(`${venueSql}; ${setup}`);
   const limits = { venue: { atMost: { sql }, check, except } };
-  const rules = createRulesFile({ operations, limits, writes });
+  const rules = createRulesFile({ operations, limits, writes, writesPer: writes && "operation" });
   const readSold = async () => (await db.sql("select sold from tiers order by id")).flat();
   return { db, rules, readSold, open: () => db.open({ ...table, sources: [rules] }) };
 }

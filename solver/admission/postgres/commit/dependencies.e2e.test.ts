@@ -125,23 +125,16 @@ describe("while an admitter that reads holds is in its callback,", () => {
 });
 
 test.for([
-  ["not exists (table holds)", 1],
-  ["is_free()", 1],
-  ["spent < 9", 0],
-] as const)(
-  "with row-level security on holds, the rule %s has %i warnings",
-  async ([sql, count]) => {
-    const db =
-      await createDatabase(`${schemaSql}; alter table holds enable row level security, force row level security;
+  ["not exists (table holds)", "may hide rows of holds"],
+  ["is_free()", "may hide rows of holds"],
+  ["spent < 9", "opened"],
+] as const)("with row-level security on holds, the rule %s gives: %s", async ([sql, outcome]) => {
+  const db =
+    await createDatabase(`${schemaSql}; alter table holds enable row level security, force row level security;
     create function is_free() returns boolean language sql as 'select not exists (table holds)'`);
-    const notices: string[] = [];
-    const sources = [createRulesFile({ conditions: { free: { sql } } })];
-    await db.open({ sources, onNotice: (notice) => notices.push(notice) });
-    expect(notices.filter((notice) => notice.includes("may hide rows of holds"))).toHaveLength(
-      count,
-    );
-  },
-);
+  const sources = [createRulesFile({ conditions: { free: { sql } } })];
+  expect(await db.open({ sources }).then(() => "opened", String)).toContain(outcome);
+});
 
 const fee = `update "accounts" set spent = 1, balance = balance - 500 where account = 'house'`;
 const inCallback: WriteCallback = async (_, client) => void (await client.query(fee));
@@ -153,11 +146,9 @@ test.for<[string, Case & { write?: WriteCallback }, string | undefined]>([
   ["a fee in the callback", { write: inCallback }, "the write callback"],
   ["a write that only reads the balance", { writes: ["update accounts set spent = balance where balance = 0"] }, undefined],
   ["a balance in another table", { writes: ["update stock set balance = 1"] }, undefined],
-])("the warning about an unchecked balance, for %s", async ([, { setup = "", writes, write }, writer]) => {
+])("the refusal of an unchecked balance, for %s", async ([, { setup = "", writes, write }, writer]) => {
   const db = await createDatabase(`${schemaSql}; insert into accounts (account, balance) values ('p', 5), ('q', 5); ${setup}`);
-  const notices: string[] = [];
-  const sources = [createRulesFile({ writes })];
-  const admitter = await db.open({ sources, ...(write && { write }), onNotice: (notice) => notices.push(notice) });
-  await admitter.submit(transfer("1", "p", "q", 1));
-  expect(notices.flatMap((notice) => /^Warning: (.*) may change a balance/.exec(notice)?.[1] ?? [])).toEqual(writer ? [writer] : []);
+  const submit = async () => (await db.open({ sources: [createRulesFile({ writes })], write })).submit(transfer("1", "p", "q", 1));
+  const outcome = await submit().then(({ verdict }) => verdict, String);
+  expect(outcome).toContain(writer ? `No limit checks the change that ${writer} makes` : "admitted");
 });

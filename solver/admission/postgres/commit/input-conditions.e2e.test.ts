@@ -202,14 +202,10 @@ describe("the name input", () => {
     );
   });
 
-  test("has a warning for a field that no operation declares", async () => {
-    const notices: string[] = [];
-    await open("", "input ->> 'level' <> input ->> 'levle'", {
-      onNotice: (each) => notices.push(each),
-    });
-    expect(notices.filter((each) => each.startsWith("Warning"))).toEqual([
-      expect.stringContaining('field "levle"'),
-    ]);
+  test("is refused with a field that no operation declares", async () => {
+    await expect(open("", "input ->> 'level' <> input ->> 'levle'")).rejects.toThrow(
+      'field "levle"',
+    );
   });
 });
 
@@ -268,16 +264,11 @@ describe("the name of the operation", () => {
   });
 
   test.for([
-    [cap, []],
-    ["admitted.operation <> 'pya' and 'other' <> ''", ["pya"]],
-    ["admitted.operation NOT IN ('pay', 'topup')", ["topup"]],
-  ] as const)("has a warning for each unknown name in %s", async ([sql, names]) => {
-    const notices: string[] = [];
+    ["admitted.operation <> 'pya' and 'other' <> ''", "pya"],
+    ["admitted.operation NOT IN ('pay', 'topup')", "topup"],
+  ] as const)("is refused with the unknown name in %s", async ([sql, name]) => {
     const db = await createDatabase(schemaSql);
-    await db.open({ sources: toSources(sql), onNotice: (each) => notices.push(each) });
-    expect(notices.filter((each) => each.startsWith("Warning"))).toEqual(
-      names.map((name) => expect.stringContaining(`with "${name}"`)),
-    );
+    await expect(db.open({ sources: toSources(sql) })).rejects.toThrow(`with "${name}"`);
   });
 });
 

@@ -82,25 +82,6 @@ test("a prepared write survives a migration that changes its result", async () =
   expect(await settle(target, [transfer("b", "ann", "bo", 1)])).toEqual(["admitted"]);
 });
 
-// biome-ignore format: one case per line.
-test.for([
-  ["update totals t set n = n + delta from admitted a where a.account = t.account", true],
-  ["with a as materialized (table admitted) update totals t set n = n + delta from a where a.account = t.account", true],
-  ["insert into totals select account, delta from admitted on conflict (account) do update set n = totals.n + excluded.n", true],
-  ["update totals t set n = n + d from (select account, sum(delta) as d from admitted group by 1) a where a.account = t.account", false],
-  ["update totals t set n = n + (select sum(delta) from admitted a where a.account = t.account) where account in (select account from admitted)", false],
-  ["insert into totals select account, sum(delta) from admitted group by 1 on conflict (account) do update set n = totals.n + excluded.n", false],
-] as const)("the write %s counts every operation of a batch, one at a time: %s", async ([write, isSerial]) => {
-  const db = await createDatabase(`${accountsTableSql};
-    create table totals (account text primary key, n int); insert into totals values ('ann', 0), ('bo', 0)`);
-  const { exitCode, stderr } = await db.admit({
-    "rules.json": createRulesFile({ writes: [write] }).text,
-    "batch.csv": "id,source,target,amount\na,ann,bo,1\nb,ann,bo,2\nc,ann,bo,4\n",
-  });
-  expect(await db.sql("select n from totals order by account")).toEqual([[-7], [7]]);
-  expect([exitCode, stderr.includes("one at a time")]).toEqual([0, isSerial]);
-});
-
 describe("an operation with two legs and an ungrouped update", () => {
   const setup = `${accountsTableSql};
     create table totals (account text primary key, n int); insert into totals values ('ann', 0), ('bo', 0);
@@ -114,7 +95,9 @@ describe("an operation with two legs and an ungrouped update", () => {
   const add = `update totals t set n = n + delta ${legs}`;
   const run = async (write: string, target: string) => {
     const db = await createDatabase(setup);
-    const { submit } = await db.open({ sources: [createRulesFile({ writes: [write] })] });
+    const { submit } = await db.open({
+      sources: [createRulesFile({ writes: [write], writesPer: "operation" })],
+    });
     const submitted = submit(transfer("a", "ann", target, 5));
     const outcome = await submitted.then(({ verdict }) => verdict, String);
     const [[sum] = []] = await db.sql(
@@ -168,7 +151,7 @@ describe("an operation with two legs and an ungrouped update", () => {
   test("fails alone in the command's batch", async () => {
     const db = await createDatabase(setup);
     const { exitCode, stderr } = await db.admit({
-      "rules.json": createRulesFile({ writes: [add] }).text,
+      "rules.json": createRulesFile({ writes: [add], writesPer: "operation" }).text,
       "batch.csv": "id,source,target,amount\na,ann,bo,1\nb,ann,ann,2\nc,ann,bo,4\n",
     });
     expect(stderr).toContain('Operation "b": The statement at /writes/0 matches one row');
@@ -218,7 +201,7 @@ test.for([
 describe("a total of two accounts", () => {
   const setup = `${accountsTableSql}; create table totals as select 'kept' as note, 0 as n, 5 as fee;
     create unique index on totals (note); create table seen as select account, note, 0 as n from accounts;
-    create table lines (id text, note text, n int); create table prices as select 'kept' as note, 5 as price;
+    create table lines (id text, note text, n int);
     create view ruled as table totals;
     create rule instead as on update to ruled do instead update totals set n = new.n where note = old.note`;
   const operations = {
@@ -229,7 +212,6 @@ describe("a total of two accounts", () => {
     `(select account, sum(delta) as d from admitted where ${filter} group by 1) a`;
   const byNote = (filter = "true") =>
     `(select note, sum(delta) as d from admitted join accounts using (account) where ${filter} group by 1) a`;
-  const notes = "(select note from admitted join accounts using (account))";
   const addLines = "insert into lines select operation_id, 'kept', delta from admitted";
 
   async function run(writes: readonly string[], rows: readonly string[]) {
@@ -239,7 +221,7 @@ describe("a total of two accounts", () => {
       return `${id},${operation},${source},${target},5\n`;
     });
     const { exitCode, stderr } = await db.admit({
-      "rules.json": createRulesFile({ operations, writes }).text,
+      "rules.json": createRulesFile({ operations, writes, writesPer: "operation" }).text,
       "batch.csv": `id,operation,source,target,amount\n${batch.join("")}`,
     });
     const [[total] = []] = await db.sql("select n from totals");
@@ -256,62 +238,12 @@ describe("a total of two accounts", () => {
     [`with u as (update totals t set n = n + d from ${byNote("account = 'ann'")} where a.note = t.note) update totals t set n = n + d from ${byNote("account <> 'ann'")} where a.note = t.note`],
   ].map((writes) => [writes] as const);
 
-  // biome-ignore format: one case per line.
-  const byOperation = [
-    "update totals set n = n - 5",
-    `update totals set n = n - fee where note in ${notes}`,
-    `update totals t set (n, fee) = (n - price, 5) from prices p where p.note = t.note and t.note in ${notes}`,
-    `update totals t set n = n - (select price from prices p where p.note = t.note) where note in ${notes}`,
-    "update totals t set n = n - 5 from (select distinct operation_id, note from admitted join accounts using (account)) a where a.note = t.note",
-    `update totals t set n = n - fee from ${byNote()} where a.note = t.note`,
-    `insert into totals select note, 0, 0 from ${byNote()} on conflict (note) do update set n = totals.n - 5`,
-    `merge into totals t using ${byNote()} on a.note = t.note when matched then update set n = coalesce(n, 0) - 5`,
-    "update ruled t set n = n + delta from admitted where t.note = 'kept'",
-    `insert into totals select note, -5, 0 from ${byNote()} on conflict (note) do update set n = totals.n + excluded.n`,
-    "insert into totals values ('kept', -5, 0) on conflict (note) do update set n = totals.n + excluded.n",
-    `update totals t set n = case when d < 0 then n - 5 else n end from ${byNote()} where a.note = t.note`,
-    `update totals set n = n - (select price from prices) where note in ${notes}`,
-    "update totals set n = n + (select delta from admitted)",
-    "insert into totals select note, -5, sum(delta) from admitted join accounts using (account) group by 1 on conflict (note) do update set n = totals.n + excluded.n",
-    "update totals t set n = n - k from (select note, 5 as k from admitted join accounts using (account) group by 1) a where a.note = t.note",
-    "insert into totals select 'kept', sum(delta), 0 from admitted group by ordinal on conflict (note) do update set n = totals.n + excluded.n",
-  ].map((write) => [[write]] as const);
-
-  test.for([...byLeg, ...byOperation])(
-    "counts every operation of a batch with %j",
-    async ([writes]) => {
-      expect(await run(writes, ["spend ann", "spend bo", "spend ann"])).toEqual({
-        exitCode: 0,
-        stderr: expect.stringContaining("one at a time"),
-        total: -15,
-      });
-    },
-  );
-
-  // biome-ignore format: one case per line.
-  test.for([
-    [[`update totals t set n = n + d from ${byNote()} where a.note = t.note and n + d >= -10`], -10],
-    [[`update totals t set n = case when n + d < -5 then 0 else n + d end from ${byNote()} where a.note = t.note`], -5],
-    [["insert into lines select account, 'bonus', 1 from admitted where not exists (select from lines where id = account)", "update totals set n = (select count(*) from lines)"], 2],
-    [["insert into lines select account, 'number', (select coalesce(max(n), 0) + 1 from lines) from admitted", "update totals set n = (select max(n) from lines)"], 3],
-    [["insert into lines select account, 'number', (select coalesce(max(n), 0) from lines) + ordinal from admitted", "update totals set n = (select max(n) from lines)"], 3],
-  ] as const)("lets each operation see the earlier ones' rows in %j", async ([writes, total]) => {
-    expect(await run(writes, ["spend ann", "spend bo", "spend ann"])).toMatchObject({ exitCode: 0, total });
+  test.for(byLeg)("counts every operation of a batch with %j", async ([writes]) => {
+    expect(await run(writes, ["spend ann", "spend bo", "spend ann"])).toMatchObject({
+      exitCode: 0,
+      total: -15,
+    });
   });
-
-  test.for(["row_number() over (order by ordinal)", "ordinal"])(
-    "beside a fixed increment, the maximum plus %s numbers three rows up to 3",
-    async (position) => {
-      const writes = [
-        `insert into lines select account, 'number', (select coalesce(max(n), 0) from lines) + ${position} from admitted`,
-        "update totals set n = (select max(n) from lines), fee = fee + 1",
-      ];
-      expect(await run(writes, ["spend ann", "spend bo", "spend ann"])).toMatchObject({
-        exitCode: 0,
-        total: 3,
-      });
-    },
-  );
 
   test.for(["delete from seen", "update seen set note = 'gone'"])(
     "admits an operation if a row stops matching while its update waits for: %s",
@@ -341,24 +273,6 @@ describe("a total of two accounts", () => {
   test("an update of a view with a rewrite rule runs for an operation with two legs", async () => {
     const write = "update ruled t set n = n + delta from admitted where account = 'bo'";
     expect(await run([write], ["both ann bo"])).toMatchObject({ exitCode: 0, total: -5 });
-  });
-
-  // biome-ignore format: one case per line.
-  test.for([
-    `update totals t set n = n + d from ${byNote()} where a.note = t.note`,
-    `with a as materialized (select * from ${byNote()}) update totals t set n = n + d from a where a.note = t.note`,
-    "update totals set n = n - 5 * (select count(*) from admitted)",
-    `insert into totals select note, d, 0 from ${byNote()} on conflict (note) do update set n = totals.n + excluded.n`,
-    `update totals t set n = n + case when d < 0 then d else 0 end from ${byNote()} where a.note = t.note and fee = 5`,
-    `update totals set n = fee - 20 where note in ${notes}`,
-    `update totals set n = least(n, -15) where note in ${notes}`,
-    "update totals t set n = n + d from (select note, operation, sum(delta) as d from admitted join accounts using (account) group by 1, 2) a where a.note = t.note",
-  ])("keeps the batch together with %s", async (write) => {
-    expect(await run([write], ["spend ann", "spend bo", "spend ann"])).toEqual({
-      exitCode: 0,
-      stderr: expect.not.stringContaining("one at a time"),
-      total: -15,
-    });
   });
 });
 

@@ -135,38 +135,6 @@ test("a write that fails for one operation of a batch fails only that one", asyn
   ]);
 });
 
-describe("the command without writesPer", () => {
-  test.for([
-    [[record], 0],
-    [[record, "update totals set n = (select count(*) from admitted)", "select 1"], 1],
-  ] as const)("with %j warns %i times", async ([writes, warnings]) => {
-    const db = await createDatabase(schemaSql);
-    const rules = createRulesFile({ writes }).text;
-    const { stderr } = await db.admit({ "rules.json": rules, "batch.csv": batchCsv });
-    expect(stderr.match(/Warning: .*"writesPer"/g) ?? []).toHaveLength(warnings);
-    expect(await db.sql("table totals")).toEqual([[6 * warnings]]);
-  });
-
-  test.for([
-    ["a pattern", count],
-    [
-      "a repeated match",
-      "update totals set n = n + one from (select count(distinct operation_id) as one from admitted group by ordinal) a",
-    ],
-  ])("keeps --mode maximum after %s", async ([, write]) => {
-    const db = await createDatabase(schemaSql);
-    const files = {
-      "rules.json": createRulesFile({ writes: [write] }).text,
-      "batch.csv": "id,source,target,amount\nlarge,ann,bo,190\na,ann,bo,80\nb,ann,bo,80\n",
-    };
-    expect(await db.admit(files, { mode: "maximum" })).toMatchObject({ exitCode: 0 });
-    expect([await db.readBalances(), await db.sql("table totals")]).toMatchObject([
-      { ann: "40" },
-      [[2]],
-    ]);
-  });
-});
-
 // biome-ignore format: one case per line.
 test.for([
   ["update totals set n = abs(delta) from admitted where true", "admitted", 30],
@@ -211,7 +179,10 @@ describe("a callback beside a limit from the row", () => {
       return client.query(sql);
     };
     const limits = { floor: { atLeast: { sql: limit }, check: "before" } };
-    const { submit } = await db.open({ sources: [createRulesFile({ limits })], write });
+    const { submit } = await db.open({
+      sources: [createRulesFile({ limits, writesPer: "operation" })],
+      write,
+    });
     const outcomes = await collectOutcomes(transfers.map((each) => submit(each)));
     return { sizes, outcomes: outcomes.join() };
   }

@@ -23,9 +23,14 @@ export function isPlainInsert(plan: PlanNode): boolean {
   );
 }
 
+/** Returns whether a node of a verbose plan reads the legs. */
+export function isLegSource({ "Function Call": call }: PlanNode): boolean {
+  return call === `jsonb_array_elements('${legsMarker}'::jsonb)`;
+}
+
 /** A filter must not read `ordinal`, which counts through the batch. */
-function isScanOfLegs({ "Function Call": call, Filter = "" }: PlanNode): boolean {
-  return call === `jsonb_array_elements('${legsMarker}'::jsonb)` && !Filter.includes("->> 0)");
+function isScanOfLegs(node: PlanNode): boolean {
+  return isLegSource(node) && !node.Filter?.includes("->> 0)");
 }
 
 /** Any other order would change the values that a sequence gives to the rows. */

@@ -122,7 +122,7 @@ test("the loop's function for a lower limit and a history insert is as in its sn
   const db = await createDatabase(schemaSql);
   await listCommits(db.url, perOperation);
   const source = await db.sql(
-    "select prosrc from pg_proc where proowner = user::regrole and proname like 'yichus%'",
+    "select prosrc from pg_proc where proowner = user::regrole and proname ~ '^yichus(?!_applied)'",
   );
   await expect(`${String(source).replaceAll(db.role, "shop")}\n`).toMatchFileSnapshot(
     "loop-sql.snapshot.sql",

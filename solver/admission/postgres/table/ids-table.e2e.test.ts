@@ -1,11 +1,19 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { parseCodeBlocks } from "../../../../tests/packages/code-blocks.ts";
-import { collectOutcomes, createRulesFile, transfer, useTestServer } from "../database.testing.ts";
+import {
+  accountsTableSql,
+  collectOutcomes,
+  createRulesFile,
+  transfer,
+  useTestServer,
+} from "../database.testing.ts";
 
-const { admin, createDatabase } = await useTestServer();
+const { admin, createDatabase } = await useTestServer({ namesIdsTable: false });
 
 const idsTable = "yichus_applied_accounts_balance";
+const declare = `create table ${idsTable} (id text primary key, operation text not null, input text not null)`;
+const renameTable = "alter table accounts rename to wallets";
 const payment = transfer("rent", "ann", "bo", 10);
 const files = { "batch.csv": "id,source,target,amount\nrent,ann,bo,10\n" };
 
@@ -61,13 +69,12 @@ test("an admitter rejects with setup if the ids table's schema is dropped after 
   expect(await collectOutcomes([submit(payment)])).toEqual(["setup"]);
 });
 
-test("an admitter warns if another process has created its ids table again", async () => {
+test("an admitter warns if a migration has created its ids table again", async () => {
   const db = await createDatabase();
   const notices: string[] = [];
   const { submit } = await db.open({ onNotice: (each) => notices.push(each) });
   await submit(payment);
-  await db.sql(`drop table ${idsTable}`);
-  await db.open();
+  await db.sql(`drop table ${idsTable}; ${declare}`);
   await submit(transfer("tip", "ann", "bo", 1));
   expect(notices.at(-1)).toContain("has been replaced");
 });
@@ -94,25 +101,58 @@ test("after the manual's move of the ids table, retries are recognized without a
 test.for([
   ["a named table after the default one", false],
   ["the default table after a named one", true],
-] as const)("creating %s has a warning whose advice keeps all ids", async ([, isNamedFirst]) => {
+] as const)("creating %s is refused, and the advice keeps all ids", async ([, isNamedFirst]) => {
   const { db, schema } = await createWithSchema();
   const named = { "ids-table": `${schema}.ids` };
   const [first, second] = isNamedFirst ? [named, {}] : [{}, named];
-  expect((await db.admit(files, first)).stderr).not.toContain("Warning");
-  const later = { "batch.csv": "id,source,target,amount\ntip,ann,bo,1\n" };
-  expect((await db.admit(later, { ...second, "dry-run": true })).stderr).toContain(
-    "already has applied ids",
+  await db.admit(files, first);
+  expect(await db.admit(files, { ...second, "dry-run": true })).toMatchObject({ exitCode: 2 });
+  const { stderr } = await db.admit(files, second);
+  const [, name = ""] = /already has applied ids.* --ids-table (\S+)/.exec(stderr) ?? [];
+  expect((await db.admit(files, { "ids-table": name })).stdout).toContain("Already applied");
+});
+
+describe("a dropped ids table", () => {
+  const drop = `drop table ${idsTable}`;
+  const restoreFunction = `do $$ declare f oid := (select oid from pg_proc where proname like 'yichus_applied%');
+    text text := pg_get_functiondef(f); begin execute 'drop function ' || f::regprocedure; execute text; end $$`;
+  const recreateBalances =
+    "alter table accounts rename to old; create table accounts (like old including all); insert into accounts table old; drop table old";
+
+  test.for([
+    ["under its default name", drop, {}],
+    ["under a given name", drop, { "ids-table": idsTable }],
+    ["after the balances were renamed", `${drop}; ${renameTable}`, { table: "wallets" }],
+    [
+      "after a restore has changed the oids",
+      `${drop}; ${recreateBalances}; ${restoreFunction}`,
+      {},
+    ],
+  ] as const)(
+    "is not created again %s, until the owner runs the printed statement",
+    async ([, change, flags]) => {
+      const db = await createDatabase();
+      await db.admit(files);
+      await db.sql(change);
+      const { exitCode, stderr } = await db.admit(files, flags);
+      expect([exitCode, stderr]).toEqual([
+        2,
+        expect.stringContaining("had a table of applied ids"),
+      ]);
+      await db.sql(/run: (.*)/.exec(stderr)?.[1] ?? "");
+      expect(await db.admit(files, flags)).toMatchObject({ exitCode: 0 });
+    },
   );
-  const { stderr } = await db.admit(later, second);
-  const [, name = "", statements = ""] = /--ids-table (\S+) .* run: (.*)/.exec(stderr) ?? [];
-  await db.sql(statements);
-  for (const batch of [files, later])
-    expect((await db.admit(batch, { "ids-table": name })).stdout).toContain("Already applied");
+
+  test("is created again for balances that were created again", async () => {
+    const db = await createDatabase();
+    await db.admit(files);
+    await db.sql(`${drop}; drop table accounts; ${accountsTableSql}`);
+    expect(await db.admit(files)).toMatchObject({ exitCode: 0 });
+  });
 });
 
 describe("an ids table that the application's migration has created", () => {
-  const declare = `create table ${idsTable} (id text primary key, operation text not null, input text not null)`;
-
   test.for([
     ["the earlier table has ids", "", true],
     ["the earlier table cannot be read", "revoke select on EARLIER from current_user", true],
@@ -122,22 +162,15 @@ describe("an ids table that the application's migration has created", () => {
       `insert into ${idsTable} select id, operation, input from EARLIER`,
       false,
     ],
-  ] as const)(
-    "is adopted with a warning only if it lacks ids: %s",
-    async ([, change, isWarned]) => {
-      const { db, schema } = await createWithSchema();
-      await db.admit(files, { "ids-table": `${schema}.ids` });
-      await db.sql(`${declare}; ${change.replace("EARLIER", `${schema}.ids`)}`);
-      const warning = expect.stringContaining(`Pass --ids-table ${schema}.ids`);
-      expect((await db.admit(files, { "dry-run": true })).stderr).toEqual(isWarned ? warning : "");
-      const notices: string[] = [];
-      await db.open({ onNotice: (each) => notices.push(each) });
-      expect(notices).toEqual(isWarned ? [warning] : []);
-    },
-  );
+  ] as const)("is refused only if it lacks ids: %s", async ([, change, isRefused]) => {
+    const { db, schema } = await createWithSchema();
+    await db.admit(files, { "ids-table": `${schema}.ids` });
+    await db.sql(`${declare}; ${change.replace("EARLIER", `${schema}.ids`)}`);
+    const refusal = expect.stringContaining(`Pass --ids-table ${schema}.ids`);
+    for (const flags of [{ "dry-run": true }, {}] as const)
+      expect((await db.admit(files, flags)).stderr).toEqual(isRefused ? refusal : "");
+  });
 });
-
-const renameTable = "alter table accounts rename to wallets";
 
 test.for([
   ["a view", `${renameTable}; create view accounts as table wallets`, { table: "wallets" }],
@@ -171,50 +204,73 @@ test("a renamed table that has two default ids tables skips the one whose record
   expect((await db.admit(files, { table: "purses" })).stdout).toContain("Already applied");
 });
 
-describe("a new ids table for balances that were copied to another column", () => {
+describe("balances that were copied", () => {
+  const copyColumn = "alter table accounts add cents bigint; update accounts set cents = balance";
   const drop = "alter table accounts drop balance";
-  const openCopy = async (change: string) => {
+  const cents = { "balance-column": "cents" };
+
+  test.for([
+    ["to a column that replaces the old one", `${copyColumn}; ${drop}`, cents],
+    ["to a column beside the old one", copyColumn, cents],
+    [
+      "to a table of the same name in another schema",
+      "create table SCHEMA.accounts (like accounts including all); insert into SCHEMA.accounts table accounts",
+      { table: "SCHEMA.accounts" },
+    ],
+  ] as const)(
+    "%s get no default ids table, and the refusal names the old one",
+    async ([, change, given]) => {
+      const { db, schema } = await createWithSchema();
+      await db.admit(files);
+      await db.sql(change.replaceAll("SCHEMA", schema));
+      const flags = JSON.parse(JSON.stringify(given).replace("SCHEMA", schema));
+      const { exitCode, stderr } = await db.admit(files, flags);
+      expect(exitCode).toBe(2);
+      const [old = ""] = Array.from(stderr.matchAll(/--ids-table (\w+\.\w+)/g), ([, name]) => name);
+      expect((await db.admit(files, { ...flags, "ids-table": old })).stdout).toContain(
+        "Already applied",
+      );
+    },
+  );
+
+  test("may name a new ids table, which later runs find under its default name", async () => {
+    const db = await createDatabase();
+    await db.admit(files);
+    await db.sql(copyColumn);
+    const named = await db.admit(files, { ...cents, "ids-table": "yichus_applied_accounts_cents" });
+    expect(named.stdout).toMatch(/rent +transfer +admitted/);
+    expect((await db.admit(files, cents)).stdout).toContain("Already applied");
+  });
+
+  test("get no default ids table if the old one is in a schema that the role cannot use", async () => {
+    const { db, schema } = await createWithSchema();
+    await db.admit(files, { "ids-table": `${schema}.ids` });
+    await db.sql(copyColumn);
+    await admin.query(`alter schema ${schema} owner to postgres`);
+    expect((await db.admit(files, cents)).stderr).toContain(`--ids-table ${schema}.ids`);
+  });
+
+  test("get a default ids table if the old one is empty", async () => {
+    const db = await createDatabase();
+    await db.open();
+    await db.sql(copyColumn);
+    expect(await db.admit(files, cents)).toMatchObject({ exitCode: 0 });
+  });
+
+  test("get a warning whose advice keeps all ids, if a migration declares a new table and drops the old column", async () => {
     const db = await createDatabase();
     await db.admit(files);
     await db.sql(
-      `alter table accounts add cents bigint; update accounts set cents = balance; ${change}`,
+      `${copyColumn}; ${drop}; create table yichus_applied_accounts_cents (like ${idsTable} including all)`,
     );
-    const notices: string[] = [];
-    const { submit } = await db.open({
-      balanceColumn: "cents",
-      onNotice: (each) => notices.push(each),
-    });
-    return { db, submit, warnings: notices.filter((each) => each.startsWith("Warning")) };
-  };
-
-  test.for([
-    ["yichus creates it", drop],
-    [
-      "a migration creates it",
-      `${drop}; create table yichus_applied_accounts_cents (like ${idsTable} including all)`,
-    ],
-  ] as const)("has a warning whose advice keeps all ids, if %s", async ([, change]) => {
-    const { db, submit, warnings } = await openCopy(change);
-    expect(warnings).toEqual([expect.stringContaining(idsTable)]);
-    const tip = transfer("tip", "ann", "bo", 1);
-    expect((await submit(tip)).verdict).toBe("admitted");
-    const [, name = "", statements = ""] =
-      /--ids-table (\S+) .* run: (.*)/.exec(warnings.join()) ?? [];
+    const later = { "batch.csv": "id,source,target,amount\ntip,ann,bo,1\n" };
+    const { stderr } = await db.admit(later, cents);
+    const [, name = "", statements = ""] = /--ids-table (\S+) .* run: (.*)/.exec(stderr) ?? [];
     await db.sql(statements);
-    const repaired = await db.open({
-      balanceColumn: "cents",
-      idsTable: name,
-      onNotice: expect.fail,
-    });
-    for (const retry of [payment, tip])
-      expect((await repaired.submit(retry)).verdict).toBe("already applied");
-  });
-
-  test.for([
-    ["the old column remains", ""],
-    ["the old ids table is empty", `${drop}; delete from ${idsTable}`],
-  ] as const)("has no warning if %s", async ([, change]) => {
-    expect((await openCopy(change)).warnings).toEqual([]);
+    for (const batch of [files, later])
+      expect((await db.admit(batch, { ...cents, "ids-table": name })).stdout).toContain(
+        "Already applied",
+      );
   });
 });
 

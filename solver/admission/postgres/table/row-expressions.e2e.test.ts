@@ -85,7 +85,7 @@ describe("a batch whose writes change a limit or a condition", () => {
   test("refuses the second operation on a row in the command", async () => {
     const db = await createDatabase(holdsSql);
     const { stdout } = await db.admit({
-      "rules.json": createRulesFile({ ...unused, writes }).text,
+      "rules.json": createRulesFile({ ...unused, writes, writesPer: "operation" }).text,
       "batch.csv": "id,source,target,amount\nt1,ann,cy,1\nt2,bo,cy,2\nt3,ann,cy,4\n",
     });
     expect(stdout).toMatch(/t3 +transfer +refused.*unused on ann/);
