@@ -96,7 +96,7 @@ test("runs that lack a withheld input are unavailable only on request, and only 
   });
   await added("a/sort", ["sh", "sort.sh"]);
   await added("a/count", "wc -l <sorted.csv");
-  await acceptWith();
+  await acceptWith({ publish: ["accepted/a/count/stdout.txt"] });
   runInProject("rm -r *.csv .receipts");
   expect(await rerunReport()).toMatch(/^fail.*--as recorded/s);
   expect((await publishSite()).result).toBe(1);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { config, expectFloodRefused, notebook } from "./output-limits.testing.ts";
+import { config, expectFloodRefused, notebook, runCapped } from "./output-limits.testing.ts";
 import { manifestPath } from "./project.ts";
 import {
   acceptAll,
@@ -33,3 +33,19 @@ test.for([
   write("birds/more.sh", `seq 100000; ${code}`);
   expect(await rerunReport()).toMatch(message);
 });
+
+test.for([
+  ["table.csv", "seq 300000 | sed s/$/,$N-of-the-rows/"],
+  ["table.json", `echo [; seq 300000 | sed 's/.*/"&,'$N'-of-rows",/'; echo 0]`],
+])(
+  "a large %s whose every line changes is accepted in little memory, and gives a short review page",
+  ([name, script]) => {
+    newProject({ n: "1", "table.sh": `N=$(cat n); { ${script}; } >${name}` });
+    for (const args of [["add", "table", "--", "sh", "table.sh"], ["accept"]])
+      expect(runCapped(400, ...args).status).toBe(0);
+    write("n", "2");
+    expect(runCapped(400, "accept")).toMatchObject({ status: 0 });
+    expect(read(".receipts/accepted.html")).toMatch(/Not shown: [\d,]+ more changes/);
+    expect(read(".receipts/accepted.html").length).toBeLessThan(500_000);
+  },
+);

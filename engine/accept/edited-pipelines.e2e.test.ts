@@ -109,18 +109,11 @@ test("the accept that withholds a file keeps its rows out of all reports", async
   expect(read(`${artifactsDirectory}/rerun.json`)).not.toMatch(/\b4711\b/);
 });
 
-test("a recorded run with ** needs consent once it uses a withheld input", async () => {
+test("a recorded run with ** needs consent for a result of a withheld output", async () => {
   await newPipeline({ "pay --withhold data/pay.csv": pay, "show --recorded --reads **": "echo 0" });
+  await receipts("accept show --publish stdout.txt");
   editScripts({ show: "cat data/*.csv" });
   expect(await receipts("accept show --record", 1)).toContain("--publish stdout.txt");
   await receipts("add show --reads ** -- sh show.sh");
   expect(await receipts("accept show", 1)).toContain("--publish stdout.txt");
-});
-
-test("a module of a Python package can name a withheld input", async () => {
-  await newPipeline({ "pay --withhold data/pay.csv": pay, show: "echo 0" });
-  write("lib/load.py", 'print(len(open("data/pay.csv").read()))');
-  editScripts({ show: "python3 -m lib.load" });
-  await receipts("accept show");
-  expect(readResult("show")).toBe("5");
 });

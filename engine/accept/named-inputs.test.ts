@@ -1,6 +1,6 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { expect, test } from "vitest";
-import { createNameTest, isNamedInput } from "./named-inputs.ts";
+import { createNameTest } from "./named-inputs.ts";
 
 const reader = 'read("pay.json")';
 const show: Run = {
@@ -33,16 +33,4 @@ test.for<[string, Record<string, string>, boolean]>([
   };
   const isNamed = createNameTest(run, (name) => Buffer.from(files.get(name) ?? ""));
   expect(isNamed("pay.json")).toBe(expected);
-});
-
-test.for([
-  ["cat pay.csv", "pay.csv", ".", true],
-  ["cat pay.csv *.txt old/*.csv", "pay.csv", ".", true],
-  ["query 'select * from pay.csv'", "pay.csv", ".", true],
-  ["cat old/pay.csv *.csv", "pay.csv", ".", false],
-  ["cat old/pay.csv ./p*", "pay.csv", ".", false],
-  ["cat old/pay.csv ../data/*", "data/pay.csv", "report", false],
-] as const)("whether `%s` names %s from %s is %s", ([script, name, directory, expected]) => {
-  const run: Run = { ...show, directory, command: ["sh", "-c", script] };
-  expect(isNamedInput(name, run, undefined)).toBe(expected);
 });

@@ -1,6 +1,6 @@
 // Splits a text into words and phrases that stay the same when the text is converted to another format.
 
-export const wordPattern = /(?<number>\d*\.?\d+(?:[eE][+-]?\d+)?)|\\[nrt]|\p{L}+/gu;
+const wordPattern = /(?<number>\d*\.?\d+(?:[eE][+-]?\d+)?)|\\[nrt]|\p{L}+/gu;
 
 /** A phrase has this many words, or all words of a shorter file. */
 export const phraseWordsMax = 6;

@@ -39,3 +39,11 @@ export function suggestsCredential(name: string, value: string): boolean {
 export function isSecret({ value }: { readonly value?: string | undefined }): boolean {
   return value === undefined;
 }
+
+/** Returns whether a variable is a secret, and not merely a setting that is too long to be stored. */
+export function isCredential(variable: {
+  readonly value?: string | undefined;
+  readonly inOutputs?: string | undefined;
+}): boolean {
+  return isSecret(variable) && variable.inOutputs === undefined;
+}

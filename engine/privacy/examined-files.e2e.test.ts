@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
 import { audit } from "../commands/audit.ts";
 import { publish } from "../commands/publish.ts";
-import { acceptWith, editRuns, newRepository, readAllBelow } from "../git/repository.testing.ts";
+import { acceptWith, newRepository, readAllBelow } from "../git/repository.testing.ts";
 import { inRoot } from "../project.ts";
 import { added, addOutput, printed, read, write } from "../runs/discovery/project.testing.ts";
 
@@ -39,7 +39,6 @@ test.each<[string, () => unknown]>([
     "another run withholds it",
     () => added("count", "wc -l notes.txt", { withhold: ["notes.txt"] }),
   ],
-  ["0.7.0 added the run", () => editRuns((run) => ({ ...run, ignoredOutputs: "withhold" }))],
 ])("an examined file withholds the outputs if %s", async (_, change) => {
   newBlog();
   await added("bench", script);

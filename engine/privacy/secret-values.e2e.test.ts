@@ -12,13 +12,15 @@ import {
   write,
 } from "../runs/discovery/project.testing.ts";
 
-test("a run fails, and does not show the secret, once it prints it or writes it to a file", async () => {
-  newRepository({ "run.sh": "echo 1\n" });
+const stdout = "accepted/demo/a/stdout.txt";
+
+test("a run fails, and does not show the secret, once a public output has it", async () => {
+  newRepository({ "run.sh": "echo 1 | tee settings.txt\n" });
   vi.stubEnv("TOKEN", "PRIVATE-VALUE");
   await added("demo/a", ["sh", "run.sh"], { "secret-env": ["TOKEN"] });
-  await acceptWith();
+  await acceptWith({ publish: [stdout, "settings.txt"] });
   for (const [line, place] of [
-    ['echo "using $TOKEN"', "standard output"],
+    ['echo "using $TOKEN"; echo 1 > settings.txt', "standard output"],
     ['echo "$TOKEN" > settings.txt', "settings.txt"],
   ]) {
     write("run.sh", `${line}\n`);
@@ -51,11 +53,16 @@ test("a printed variable of --env gives a warning, until its value suggests a cr
 test.for([
   ["--secret-env", "REGION", { "secret-env": ["REGION"] }],
   ["--env with the name of a credential", "API_TOKEN", { env: ["API_TOKEN"] }],
-] as const)("a printed variable of %s cannot be accepted", async ([, name, options]) => {
-  newRepository({}, { [name]: "ap-northeast-1" });
-  expect(await addOutput("demo/a", `echo $${name}`, options)).toContain("cannot be accepted");
-  await expect(acceptWith()).rejects.toThrow(`writes the value of ${name}`);
-});
+] as const)(
+  "a printed variable of %s is withheld, and cannot be published",
+  async ([, name, options]) => {
+    newRepository({}, { [name]: "ap-northeast-1" });
+    expect(await addOutput("demo/a", `echo $${name}`, options)).toContain(
+      "is withheld: the run reads",
+    );
+    await expect(acceptWith({ publish: [stdout] })).rejects.toThrow(`writes the value of ${name}`);
+  },
+);
 
 test("a printed variable of an earlier release fails, until it is declared public as the message says", async () => {
   newRepository({}, { REGION: "ap-northeast-1" });
@@ -64,7 +71,9 @@ test("a printed variable of an earlier release fails, until it is declared publi
     ...run,
     environment: run.environment?.map(({ inOutputs: _, ...variable }) => variable),
   }));
-  await expect(acceptWith()).rejects.toThrow('{ "name": "REGION", "value": "VALUE" }');
+  await expect(acceptWith({ publish: [stdout] })).rejects.toThrow(
+    '{ "name": "REGION", "value": "VALUE" }',
+  );
   await editRuns((run) => ({ ...run, environment: [{ name: "REGION", value: "ap-northeast-1" }] }));
   expect(await acceptWith()).not.toContain("warning");
 });

@@ -17,7 +17,7 @@ test.each([
       "job.sh": `printf '{"count": %s}' $(wc -l < staff.txt) > out.json`,
     });
     await added("job", ["sh", "job.sh"], { withhold: ["staff.txt"] });
-    await acceptWith();
+    await acceptWith({ publish: ["out.json"] });
     write("job.sh", `${script} > out.json`);
     const { status, output } = await runReceipts(root, ["rerun", "--twice", "--format", "json"]);
     expect(status, output).toBe(1);

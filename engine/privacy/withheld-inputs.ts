@@ -5,8 +5,9 @@ import {
   type RunOutput,
 } from "@receipts/formats/engine/manifest.ts";
 import { manifestVersion } from "@receipts/formats/engine/manifest-versions.ts";
+import { listRunOutputs } from "../paths/outputs.ts";
 import { isSecret } from "./credentials.ts";
-import { findWithheldFiles } from "./withheld-files.ts";
+import { findWithheldFiles, type Withholding } from "./withheld-files.ts";
 
 type Input = Run["materials"][number];
 
@@ -18,11 +19,24 @@ export function findWithheldInputs(runs: readonly Run[], root: string): Withheld
   return new Map([...findWithheldFiles(runs, root).inputs].map(([name, { part }]) => [name, part]));
 }
 
-/** Returns the outputs whose content must not be published, by the path that they would have: `artifacts/ID/NAME`. */
-export function listWithheldOutputs(runs: readonly Run[], root: string): readonly string[] {
-  return [...findWithheldFiles(runs, root).outputs].flatMap(([id, outputs]) =>
-    [...outputs.keys()].map((name) => `artifacts/${id}/${name}`),
-  );
+/**
+ * Returns the outputs whose content must not be shown, by the path that they would have: `artifacts/ID/NAME`. The
+ * preview of a development server shows the outputs that nobody has decided about, such as those of a draft.
+ */
+export function listWithheldOutputs(
+  runs: readonly Run[],
+  root: string,
+  { isPreview = false } = {},
+): readonly string[] {
+  const { outputs } = findWithheldFiles(runs, root);
+  return runs.flatMap((run) => {
+    const undecided = isPreview
+      ? listRunOutputs(run).filter((it) => !it.digest && !it.publish)
+      : [];
+    return [...(outputs.get(run.id)?.keys() ?? [])]
+      .filter((name) => !undecided.some(({ file }) => file === name))
+      .map((name) => `artifacts/${run.id}/${name}`);
+  });
 }
 
 /**
@@ -35,19 +49,20 @@ export function toPublicManifest({ schema, runs: pinned }: Manifest, root: strin
   const runs = pinned.map(({ inputRule: _inputRule, unread: _unread, ...run }) => ({
     ...run,
     materials: run.materials.map((input): Input => {
-      const publish = inputs.get(input.name)?.part;
-      if (publish === undefined) return input;
-      if (publish === "digest") return { ...input, publish };
+      const publish = getPublicPart(input, inputs.get(input.name));
+      const plain = input.digest ? { ...input, digest: { sha256: input.digest.sha256 } } : input;
+      if (publish === undefined) return plain;
+      if (publish === "digest") return { ...plain, publish };
       return { name: input.name, publish, ...(input.from && { from: input.from }) };
     }),
     products: run.products.map((output): RunOutput => {
-      const publish = outputs.get(run.id)?.get(output.name)?.part;
+      const publish = getPublicPart(output, outputs.get(run.id)?.get(output.name));
       if (publish === undefined) return output;
       if (publish === "digest") return { ...output, publish };
       return { name: output.name, mediaType: output.mediaType, publish };
     }),
     byproducts: run.byproducts.map((stream) => {
-      const publish = outputs.get(run.id)?.get(`${stream.name}.txt`)?.part;
+      const publish = getPublicPart(stream, outputs.get(run.id)?.get(`${stream.name}.txt`));
       if (publish === undefined) return stream;
       return publish === "digest" ? { ...stream, publish } : { name: stream.name, publish };
     }),
@@ -60,6 +75,11 @@ export function toPublicManifest({ schema, runs: pinned }: Manifest, root: strin
   // An audit reads `publish` of every file only from version 5 on.
   const needsLater = inputs.size + outputs.size > 0 && schema < "receipts.manifest/5";
   return { schema: needsLater ? manifestVersion : schema, runs: runs.map(withoutPrivateSeal) };
+}
+
+/** No reader could check a keyed digest, so its file stays withheld until `accept` has followed an edit of its setting. */
+function getPublicPart({ digest }: Pick<Input, "digest">, withholding: Withholding | undefined) {
+  return digest?.key ? "name" : withholding?.part;
 }
 
 /** A seal covers the digests of withheld files, secrets and listed names, so it would confirm a guess as well as they would. */

@@ -30,7 +30,7 @@ describe("the streams of a run that reads a withheld input and writes a file", (
   const acceptCount = shareProject(async () => {
     newRepository({ ".gitignore": "rows.csv\n", "rows.csv": "PRIVATE-1\n", "count.sh": script });
     await added("demo/count", ["sh", "count.sh"]);
-    await acceptWith();
+    await acceptWith({ publish: ["count.txt"] });
   });
 
   test("are neither accepted nor published until the user publishes them", async () => {
@@ -67,16 +67,15 @@ describe("the streams of a run that reads a withheld input and writes a file", (
   });
 });
 
-test("add and publish warn of a public stream, and publish refuses its copy once it is withheld", async () => {
+test("publish refuses the copy of a published stream once that is withheld", async () => {
   newRepository({ "a.csv": "PRIVATE\nROW\n", "b.csv": "open\n", "c.csv": "open\n", "d.csv": "" });
-  const warning = "(stdout.txt) is public, although it reads the withheld a.csv.\n  To withhold it";
   const flags = "--withhold a.csv --withhold b.csv --withhold d.csv";
-  expect(await receipts(`add demo/a ${flags} -- cat a.csv b.csv c.csv d.csv`)).toContain(warning);
-  await acceptWith();
+  await receipts(`add demo/a ${flags} -- cat a.csv b.csv c.csv d.csv`);
+  await receipts("accept demo/a --publish stdout.txt");
   write("../site/public-too.csv", "open\n");
   write("../site/empty", "");
   write("../site/result.txt", read("accepted/demo/a/stdout.txt"));
-  expect(await receipts("publish ../site")).toContain(warning);
+  await receipts("publish ../site");
   await receipts("accept demo/a --withhold stdout.txt");
   expect(await receipts("publish ../site", 2)).toContain(
     "result.txt: a copy of the withheld stdout.txt of demo/a",

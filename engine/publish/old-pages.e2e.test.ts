@@ -39,12 +39,13 @@ test.for([
 // biome-ignore format: one case per line
 test.for([
   ["its own page", "index.html", 1, /index.html: a stdout.txt .0 has 1615 \(README.md:1\); the page says 1610/],
-  ["another page", "news-2025.html", 0, /news-2025.html: warning: .* the page says 1610/],
+  ["another page of an older site", "news-2025.html", 1, /news-2025.html: a .* the page says 1610/],
+  ["another page of a newer site", "news-2025.html", 0, /news-2025.html: warning: .* the page says 1610/],
 ] as const)("publishing a site that has a source's sentence with an old figure on %s", async ([, name, status, message]) => {
   newProject({ "README.md": "We have sold <!-- receipts a stdout.txt /0 --><!-- /receipts --> units in all regions.\n" });
   await added("a", "echo 1615");
   await acceptAll();
   write(`site/${name}`, "<p>We have sold 1610 units in all regions.");
-  fs.utimesSync(`site/${name}`, 1, 1);
+  fs.utimesSync(status === 1 ? `site/${name}` : "README.md", 1, 1);
   expect(await runReceipts(".", ["publish", "site"])).toMatchObject({ status, output: expect.stringMatching(message) });
 });

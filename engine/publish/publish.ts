@@ -31,7 +31,7 @@ import {
 } from "./execution-report.ts";
 import { appendToHistory, type DeployComparison } from "./previous-deploy.ts";
 import type { Published } from "./published.ts";
-import { formatRoCrate } from "./ro-crate.ts";
+import { formatRoCrate, type License } from "./ro-crate.ts";
 import { renderEngineSchemas } from "./schemas.ts";
 import { listSiteFiles } from "./site-files.ts";
 import { listUnservedFiles } from "./unserved-files.ts";
@@ -57,6 +57,8 @@ export type BuildInfo = {
 export type ProjectFiles = {
   /** The title of the published copy. */
   readonly name: string;
+  /** Without it, the crate grants none. */
+  readonly license?: License;
   /** Reproducible files, which are listed in `SHA256SUMS`. */
   readonly files: ReadonlyMap<string, Buffer>;
   /** The files that describe one build, if it has them. A comparison with a rebuild leaves them out. */
@@ -170,6 +172,7 @@ function createVolatileFiles(
   });
   const crate = formatRoCrate({ ...after, runs: after.runs.map(withPublishedInputs) }, execution, {
     name: own.name,
+    license: own.license,
     versions: getProgramVersions(after.runs),
     own: [...own.files.keys()],
   });

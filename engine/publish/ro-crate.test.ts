@@ -1,6 +1,6 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { expect, test } from "vitest";
-import { formatRoCrate } from "./ro-crate.ts";
+import { formatRoCrate, type License } from "./ro-crate.ts";
 
 // The requirements of RO-Crate 1.1 (sections "RO-Crate Structure", "Root Data Entity", "Data Entities" and appendix
 // "RO-Crate JSON-LD"), each with a crate that violates it.
@@ -33,7 +33,7 @@ function createRun(id: string): Run {
   };
 }
 
-function crate(): Crate {
+function crate(license?: License): Crate {
   const runs = ["a/one", "a/two"].map(createRun);
   const startedOn = "2026-01-01T00:00:00.000Z";
   const ran = { exitCode: 0, startedOn, durationMs: 5, peakMemoryBytes: null };
@@ -64,6 +64,7 @@ function crate(): Crate {
       name: "Receipts",
       versions: new Map([["yichus", "1.0.0"]]),
       own: ["second_opinion.py"],
+      license,
     }),
   );
 }
@@ -160,4 +161,15 @@ test.for(rules)("%s", ([, holds, breakIt]) => {
   const broken = crate();
   breakIt(broken);
   expect(holds(broken)).toBe(false);
+});
+
+test("the crate grants only a licence that the project states", () => {
+  expect(directory(crate())["license"]).toMatch(/^This description grants no licence/);
+  expect(JSON.stringify(crate())).not.toContain("MIT");
+  const url = "https://spdx.org/licenses/CC0-1.0";
+  const licensed = crate({ name: "CC0", url });
+  expect([directory(licensed)["license"], entity(licensed, url)["name"]]).toEqual([
+    { "@id": url },
+    "CC0",
+  ]);
 });

@@ -1,4 +1,5 @@
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
+import type { FileDigest } from "@receipts/formats/engine/run-schema.ts";
 import { sha256 } from "../bytes.ts";
 import { readInside } from "../ownership/files.ts";
 import { changeFiles } from "../ownership/owned-directory.ts";
@@ -10,6 +11,7 @@ import { isUnaccepted, type RunComparison } from "./comparison/compare.ts";
 import { findDifferingCopies, isRefreshable, updateCopies } from "./comparison/output-copies.ts";
 import { createPlaceFinder, type Places } from "./comparison/output-places.ts";
 import { getOutputFiles, type RunOutputs } from "./execution/execution.ts";
+import { hasDigest } from "./inputs/digest-keys.ts";
 import { createRunGraph, withProducers } from "./inputs/run-graph.ts";
 import { readManifest } from "./manifest/manifest-file.ts";
 import { withExecutionLock } from "./manifest/manifest-lock.ts";
@@ -27,7 +29,7 @@ export type Restoration = {
 };
 
 /** `name` is relative to the artifacts directory. */
-type StoredOutput = { readonly name: string; readonly digest: string | undefined };
+type StoredOutput = { readonly name: string; readonly digest: FileDigest | undefined };
 
 /**
  * Gives the stored outputs and their ignored copies the content that a passing rerun would. Reports no verdict, because
@@ -103,7 +105,8 @@ function restoreRun(run: Run, getPlaces: () => Places): { readonly needsExecutio
   const unrestored = new Map(listUnrestored(run).map(({ name, digest }) => [name, digest]));
   // A rerun empties a recorded stream that this machine lacks. That must happen before a page can load the outdated text.
   const isFinal = (name: string, bytes: Buffer) =>
-    unrestored.get(name) === sha256(bytes) || (run.recorded !== undefined && bytes.length === 0);
+    hasDigest(unrestored.get(name), sha256(bytes)) ||
+    (run.recorded !== undefined && bytes.length === 0);
   const write = new Map(
     [...getOutputFiles(outputs)]
       .map(([file, bytes]) => [`${run.id}/${file}`, bytes] as const)
@@ -120,7 +123,7 @@ function restoreRun(run: Run, getPlaces: () => Places): { readonly needsExecutio
 function readKnownOutputs(run: Run): RunOutputs | undefined {
   const accepted = readAcceptedOutputs(run);
   const withheld = run.products.filter(isWithheld).flatMap(({ name, digest }) => {
-    const bytes = readStored({ name: `${run.id}/${name}`, digest: digest?.sha256 });
+    const bytes = readStored({ name: `${run.id}/${name}`, digest });
     return bytes === undefined ? [] : [[name, bytes] as const];
   });
   return accepted && { ...accepted, products: new Map([...accepted.products, ...withheld]) };
@@ -128,12 +131,12 @@ function readKnownOutputs(run: Run): RunOutputs | undefined {
 
 function listUnrestored(run: Run): readonly StoredOutput[] {
   return listRunOutputs(run)
-    .map(({ file, digest }) => ({ name: `${run.id}/${file}`, digest: digest?.sha256 }))
+    .map(({ file, digest }) => ({ name: `${run.id}/${file}`, digest }))
     .filter((output) => readStored(output) === undefined);
 }
 
 /** Reads a stored output, if it has its accepted content. */
 function readStored({ name, digest }: StoredOutput): Buffer | undefined {
   const bytes = readInside(inRoot(artifactsDirectory), name);
-  return bytes && sha256(bytes) === digest ? bytes : undefined;
+  return bytes && hasDigest(digest, sha256(bytes)) ? bytes : undefined;
 }

@@ -25,6 +25,7 @@ export async function collectSiteExtras(
     ]),
     // It depends on the publisher's browser, which a rebuild does not need.
     records: ["evidence/accessibility.json"],
+    license: { name: "MIT License", url: "https://spdx.org/licenses/MIT" },
     packages: ["astro", "esbuild", "zod", "@electric-sql/pglite"],
   };
 }

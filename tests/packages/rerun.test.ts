@@ -69,7 +69,7 @@ beforeAll(async () => {
   await createAstroProject(project, files);
   buildLog = await run(`git init --quiet; receipts init; git add -- *.mjs heights.txt
     for name in total varies start; do receipts add $name -- node $name.mjs; done
-    receipts add private --withhold pay.txt --publish stdout.txt -- node private.mjs
+    receipts add private --withhold pay.txt -- node private.mjs; receipts accept private --publish stdout.txt
     receipts add shell -- echo 1
     receipts add time --recorded -- node varies.mjs
     receipts accept; ${build}; mv dist site`);

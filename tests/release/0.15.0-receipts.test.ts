@@ -63,11 +63,12 @@ describe("a pipeline with withheld outputs, created by release 0.15.0", () => {
     expect(listFilesWith("ann,7351", inProject("../copy"))).toEqual(["artifacts/join/all.csv"]);
   });
 
-  test("needs no new consent after an edit of the writer and the reader", () => {
+  test("needs new consent after an edit of the writer and the reader", () => {
     const { inProject, receipts } = openPipeline();
     writeFileSync(inProject("pay.sh"), "echo ann,$((7000 + 352)) >data/pay.csv\n");
     appendFileSync(inProject("join.sh"), "echo end >>all.csv\n");
-    receipts("accept");
+    receipts("accept", 1);
+    receipts("accept --publish all.csv");
     expect(readFileSync(inProject("accepted/join/all.csv"), "utf8")).toBe(
       "north,11\nann,7352\nend\n",
     );

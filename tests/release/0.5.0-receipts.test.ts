@@ -29,7 +29,7 @@ describe("a project created by release 0.5.0", () => {
   test("still withholds the input of a removed run when a new run reads it", () => {
     const { inProject, receipts } = openProject();
     receipts("add donors/rows -- grep -c , donors.csv");
-    receipts("accept");
+    receipts("accept donors/rows --publish stdout.txt");
     receipts("publish ../new-copy");
     const files = readTree(inProject("../new-copy"));
     expect(files["artifacts/donors/rows/stdout.txt"]).toBe("1\n");

@@ -24,7 +24,7 @@ describe("a project created by release 0.6.0", () => {
     const row = "Bo Lind,4800";
     writeFileSync(inProject("private/bonus.csv"), `${row}\n`);
     receipts("add bonus -- grep -c , private/bonus.csv");
-    receipts("accept");
+    receipts("accept bonus --publish stdout.txt");
     receipts("publish ../new-copy");
     const files = readTree(inProject("../new-copy"));
     expect(files["artifacts/bonus/stdout.txt"]).toBe("1\n");

@@ -95,7 +95,7 @@ beforeAll(async () => {
     receipts add hidden --withhold stdout.txt -- sed 's/^/Hidden /' topic.txt
     receipts add late --withhold stdout.txt -- sed 's/^/Lap /' laps.txt
     receipts add kept --recorded --withhold stdout.txt -- cat topic.txt
-    receipts accept; commit
+    receipts accept laps close --publish stdout.txt; receipts accept; commit
     git clone --quiet . ../clone; cp -a ../node_modules ../clone`);
 });
 
@@ -146,7 +146,8 @@ test("a clone with an outdated input and outdated ignored posts shows the new re
   await inClone("cp -r ../author/.receipts/artifacts/.recordings .receipts/artifacts");
   await inClone("cp packed.txt laps.txt; receipts accept");
   await inAuthor(`echo 60 >>packed.txt; cp packed.txt laps.txt; echo snow >topic.txt
-    receipts accept fetched --record; receipts accept kept --record; receipts accept; commit`);
+    receipts accept fetched --record; receipts accept kept --record
+    receipts accept laps close --publish stdout.txt; receipts accept; commit`);
   await inClone("git pull --quiet");
   expect(await build()).toEqual({
     reruns: ["9 runs, 7 good"],

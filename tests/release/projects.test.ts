@@ -86,11 +86,15 @@ test.for(edits)(
 /** Reads a project's own files and its runs. The manifest's text is left out, because it may gain fields. */
 function readProject(directory: string) {
   const { "deploy-manifest.json": manifest = "", ...tree } = readTree(directory);
-  const runs: { id: string; recorded?: object }[] = JSON.parse(manifest).runs;
+  const runs: { id: string; recorded?: { seal?: object } }[] = JSON.parse(manifest).runs;
   return {
     files: Object.fromEntries(
       Object.entries(tree).filter(([name]) => !/^\.(?:git|receipts)\//.test(name)),
     ),
-    runs: runs.map(({ id, recorded }) => [id, recorded]),
+    // A seal changes when the digests of withheld outputs get a key.
+    runs: runs.map(({ id, recorded }) => [
+      id,
+      recorded && { ...recorded, seal: Boolean(recorded.seal) },
+    ]),
   };
 }

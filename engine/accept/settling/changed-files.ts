@@ -3,6 +3,7 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { listParents } from "../../paths/globs.ts";
 import type { RunResult } from "../../runs/comparison/compare-run.ts";
 import { hasAssumedInputs } from "../../runs/inputs/assumed-inputs.ts";
+import { hasDigest } from "../../runs/inputs/digest-keys.ts";
 import { type RunGraph, withoutDirectories } from "../../runs/inputs/run-graph.ts";
 
 export type FileState = {
@@ -42,11 +43,12 @@ export function findChangedFiles(
   ];
   // An output can change during an execution, and change back after it.
   const measured = isObserved && result.execution && verdict !== "fail" ? run.materials : [];
-  const read = new Map(measured.map(({ name, digest }) => [name, digest?.sha256]));
+  const read = new Map(measured.map(({ name, digest }) => [name, digest]));
   return [...names].filter((name) => {
     if (!isObserved && !inputs.has(name)) return false;
     const [before, after] = [getBefore(name), getAfter(name)];
-    if (after?.from && read.has(name) && read.get(name) !== after.digest) return true;
+    if (after?.from && read.has(name) && !hasDigest(read.get(name), after.digest ?? ""))
+      return true;
     if (inputs.has(name))
       return !isSameFile(before, after) || before?.hasFailed !== after?.hasFailed;
     // The inputs of a failed execution are unknown.

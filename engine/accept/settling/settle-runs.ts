@@ -7,7 +7,7 @@ import { type ManifestFile, readManifest } from "../../runs/manifest/manifest-fi
 import { withExecutionLock } from "../../runs/manifest/manifest-lock.ts";
 import { sortLongestFirst } from "../../runs/manifest/selection.ts";
 import { openPipeline, type Pipeline, processRun } from "../../runs/pipeline.ts";
-import { writeReports } from "../../runs/report/artifacts.ts";
+import { pruneArtifacts, writeReports } from "../../runs/report/artifacts.ts";
 import { createRerunResult } from "../../runs/report/rerun-result.ts";
 import { type RerunOptions, withExtraRuns } from "../../runs/rerun-all.ts";
 import { isEdited } from "./edited-runs.ts";
@@ -19,6 +19,8 @@ type SettleOptions = Pick<
   "provider" | "extraRuns" | "unsaved" | "revise" | "named" | "onCompared"
 > & {
   readonly only: (id: string) => boolean;
+  /** Does not execute a run whose cached result, inputs and entry are the accepted ones. */
+  readonly skipsAccepted: boolean;
   /** Set if files are about to be withheld. Any finding may still quote them. */
   readonly isWithholding: boolean;
   /** Called before a run is executed again, with the files that have changed since its last execution. */
@@ -79,13 +81,15 @@ async function executeUntilSettled(
     return { ...opened, redact: createRedactor(opened.graph, measured) };
   };
   let pipeline: Pipeline = await open();
-  if (pipeline.runs.length === runs.length) {
+  const isFullPass = pipeline.runs.length === runs.length;
+  if (isFullPass) {
     for (const run of runs) settlement.keepStoredOutputs(run);
-    clearArtifacts(runs);
+    if (!options.skipsAccepted) clearArtifacts(runs);
   }
   const requirements = provider.requirements();
   const context = { ...options, requirements, manifestText, isAccepting: true, repeat: true };
   const attempts = new Map<string, number>();
+  const executed = new Set<string>();
   const attemptsMax = 2 * runs.length + extraAttemptsMax;
   const isPending = (run: Run) =>
     (attempts.get(run.id) ?? 0) <= attemptsMax && !settlement.isSettled(run);
@@ -97,7 +101,10 @@ async function executeUntilSettled(
     if (count > 0 && only(run.id)) onOutdated(run.id, settlement.listChangedFiles(run));
     const finish = settlement.start(run);
     const refused = new Map(count < attemptsMax ? [] : [[run.id, unsettledReason]]);
-    const result = await processRun(run, { ...context, ...pipeline, refused });
+    // The cache trusts an execution of this pass, although another run may have outdated it since.
+    const skipsAccepted = options.skipsAccepted && !executed.has(run.id);
+    const result = await processRun(run, { ...context, ...pipeline, refused, skipsAccepted });
+    if (!result.comparison.isReused) executed.add(run.id);
     if (finish(result) && only(run.id)) onCompared?.(result.comparison);
   };
   // Without a trace, a run is repeated if an output appears after its start, so the runs that may add one go first.
@@ -123,4 +130,5 @@ async function executeUntilSettled(
   } finally {
     requirements.close();
   }
+  if (isFullPass && options.skipsAccepted) pruneArtifacts(settlement.listResults(), runs);
 }

@@ -10,6 +10,7 @@ export const manifestSchemas = [
   "receipts.manifest/5",
   "receipts.manifest/6",
   "receipts.manifest/7",
+  "receipts.manifest/8",
 ] as const;
 export const executionSchema = "receipts.execution/1";
 export const siteLinkName = "receipts-site.json";

@@ -25,8 +25,11 @@ export function findDifferences(before: Buffer, after: Buffer): OutputDifference
 }
 
 function findFirstDifferentLine(before: string, after: string): number {
-  const left = before.split("\n");
-  const right = after.split("\n");
-  const index = left.findIndex((line, at) => line !== right[at]);
-  return (index === -1 ? left.length : index) + 1;
+  let line = 1;
+  for (let at = 0; at < before.length || at < after.length; at += 1) {
+    if (before[at] === after[at]) line += before[at] === "\n" ? 1 : 0;
+    // One text may end where the other has a further line.
+    else return (before[at] ?? "\n") === (after[at] ?? "\n") ? line + 1 : line;
+  }
+  return line + 1;
 }

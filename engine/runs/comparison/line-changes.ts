@@ -14,33 +14,67 @@ const contextLines = 2;
 /** Above this number of changed lines, everything from the first to the last is shown as replaced. */
 const changedLinesMax = 2000;
 
-/** Returns the lines in which two texts differ, in order, with some around them. */
-export function diffLines(before: string, after: string): readonly LineChange[] {
-  const all = compareLines(splitLines(before), splitLines(after));
-  const isNear = new Set<number>();
-  for (const [at, { side }] of all.entries()) {
-    if (side === "both") continue;
-    for (let near = -contextLines; near <= contextLines; near += 1) isNear.add(at + near);
-  }
-  return all.filter((_, at) => isNear.has(at));
-}
+/** Further removed or added lines are only counted. */
+const linesPerSideMax = 1000;
 
-function splitLines(text: string): readonly string[] {
-  return text.replace(/\n$/, "").split("\n");
-}
+/** `omitted` counts the changed lines that `lines` lacks. */
+export type LineDiff = { readonly lines: readonly LineChange[]; readonly omitted: number };
 
-function compareLines(left: readonly string[], right: readonly string[]): readonly LineChange[] {
+/** Returns the first lines in which two texts differ, in order, with some around them. */
+export function diffLines(before: string, after: string): LineDiff {
+  const [left, right] = [splitLines(before), splitLines(after)];
   const parts =
-    diffArrays([...left], [...right], { maxEditLength: changedLinesMax }) ??
-    diffAsReplacement(left, right);
-  let [i, j] = [0, 0];
-  return parts.flatMap((part) => {
+    diffArrays(left, right, { maxEditLength: changedLinesMax }) ?? diffAsReplacement(left, right);
+  const located = locateParts(parts.filter(({ value }) => value.length > 0));
+  const lines: LineChange[] = [];
+  const room = { before: linesPerSideMax, after: linesPerSideMax };
+  let omitted = 0;
+  for (const part of located) {
+    const { side, value } = part;
+    if (side === "both") {
+      if (omitted === 0) lines.push(...listContext(part, located));
+      continue;
+    }
+    const count = Math.min(value.length, room[side]);
+    lines.push(...sliceLines(part, 0, count));
+    room[side] -= count;
+    omitted += value.length - count;
+  }
+  return { lines, omitted };
+}
+
+/** Some lines of one side, and the number of the first. */
+type LocatedPart = {
+  readonly side: LineChange["side"];
+  readonly first: number;
+  readonly value: readonly string[];
+};
+
+function locateParts(parts: readonly DiffPart[]): readonly LocatedPart[] {
+  let [i, j] = [1, 1];
+  return parts.map((part) => {
     const side = getSide(part);
-    const from = side === "before" ? i : j;
+    const first = side === "before" ? i : j;
     if (side !== "after") i += part.value.length;
     if (side !== "before") j += part.value.length;
-    return part.value.map((text, at) => ({ side, line: from + at + 1, text }));
+    return { side, first, value: part.value };
   });
+}
+
+/** Returns the lines of an unchanged part that are next to a change. */
+function listContext(part: LocatedPart, all: readonly LocatedPart[]): readonly LineChange[] {
+  const { length } = part.value;
+  const leading = part === all[0] ? 0 : Math.min(contextLines, length);
+  const trailing = part === all.at(-1) ? length : Math.max(leading, length - contextLines);
+  return [...sliceLines(part, 0, leading), ...sliceLines(part, trailing, length)];
+}
+
+function sliceLines({ side, first, value }: LocatedPart, start: number, end: number): LineChange[] {
+  return value.slice(start, end).map((text, at) => ({ side, line: first + start + at, text }));
+}
+
+function splitLines(text: string): string[] {
+  return text.replace(/\n$/, "").split("\n");
 }
 
 type DiffPart = {

@@ -213,12 +213,11 @@ describe.skipIf(isUnobserved)("environment variables and private files", () => {
       undefined,
       "name",
     ]);
-    const digests = environment.map(({ digest }) => digest?.sha256 ?? "");
     const text = await published();
     for (const secret of ["file-secret", "glob-secret", "tokensecret", "namesecret"]) {
       expect(text + read(manifestPath)).not.toContain(secret);
     }
-    expect(digests.filter((digest) => !text.includes(digest))).toHaveLength(2);
+    expect(environment.map(({ digest }) => digest)).toEqual([undefined, undefined]);
     vi.stubEnv("WHO", undefined);
     expect(await rerunReport()).toMatch(/^unavailable.*WHO is not set/s);
   });

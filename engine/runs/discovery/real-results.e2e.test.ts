@@ -5,6 +5,7 @@ import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
 import { audit } from "../../commands/audit.ts";
 import { publish } from "../../commands/publish.ts";
 import { rerunProject } from "../../commands/rerun.ts";
+import { acceptWith } from "../../git/repository.testing.ts";
 import { inRoot, manifestPath } from "../../project.ts";
 import { inMemoryBytesMax } from "../inputs/content.ts";
 import {
@@ -152,7 +153,7 @@ describe.for(machines)("with $name", (machine) => {
       const before = runInProject("cksum shop.db*");
       expect(await rerunReport()).toMatch(/^bad.*input shop.db-wal is new.*output stdout changed/s);
       expect(runInProject("cat .receipts/artifacts/demo/a/stdout.txt").trim()).toBe("2");
-      await acceptAll();
+      await acceptWith({ publish: ["accepted/demo/a/stdout.txt"] });
       expect([runNamed("demo/a").modifiedInputs, runInProject("cksum shop.db*")]).toEqual([
         ["shop.db"],
         before,

@@ -1,8 +1,8 @@
-import type { Run } from "@receipts/formats/engine/manifest.ts";
+import type { Run, RunOutput } from "@receipts/formats/engine/manifest.ts";
 import type { Sandbox, Software } from "@receipts/formats/engine/sandboxes.ts";
 import { z } from "zod";
-import { sha256 } from "../../bytes.ts";
 import { getContentDigest, type InputContent } from "../inputs/content.ts";
+import { hasDigest } from "../inputs/digest-keys.ts";
 import type { HiddenRepositories } from "./hidden-repositories.ts";
 import type { ProcessResult } from "./process.ts";
 import type { Footprint, TracedAccesses } from "./tracing/footprint.ts";
@@ -63,19 +63,44 @@ export function isAsDeclared(run: Run, { exitCode, undeclared, products }: Execu
   return exitCode === run.exitCode && undeclared.length === 0 && hasAllOutputs;
 }
 
-/** Returns the run with the digests of an execution's inputs and outputs. */
-export function withDigests(run: Run, execution: Execution): Run {
-  const measure = <File extends { name: string }>(file: File, content?: InputContent): File =>
-    content === undefined
-      ? file
-      : { ...file, digest: { sha256: getContentDigest(content) }, bytes: content.length };
+/** The inputs and outputs of a run that this machine has. */
+export type RunContents = RunOutputs & Pick<Execution, "materials">;
+
+type DigestedFile = Pick<Run["materials"][number], "name" | "digest">;
+
+/** Returns the run with the digests of an execution's inputs and outputs. A keyed digest stays if its file is unchanged. */
+export function withDigests(run: Run, execution: RunContents): Run {
+  return mapFiles(run, execution, (file, content) => {
+    const plain = getContentDigest(content);
+    if (!hasDigest(file.digest, plain)) return { digest: { sha256: plain }, bytes: content.length };
+    return file.digest?.key ? {} : { bytes: content.length };
+  });
+}
+
+/** Returns the run with a plain digest in place of each keyed one whose content is at hand. */
+export function withPlainDigests(run: Run, contents: RunContents): Run {
+  return mapFiles(run, contents, ({ digest }, content) => {
+    const plain = digest?.key && getContentDigest(content);
+    if (!plain || !hasDigest(digest, plain)) return {};
+    return { digest: { sha256: plain }, bytes: content.length };
+  });
+}
+
+/** Gives each file that has a content the fields that `measure` returns. A stream has no size. */
+function mapFiles(
+  run: Run,
+  contents: RunContents,
+  measure: (file: DigestedFile, content: InputContent) => Pick<RunOutput, "digest" | "bytes">,
+): Run {
+  const update = <File extends DigestedFile>(file: File, content?: InputContent): File =>
+    content === undefined ? file : { ...file, ...measure(file, content) };
   return {
     ...run,
-    materials: run.materials.map((input) => measure(input, execution.materials.get(input.name))),
-    products: run.products.map((output) => measure(output, execution.products.get(output.name))),
-    byproducts: run.byproducts.map((stream) => ({
-      ...stream,
-      digest: { sha256: sha256(execution[stream.name]) },
-    })),
+    materials: run.materials.map((input) => update(input, contents.materials.get(input.name))),
+    products: run.products.map((output) => update(output, contents.products.get(output.name))),
+    byproducts: run.byproducts.map((stream) => {
+      const { digest } = measure(stream, contents[stream.name]);
+      return digest ? { ...stream, digest } : stream;
+    }),
   };
 }

@@ -26,11 +26,6 @@ export function hasAssumedInputs({ globs = [] }: Run): boolean {
   return globs.includes(everyFile);
 }
 
-/** Returns whether an input is an output that a recording has only because of the glob `**`. */
-export function isUnreadOutput(run: Run, { name, from }: Input): boolean {
-  return from !== undefined && hasAssumedInputs(run) && (run.unread?.includes(name) ?? false);
-}
-
 /**
  * Returns the inputs that a run has only because a glob matches them: all assumed ones, and the matches that its
  * manifest entry does not list yet. Any of them may be a new output that the author has built in the project.

@@ -32,7 +32,7 @@ const acceptReaders = shareProject(async () => {
   await added("second", count("data/a.csv", "second"), {
     recorded: true,
   });
-  await receipts("accept");
+  await receipts("accept --publish *.txt");
 });
 
 test("a missing withheld input stops each reader, also after an edit or behind a wildcard", async () => {
@@ -56,7 +56,7 @@ test("a reader is accepted after one add, which withholds the renamed file", asy
   expect(await receipts("accept edited", 1)).toContain("repeat `receipts add edited`");
   await added("edited", ["sh", "edited.sh"]);
   await added("glob", count("data/*.csv", "glob"));
-  await receipts("accept edited glob");
+  await receipts("accept edited glob --publish edited.txt");
   expect(["edited", "glob"].map((id) => read(`accepted/${id}/${id}.txt`))).toEqual(["2\n", "2\n"]);
   expect(runNamed("edited").materials.at(-1)).toMatchObject({ name: "rows.json", publish: "name" });
 });
@@ -94,7 +94,7 @@ test.for([
   const { globs = [] } = await added("rows", `test -s flag.txt && ${count("a.csv", "rows")}`, options);
   expect(globs.includes("**")).toBe("reads" in options || variables === untraced);
   write(".gitignore", "a.csv\n");
-  await receipts("accept");
+  await receipts("accept --publish rows.txt");
   runInProject("rm a.csv");
   expect(await receipts("accept", 1)).toContain(`rows needs the ${kind} a.csv, which is missing`);
   expect(read("accepted/rows/rows.txt")).toBe("2\n");

@@ -156,8 +156,8 @@ test("an npm script can be recorded with an empty home directory in which npx ha
 
 test.for([
   ["cat data/a.csv", false],
-  ["cat data/a.csv; echo $P", true],
-  ["node -p process.env.P", true],
+  ["cat data/a.csv; echo $P >/dev/null", true],
+  ["node -e process.env.P", true],
 ] as const)("add of `%s` warns about the variable P: %s", async ([script, isWarned]) => {
   newRepository({ "data/a.csv": "P,U\n" });
   vi.stubEnv("P", "1");

@@ -50,11 +50,11 @@ test.each([
   expect(await readPublicFiles()).not.toContain("row 42");
 });
 
-test("accept warns once about a download that is empty, or is a web page under a data file's name", async () => {
+test("accept warns once about a download that is empty, or may be a web page by mistake", async () => {
   const page = "<!DOCTYPE html><title>Not Found</title>";
   const answers = {
-    "page.csv": page,
-    "page.JSONL": `\ufeff<?xml version="1.0"?>\n<!-- proxy -->\n<html lang="en">`,
+    "page.txt": page,
+    "page.XML": `\ufeff<?xml version="1.0"?>\n<!-- proxy -->\n<html lang="en">`,
     "empty.html": "",
     "page.html": page,
     "feed.xml": '<?xml version="1.0"?><header>1</header>',
@@ -69,8 +69,8 @@ test("accept warns once about a download that is empty, or is a web page under a
   const listWarned = (output: string) => output.match(/(?<=^warning: the download ).*?(?=,)/gm);
   expect(listWarned(await receipts("accept"))?.toSorted()).toEqual([
     "empty.html is empty",
-    "page.JSONL is a web page",
-    "page.csv is a web page",
+    "page.XML is a web page",
+    "page.txt is a web page",
     "stdout.txt of pipe is empty",
   ]);
   write("in/rows.csv", "");
@@ -80,7 +80,7 @@ test("accept warns once about a download that is empty, or is a web page under a
 });
 
 test.for([
-  ["a web page", "<html>Not Found", ["row 1"]],
+  ["an error message", "{}", ["row 1"]],
   ["nothing", "", ["row 1"]],
   ["new rows", "row 2", []],
 ] as const)(
@@ -96,3 +96,16 @@ test.for([
     expect(read("a.csv")).toBe(answer);
   },
 );
+
+test.for([
+  ["a web page", "echo '<html>Not Found' >a.csv", "is a web page"],
+  ["nothing, after an error", "echo timeout >&2; : >a.csv", "is now empty"],
+] as const)("a download that saves %s is refused", async ([, script, message]) => {
+  newRepository({ ".gitignore": "a.csv\n", "get.sh": "echo row 1 >a.csv" });
+  await added("get", ["sh", "get.sh"], network);
+  await receipts("accept");
+  write("get.sh", script);
+  const refusal = await runReceipts(root, ["accept", "get", "--record"]);
+  expect(refusal).toMatchObject({ status: 2, output: expect.stringContaining(message) });
+  expect(read("a.csv")).toBe("row 1\n");
+});

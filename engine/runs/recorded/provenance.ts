@@ -1,7 +1,7 @@
 import os from "node:os";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { git } from "../../git/git.ts";
-import { type Execution, withDigests } from "../execution/execution.ts";
+import { type Execution, withDigests, withPlainDigests } from "../execution/execution.ts";
 import { withInstalledTools } from "../programs/tools.ts";
 import { withSeal } from "./seal.ts";
 
@@ -11,7 +11,8 @@ type Recorded = NonNullable<Run["recorded"]>;
 export function describeRecording(run: Run, execution: Execution): Run {
   const { network, historical, listings, upgradable } = run.recorded ?? {};
   const products = run.products.filter(({ name }) => execution.products.has(name));
-  return withSeal(withInstalledTools(withDigests({ ...run, products }, execution)), {
+  const measured = withPlainDigests(withDigests({ ...run, products }, execution), execution);
+  return withSeal(withInstalledTools(measured), {
     ...(network && { network }),
     ...(historical && { historical }),
     ...(listings && { listings }),

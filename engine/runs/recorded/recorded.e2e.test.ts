@@ -271,7 +271,6 @@ test("an accepted run becomes recorded without its tool, and must execute after 
   await expect(acceptWith(["old"], { as: "recorded" })).rejects.toThrow("data.txt differs");
   write("data.txt", "40\n");
   await acceptWith(["old"], { as: "recorded" });
-  expect(decodeManifest(read(manifestPath)).schema).toBe("receipts.manifest/7");
   expect(Object.keys(runNamed("old").recorded ?? {})).toEqual(["listings", "seal"]);
   vi.stubEnv("PATH", `${tools}:${original}`);
   await acceptWith(["old"], { as: "rerun" });
@@ -279,7 +278,7 @@ test("an accepted run becomes recorded without its tool, and must execute after 
   expect(await rerunReport()).toBe("good old");
 });
 
-test("withheld inputs, outputs and secrets may be absent at a deploy, and fail where they differ", async () => {
+test("withheld inputs, outputs and secrets may be absent at a deploy, and a file fails where it differs", async () => {
   newProject({ "staff.csv": "52000\n61000\n", ".gitignore": ".receipts\nstaff.csv\nclean.csv\n" });
   git("init", "-q");
   vi.stubEnv("TOKEN", "the first secret");
@@ -288,7 +287,7 @@ test("withheld inputs, outputs and secrets may be absent at a deploy, and fail w
   await added("count", "wc -l < clean.csv");
   expect(await rerunReport()).toContain("Add it again with --recorded");
   await added("count", "wc -l < clean.csv", recorded);
-  await acceptAll();
+  await acceptWith(["count"], { publish: ["stdout.txt"] });
   expect(fs.existsSync(inRoot("accepted/clean/clean.csv"))).toBe(false);
   for (const name of ["staff.csv", "clean.csv"]) {
     const text = read(name);
@@ -296,8 +295,6 @@ test("withheld inputs, outputs and secrets may be absent at a deploy, and fail w
     expect(await rerunReport()).toMatch(/^bad clean/);
     write(name, text);
   }
-  vi.stubEnv("TOKEN", "another secret");
-  expect(await rerunReport()).toMatch(/^bad clean/);
   vi.stubEnv("TOKEN", undefined);
   remove("staff.csv", "clean.csv", ".receipts");
   await deploy();
@@ -393,7 +390,7 @@ test("a recorded run fails if only some of its private inputs are absent, and th
   expect(await rerunReport()).toMatch(/^bad sum[\s\S]*data\/b.csv is missing/);
   await expect(acceptWith(["sum"], { record: true })).rejects.toThrow(/add sum .*--recorded -- /);
   await add();
-  await acceptAll();
+  await acceptWith(["sum"], { publish: ["stdout.txt"] });
   expect(read("accepted/sum/stdout.txt")).toBe("2\n");
   remove("data");
   expect(await rerunReport()).toMatch(/^recorded sum/);

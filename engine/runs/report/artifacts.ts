@@ -48,6 +48,20 @@ export function writeArtifacts(run: Run, outputs: RunOutputs): void {
   changeFiles(getArtifactsStore([run]), { write });
 }
 
+/** Deletes the stored outputs that are not among some results. `runs` are all runs of the manifest. */
+export function pruneArtifacts(results: readonly RunResult[], runs: readonly Run[]): void {
+  const current = new Set(
+    results.flatMap(({ comparison: { run }, execution, accepted }) => {
+      const outputs = execution ?? accepted;
+      return outputs ? [...getOutputFiles(outputs).keys()].map((name) => `${run.id}/${name}`) : [];
+    }),
+  );
+  // The reports are in the top directory.
+  changeFiles(getArtifactsStore(runs), {
+    remove: (name) => name.includes("/") && !current.has(name),
+  });
+}
+
 /** Replaces all artifacts with the outputs and reports of a rerun. */
 export function replaceArtifacts(rerun: RerunResult): void {
   checkArtifacts(rerun.before.runs, rerun.before.runs);

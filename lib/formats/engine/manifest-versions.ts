@@ -4,7 +4,7 @@ import { pathSchema, runSchema } from "./run-schema.ts";
 // Each version of the manifest only added fields, so the current schema reads all of them.
 
 /** The version with which a manifest is saved. */
-export const manifestVersion = "receipts.manifest/7";
+export const manifestVersion = "receipts.manifest/8";
 
 export const currentManifestSchema = z.strictObject({
   schema: z.literal(manifestVersion),
@@ -22,6 +22,7 @@ export const manifestSchema = currentManifestSchema.extend({
     "receipts.manifest/4",
     "receipts.manifest/5",
     "receipts.manifest/6",
+    "receipts.manifest/7",
     manifestVersion,
   ]),
 });

@@ -14,6 +14,20 @@ export const pathSchema = z.string().regex(
   "a relative path with forward slashes, without . or .. parts and control characters",
 );
 
+/** The digest of an input or output. A published manifest has only `sha256`. */
+const fileDigestSchema = digestSchema.extend({
+  /**
+   * Identifies a key that only the content of private files gives. `sha256` is then the HMAC of the plain digest with that
+   * key, so that nobody can guess a withheld output. Such a file has no `bytes`.
+   */
+  key: z
+    .string()
+    .regex(/^[0-9a-f]{32}$/, "32 lowercase hex digits")
+    .optional(),
+  /** Marks an input that is part of the key of its run's outputs. */
+  inKey: z.literal(true).optional(),
+});
+
 const publishSchema = z.enum(["content", "digest", "name"]);
 
 /** An ID without a slash cannot start with a hyphen, because a command line would read it as a flag. */
@@ -27,7 +41,7 @@ export const runIdSchema = z
  */
 export const inputSchema = z.strictObject({
   name: pathSchema,
-  digest: digestSchema.optional(),
+  digest: fileDigestSchema.optional(),
   bytes: z.int().nonnegative().optional(),
   /**
    * How much of the file is published: its `content`, its name and `digest`, or only its `name`. The default is
@@ -48,7 +62,7 @@ const variableSchema = z.strictObject({
   inherit: z.literal(true).optional(),
   /** Omitted for a secret, whose value always comes from the caller. */
   value: z.string().optional(),
-  /** The digest of a secret. It is never published. */
+  /** The digest of a withheld value that has `inOutputs`. It is never published. A secret has none. */
   digest: digestSchema.optional(),
   /**
    * Gives only a warning if a public output contains the withheld value, unless the name or the value suggests a
@@ -60,7 +74,7 @@ const variableSchema = z.strictObject({
 /** A file that a run writes; `name` is relative to the run's directory. */
 const outputSchema = z.strictObject({
   name: pathSchema,
-  digest: digestSchema.optional(),
+  digest: fileDigestSchema.optional(),
   bytes: z.int().nonnegative().optional(),
   mediaType: z.string(),
   /** The `schema` field of the document, such as `yichus.admission/1`. */
@@ -74,7 +88,7 @@ const outputSchema = z.strictObject({
 
 const byproductSchema = z.strictObject({
   name: z.enum(["stdout", "stderr"]),
-  digest: digestSchema.optional(),
+  digest: fileDigestSchema.optional(),
   publish: publishSchema.optional(),
 });
 
@@ -159,10 +173,7 @@ export const runSchema = z.strictObject({
    * and `rerun` fails if it differs. With `ignore`, it is left alone. The default is `ignore` with a warning.
    */
   trackedOutputs: z.enum(["update", "ignore"]).optional(),
-  /**
-   * Withholds each output that git ignores and that has no `publish` setting, if the run reads anything withheld.
-   * An `unread` input counts too. A declared run without this field publishes such an output with a warning.
-   */
+  /** From releases 0.4.0 to 0.7.0. Withholds an accepted output that git ignores, once an input has become private. */
   ignoredOutputs: z.literal("withhold").optional(),
   /**
    * Limits an observed run to what it is known to read. A file that it only checks for is an input only if the result
@@ -171,16 +182,14 @@ export const runSchema = z.strictObject({
   inputRule: z.literal("read").optional(),
   /** The inputs that the command only looks at, or finds in a listing. This run does not make them public. */
   unread: z.array(pathSchema).optional(),
-  /**
-   * Keeps every output current in its place, whether or not git tracks it. Also withholds standard output and error by
-   * default, if the run writes files and reads anything withheld. `observed` implies it.
-   */
+  /** Keeps every output current in its place, whether or not git tracks it. `observed` implies it. */
   outputRule: z.literal("managed").optional(),
   /** Present if the run executes only when its author asks. A build checks its digests, and never reproduces it. */
   recorded: recordedSchema.optional(),
 });
 
 export type Run = z.infer<typeof runSchema>;
+export type FileDigest = z.infer<typeof fileDigestSchema>;
 export type RunOutput = z.infer<typeof outputSchema>;
 
 function isValidPattern(text: string): boolean {

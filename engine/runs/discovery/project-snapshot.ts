@@ -2,12 +2,12 @@ import fs from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
-import { prepareRecoveryDirectory } from "../ownership/backups.ts";
-import { isCovered } from "../paths/globs.ts";
-import { artifactsDirectory, inRoot } from "../project.ts";
-import { isCache } from "../runs/discovery/project-copy.ts";
-import { isDependencyDirectory } from "../runs/inputs/dependencies.ts";
-import { isNeverInput } from "../runs/inputs/project-view.ts";
+import { prepareRecoveryDirectory } from "../../ownership/backups.ts";
+import { isCovered } from "../../paths/globs.ts";
+import { artifactsDirectory, inRoot } from "../../project.ts";
+import { isDependencyDirectory } from "../inputs/dependencies.ts";
+import { isNeverInput } from "../inputs/project-view.ts";
+import { isCache } from "./project-copy.ts";
 
 /** A larger file is watched, but has no backup. */
 const backupBytesMax = 268_435_456;

@@ -1,12 +1,12 @@
 import { existsSync } from "node:fs";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
-import { isNotebook } from "../paths/block-scripts.ts";
-import { inRoot } from "../project.ts";
-import { CannotRecordError } from "../runs/discovery/observe.ts";
-import type { ExecutionGuard } from "../runs/execution/executor.ts";
-import { hasBubblewrap } from "../runs/execution/sandbox/bubblewrap.ts";
-import type { Accesses } from "../runs/execution/tracing/accesses.ts";
+import { isNotebook } from "../../paths/block-scripts.ts";
+import { inRoot } from "../../project.ts";
+import type { ExecutionGuard } from "../execution/executor.ts";
+import { hasBubblewrap } from "../execution/sandbox/bubblewrap.ts";
+import type { Accesses } from "../execution/tracing/accesses.ts";
+import { CannotRecordError } from "./observe.ts";
 import { type ProjectSnapshot, takeSnapshot } from "./project-snapshot.ts";
 
 // Without bubblewrap, a command can reach the real project by an absolute path. The user may be editing it at the same
@@ -30,7 +30,7 @@ type Context = {
 };
 
 /**
- * Watches the project during the executions of `add`; returns undefined if the sandbox protects it. The guard throws
+ * Watches the project during the executions of a run; returns undefined if the sandbox protects it. The guard throws
  * `CannotRecordError` after it has restored the files that the command changed.
  */
 export function createProjectGuard(

@@ -1,0 +1,47 @@
+import { spawnSync } from "node:child_process";
+import path from "node:path";
+import { expect, test } from "vitest";
+import { manifestPath, root } from "../../project.ts";
+import { added, read, runNamed, write } from "../../runs/discovery/project.testing.ts";
+import { editScripts } from "../pipeline.testing.ts";
+import { newPayroll, row } from "./payroll.testing.ts";
+
+/** Runs `accept` in a pseudo-terminal, in which the author types `input`. */
+function acceptAtTerminal(input: string) {
+  const { CI: _ci, GITHUB_ACTIONS: _actions, ...env } = process.env;
+  const command = `"${process.execPath}" "${path.join(import.meta.dirname, "../../main.ts")}" accept`;
+  const options = { cwd: root, env, input, encoding: "utf8" } as const;
+  return spawnSync("script", ["--quiet", "--return", "--command", command, "/dev/null"], options);
+}
+
+test.for([
+  ["y\n", 0, "2\n"],
+  ["\n", 1, "1\n"],
+  ["", 2, "1\n"],
+] as const)(
+  "the answer %j about a changed result gives exit code %i",
+  async ([input, status, count]) => {
+    await newPayroll();
+    write("pay.csv", `${row}${row}`);
+    expect(acceptAtTerminal(input)).toMatchObject({
+      status,
+      stdout: expect.stringMatching(
+        /count\.txt \(2 bytes\) comes from the private pay\.csv:\s+2\s+Publish/,
+      ),
+    });
+    expect(read("accepted/count/count.txt")).toBe(count);
+  },
+);
+
+test("the question shows the end of a long result, and is not asked about a reader of a published one", async () => {
+  await newPayroll();
+  editScripts({
+    count: "wc -l <pay.csv >count.txt; { seq 2000; printf '\\033[2J'; cat pay.csv; } >long.txt",
+  });
+  await added("count", ["sh", "count.sh"]);
+  await added("next", "wc -l <long.txt");
+  const { stdout, status } = acceptAtTerminal("yes\n");
+  expect([status, stdout.match(/Publish all of it/g)?.length], stdout).toEqual([0, 1]);
+  expect(stdout).toMatch(/characters not shown.*\ufffd\[2JAnnika/s);
+  expect(runNamed("next").byproducts[0]?.publish, read(manifestPath)).toBeUndefined();
+});

@@ -1,0 +1,35 @@
+import { existsSync } from "node:fs";
+import { CannotRunError } from "@receipts/command-line/context.ts";
+import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
+import { listRunOutputs } from "../../paths/outputs.ts";
+import { checkOtherReaders } from "../../privacy/newly-private.ts";
+import { inRoot } from "../../project.ts";
+import { findPlaces } from "../../runs/comparison/output-places.ts";
+import type { Decision } from "./decide.ts";
+
+/** Throws `CannotRunError` if saving a decision would leave private content in the results of other runs, or where git commits it. */
+export function checkExposure({
+  accepted: { before, after, executions },
+  choices,
+}: Decision): void {
+  const versions = { before: before.runs, after: after.runs };
+  checkOtherReaders(versions, choices.withhold, new Set(executions.keys()));
+  const saved = after.runs.filter(({ id }) => executions.has(id));
+  const files = listWithheldFiles(saved).filter(({ path }) => existsSync(inRoot(path)));
+  if (files.length === 0) return;
+  const known = new Set(listWithheldFiles(before.runs).flatMap((it) => (it.digest ? it.path : [])));
+  const places = findPlaces(saved);
+  // A private repository may track a withheld file on purpose, once that has been accepted.
+  const exposed = files.flatMap(({ path }) => {
+    const state = places.get(path)?.state;
+    return state === "untracked" || (state === "tracked" && !known.has(path)) ? path : [];
+  });
+  if (exposed.length === 0) return;
+  throw new CannotRunError(
+    `accept: git would commit the withheld ${exposed.join(", ")}. Delete that copy, or make git ignore it and stop tracking it. If it may be public, name it with --publish. Nothing was accepted.`,
+  );
+}
+
+function listWithheldFiles(runs: readonly Run[]) {
+  return runs.flatMap(listRunOutputs).filter((it) => it.part === "product" && isWithheld(it));
+}

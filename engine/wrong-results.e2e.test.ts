@@ -1,0 +1,76 @@
+import { expect, test, vi } from "vitest";
+import {
+  editScripts,
+  newPipeline,
+  readResult,
+  receipts,
+  untraced,
+} from "./accept/pipeline.testing.ts";
+import { runReceipts } from "./command-line.testing.ts";
+import { git, machines, newRepository } from "./git/repository.testing.ts";
+import { ResultMismatchError, refresh } from "./index.ts";
+import { inRoot, root } from "./project.ts";
+import { added, read, write } from "./runs/discovery/project.testing.ts";
+
+// Commands that exit with 0, although their result is wrong or a file is lost.
+
+test.for(machines)("a renamed input gives no count of 0, %s", async ([, variables]) => {
+  await newPipeline({ count: "cat data/a.csv | wc -l" }, variables);
+  git("mv", "data/a.csv", "data/b.csv");
+  expect(await receipts("accept", 1)).toContain("cannot open data/a.csv, which was an input");
+  expect(await receipts("add count -- sh count.sh", 2)).toContain("cannot open data/a.csv");
+  expect(readResult("count")).toBe("1");
+});
+
+test("an optional input may be deleted", async () => {
+  await newPipeline({
+    count: "{ test -e data/a.csv && cat data/a.csv || echo skipping a.csv >&2; } | wc -l",
+  });
+  git("rm", "--quiet", "data/a.csv");
+  await receipts("accept");
+  expect(readResult("count")).toBe("0");
+});
+
+test("a recording is refused if it lacks a variable that changes its result", async () => {
+  newRepository({ "gross.sh": "echo $((100 + $VAT_RATE + 0))" }, { VAT_RATE: "19" });
+  expect(await receipts("add gross --recorded -- sh gross.sh", 2)).toContain("without VAT_RATE");
+  await receipts("add gross --recorded --env VAT_RATE -- sh gross.sh");
+  await receipts("accept");
+  expect(readResult("gross")).toBe("119");
+});
+
+test("a recording is refused if it lacks a dotfile that changes its result", async () => {
+  newRepository({ "gross.sh": "cat ~/.vat 2>/dev/null || echo 0" });
+  write("../home/.vat", "19\n");
+  vi.stubEnv("HOME", inRoot("../home"));
+  expect(await receipts("add gross --recorded -- sh gross.sh", 2)).toContain(".vat");
+});
+
+test("an unavailable run fails in CI, unless that is allowed", async () => {
+  newRepository({}, { TOKEN: "tk_8c1f3e5a9b7d2046" });
+  await added("orders", 'test -n "$TOKEN"', { "secret-env": ["TOKEN"] });
+  await receipts("accept");
+  vi.stubEnv("TOKEN", undefined);
+  const rerun = async (variables: NodeJS.ProcessEnv, ...flags: string[]) =>
+    (await runReceipts(root, ["rerun", "--all", ...flags], variables)).status;
+  const ci = { CI: "true" };
+  expect([await rerun({}), await rerun(ci), await rerun(ci, "--allow-unavailable")]).toEqual([
+    0, 1, 0,
+  ]);
+  vi.stubEnv("CI", "true");
+  await expect(refresh({})).rejects.toThrow(ResultMismatchError);
+  expect((await refresh({ allowUnavailable: true })).runs).toMatchObject([
+    { verdict: "unavailable" },
+  ]);
+});
+
+test.for(["accept", "rerun"])(
+  "without a sandbox, %s restores a file that a script overwrites by its absolute path",
+  async (command) => {
+    await newPipeline({ count: "echo 1" }, untraced);
+    write("notes.txt", "Three days of interviews");
+    editScripts({ count: `echo 1; echo done >'${root}/notes.txt'` });
+    expect(await receipts(command, 1)).toContain("Restored notes.txt");
+    expect(read("notes.txt")).toBe("Three days of interviews");
+  },
+);
