@@ -34,6 +34,7 @@ describe("a project with copies of private rows, created by release 0.16.0", () 
     appendFileSync(inProject("staff.csv"), "Person40 Example,p40@example.com,45480\n");
     receipts("accept", 1);
     receipts("accept roster --publish roster.csv");
+    receipts("accept count --publish stdout.txt");
     receipts("publish ../copy");
     expect(listFilesWith("p40@example.com", inProject("accepted"))).toEqual(["roster/roster.csv"]);
     expect(listFilesWith("p11@example.com", inProject("../copy"))).toEqual([
