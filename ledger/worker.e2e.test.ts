@@ -43,10 +43,20 @@ test("the browser ledger's apply, verify and rebuild methods return the same JSO
   expect(await ledger.verify()).toEqual(clean);
 });
 
+test("the view translates the titles of the feed, but not those of the snapshot", async () => {
+  const { feed, snapshot } = await ledger.view("ja", (title) => `<${title}>`);
+  const title = snapshot.groups[0]?.journals[0]?.title;
+  expect(feed.groups[0]?.entries[0]?.text).toContain(`<${title}>`);
+});
+
 test("the SQL console runs reads, and returns the SQLSTATE of writes and syntax errors", async () => {
   expect(await ledger.query("select 1::bigint as one, null as nothing")).toEqual({
     ok: true,
     rows: [{ one: "1", nothing: null }],
+  });
+  expect(await ledger.query("select sum(1), sum(2)")).toEqual({
+    ok: true,
+    rows: [{ "sum\0": "1", sum: "2" }],
   });
   expect(await ledger.query("delete from balances")).toMatchObject({
     ok: false,

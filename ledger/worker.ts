@@ -27,6 +27,7 @@ import { randomBits } from "./journal/random-bits.ts";
 import { seededBits } from "./journal/uuidv7.ts";
 import { formatLedgerProblem } from "./messages/problem-messages.ts";
 import { listCurrencies } from "./money/currency.ts";
+import { readPageForm } from "./operations/page-forms.ts";
 import type { CurrentState, OutboxEntry } from "./reads/current-state.ts";
 import { readCurrentState, readOutbox } from "./reads/current-state.ts";
 import { buildFeed } from "./reads/feed.ts";
@@ -45,6 +46,8 @@ import { openPglite } from "./store/pglite.ts";
 import { getOnlyRow, getText, stringifyRow } from "./store/row.ts";
 import { getSqlState } from "./store/sql-state.ts";
 import { tryTransaction } from "./store/try-transaction.ts";
+
+export type { ExpenseRow, FormProblem, PageForm } from "./operations/page-forms.ts";
 
 /** The text, JSON and exit code that the equivalent command would produce. */
 export type LedgerResponse = {
@@ -95,9 +98,15 @@ export type OpenLedger = {
   readonly apply: (events: string) => Promise<LedgerResponse>;
   /** Declares the groups of an events file and records its events in the outbox, without delivering them. */
   readonly record: (events: string) => Promise<Result<readonly EventRecordOutcome[], string>>;
+  /** Reads a page's form into the fields of an event, and writes nothing. */
+  readonly readForm: typeof readPageForm;
   /** Delivers the outbox to the ledger. */
   readonly relay: (request: RelayRequest) => Promise<RelayRoundCounts>;
-  readonly view: (language: "en" | "ja") => Promise<LedgerView>;
+  /** `translateTitle` applies only to the feed. */
+  readonly view: (
+    language: "en" | "ja",
+    translateTitle?: (title: string) => string,
+  ) => Promise<LedgerView>;
   /** Returns the head of each group's hash chain. */
   readonly heads: () => Promise<readonly ChainHead[]>;
   /** Verifies the ledger. With an `anchor`, also checks that the chains still contain those heads. */
@@ -130,16 +139,17 @@ export function wrapDatabase(database: Database): OpenLedger {
   const idsAndClock = createIdsAndClock(Date.now, randomBits);
   return {
     apply: (events) => applyText(database, events, idsAndClock),
+    readForm: readPageForm,
     record: (events) => recordText(database, events),
     relay: ({ at, seed }) =>
       relayRound(database, {
         idsAndClock: createIdsAndClock(() => Date.parse(at), seededBits(seed)),
       }),
-    view: async (language) => {
+    view: async (language, translateTitle = String) => {
       const snapshot = await readLedgerSnapshot(database);
       return {
         snapshot,
-        feed: buildFeed(snapshot, language),
+        feed: buildFeed(translateTitles(snapshot, translateTitle), language),
         outbox: await readOutbox(database),
         status: await readStatus(database),
         currentState: await readCurrentState(database),
@@ -168,6 +178,17 @@ export function wrapDatabase(database: Database): OpenLedger {
     query: (sql) => toConsoleResponse(() => queryAndRollBack(database, sql)),
     close: () => database.close(),
   };
+}
+
+function translateTitles(
+  snapshot: LedgerSnapshot,
+  translate: (title: string) => string,
+): LedgerSnapshot {
+  const groups = snapshot.groups.map((group) => ({
+    ...group,
+    journals: group.journals.map((it) => ({ ...it, title: it.title && translate(it.title) })),
+  }));
+  return { ...snapshot, groups };
 }
 
 async function applyText(

@@ -1,11 +1,20 @@
 import type { Feed } from "@receipts/formats/ledger/feed.ts";
 import type { ChainHead } from "@receipts/formats/ledger/heads.ts";
-import type { ConsoleResponse, EventRecordOutcome, LedgerView, OpenLedger } from "evenly/worker.ts";
+import type {
+  ConsoleResponse,
+  EventRecordOutcome,
+  ExpenseRow,
+  FormProblem,
+  LedgerView,
+  OpenLedger,
+  PageForm,
+} from "evenly/worker.ts";
 import type { DatabaseProtocol } from "../islands/database/messages.ts";
 
 /** The requests that a page sends to the ledger's worker once the database is open. */
 export type LedgerCall =
   | { readonly tag: "apply"; readonly events: string }
+  | { readonly tag: "form"; readonly form: PageForm }
   | { readonly tag: "record"; readonly events: string }
   | { readonly tag: "relay"; readonly at: string; readonly seed: string }
   | { readonly tag: "view"; readonly language: Feed["language"] }
@@ -23,6 +32,7 @@ type MethodResult<Name extends keyof OpenLedger> = Awaited<ReturnType<OpenLedger
 /** The response type of each call, by its tag. */
 export type LedgerResponses = {
   readonly apply: MethodResult<"apply">;
+  readonly form: MethodResult<"readForm">;
   readonly record: MethodResult<"record">;
   readonly relay: MethodResult<"relay">;
   readonly view: LedgerView;
@@ -33,6 +43,8 @@ export type LedgerResponses = {
   readonly statements: ConsoleResponse;
   readonly query: ConsoleResponse;
 };
+
+export type { ExpenseRow, FormProblem, PageForm };
 
 /** The reason why the ledger rejected an event. */
 export type RecordProblem = NonNullable<EventRecordOutcome["problem"]>;

@@ -1,5 +1,6 @@
 import type { OpenLedger } from "evenly/worker.ts";
 import { openPrebuiltLedger } from "evenly/worker.ts";
+import { ledgerMessages } from "../i18n/en/ledger.ts";
 import { serveDatabase } from "./database/serve-database.ts";
 import type { LedgerCall, LedgerResponses } from "./live-ledger.messages.ts";
 
@@ -20,12 +21,14 @@ async function handleCall(ledger: OpenLedger, call: LedgerCall): Promise<AnyResp
   switch (call.tag) {
     case "apply":
       return ledger.apply(call.events);
+    case "form":
+      return ledger.readForm(call.form);
     case "record":
       return ledger.record(call.events);
     case "relay":
       return ledger.relay(call);
     case "view":
-      return ledger.view(call.language);
+      return ledger.view(call.language, ledgerMessages[call.language].translateTitle);
     case "snapshot":
       return ledger.book();
     case "heads":

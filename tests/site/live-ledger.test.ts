@@ -162,6 +162,7 @@ describe("the live ledger", () => {
     await toggleSections();
     for (const name of ["Add the member", "Verify the ledger", "Save the head as an anchor", "Run"])
       await press(name);
+    await page.getByLabel("Expense to change").selectOption({ index: 1 });
     await page.getByRole("button", { name: "Edit in the form" }).press("Enter");
     const resetSection = section("Undo and reset");
     await resetSection.locator("summary").press("Enter");
@@ -200,29 +201,31 @@ describe("the live ledger", () => {
 
   test("adds an expense with a split mode and several payers, and amends one", async () => {
     const expense = form("Expense");
-    await expense.getByLabel("Description").fill("Five ways");
-    await expense.getByLabel("Currency").selectOption("KWD");
-    await expense.getByLabel("Asha: Paid").fill("10.5");
-    await expense.getByLabel("Jonas: Paid").fill("1.5");
     for (const [mode, label, first, second, lines] of [
       ...nightly(["equal", "Included", "", "", 6]),
       ["exact", "Amount owed", "4", "8", 4],
       ...nightly<readonly [string, string, string, string, number]>(
-        ["shares", "Shares (integer)", "1", "2", 4],
+        ["shares", "Shares", "1", "2", 4],
         ["percent", "Percent", "33.3", "66.7", 4],
         ["adjustments", "Adjustment", "1", "0", 6],
       ),
     ] as const) {
+      await expense.getByLabel("Description").fill("Five ways");
+      await expense.getByLabel("Currency").selectOption("KWD");
+      await expense.getByLabel("Asha: Paid").fill("11.5");
+      await expense.getByLabel("Jonas: Paid").fill("0,500");
       await expense.getByLabel("Split").selectOption(mode);
       if (mode !== "equal") {
         await expense.getByLabel(`Jonas: ${label}`).fill(first);
         await expense.getByLabel(`Mika: ${label}`).fill(second);
       }
       expect(await pressAndReadStatus(expense, "Add the expense"), mode).toMatch(
-        new RegExp(`^Appended journal \\d+: Expense “Five ways”, ${lines} postings\\.`),
+        new RegExp(`^Appended journal \\d+: Expense “Five ways”, 12.000 KWD, ${lines} postings\\.`),
       );
+      expect(await pressAndReadStatus(expense, "Add the expense")).toContain("Fill in");
     }
     const amendForm = form("Amend an expense");
+    await amendForm.getByLabel("Expense to change").selectOption({ index: 1 });
     await amendForm.getByRole("button", { name: "Edit in the form" }).press("Enter");
     expect(await expense.getByLabel("Description").inputValue()).toBe(
       "Rail passes, booked from Pune",
@@ -232,6 +235,8 @@ describe("the live ledger", () => {
       /reversal.*Expense “Rail/,
     );
     expect(await pressAndReadStatus(amendForm, "Delete")).toContain("Expense reversal");
+    expect(await pressAndReadStatus(amendForm, "Delete")).toBe("Choose an expense first.");
+    await amendForm.getByLabel("Payment to reverse").selectOption({ index: 1 });
     expect(await pressAndReadStatus(amendForm, "Reverse the payment")).toContain(
       "Payment reversal",
     );
@@ -239,7 +244,7 @@ describe("the live ledger", () => {
 
   test("names the field or the member when it rejects a form", async () => {
     const expense = form("Expense");
-    await expense.getByLabel("Currency").selectOption("JPY");
+    await expense.getByLabel("Description").fill("Tea");
     await expense.getByLabel("Split").selectOption("exact");
     await expense.getByLabel("Asha: Paid").fill("10.5");
     expect(await pressAndReadStatus(expense, "Add the expense")).toContain(
@@ -263,7 +268,7 @@ describe("the live ledger", () => {
     );
     await form("New member").locator("input").fill("Mika");
     expect(await pressAndReadStatus(form("New member"), "Add the member")).toContain(
-      "Mika is already a member",
+      "“Mika” looks like the name of a member",
     );
   });
 
@@ -284,9 +289,12 @@ describe("the live ledger", () => {
     const relay = form("Relay");
     await relay.getByLabel("Deliver events immediately").press("Space");
     const transfer = form("Payment or write-off");
+    await transfer.getByLabel("Debtor").selectOption({ label: "Jonas" });
+    await transfer.getByLabel("Amount").fill("700000");
+    expect(await pressAndReadStatus(transfer, "Write off the debt")).toContain("at most");
     await transfer.getByLabel("Amount").fill("700");
     expect(await pressAndReadStatus(transfer, "Write off the debt")).toContain(
-      "there is no journal yet",
+      "The event for 700 JPY is in the outbox",
     );
     const last = page.locator(".outbox tbody tr").last();
     expect(await last.textContent()).toContain("pending");

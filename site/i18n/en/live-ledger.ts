@@ -129,7 +129,7 @@ const messages = {
   parts: {
     equal: "Included",
     exact: "Amount owed",
-    shares: "Shares (integer)",
+    shares: "Shares",
     percent: "Percent",
     adjustments: "Adjustment",
   },
@@ -144,6 +144,7 @@ const messages = {
   load: "Edit in the form",
   delete: "Delete",
   none: "none",
+  choose: "Choose…",
   version: (title: string, amount: string, version: number) =>
     `${title}, ${amount} (version ${version})`,
   transfer: "Payment or write-off",
@@ -164,23 +165,29 @@ const messages = {
   deliver: "Deliver pending events",
   deliveredCount: (count: number) =>
     count === 0 ? "No events were pending." : `Events delivered: ${count}.`,
-  noExpense: "There is no expense to change. Add one first.",
-  noPayment: "There is no payment to reverse. Record one first.",
+  noExpense: "Choose an expense first.",
+  noPayment: "Choose a payment first.",
   // The reasons for rejecting a form. `field` is the label of a field or a column.
   problems: {
     empty: (field: string) => `Fill in “${field}”.`,
     emptyColumn: (field: string) => `Fill in “${field}” for at least one member.`,
     nobodyIncluded: (field: string) => `Select at least one member under “${field}”.`,
     label: (field: string) =>
-      `“${field}” can have at most 200 characters, and no tabs or other control characters.`,
+      `“${field}” can have at most 200 characters, of which one must be visible, and no tabs or other control characters.`,
     date: (field: string) => `“${field}” needs a day, a month and a four-digit year.`,
-    nameTaken: (name: string) => `${name} is already a member. Choose another name.`,
+    nameTaken: (name: string) => `“${name}” looks like the name of a member. Choose another name.`,
     amount: (name: string, text: string, currency: string, exponent: number) =>
       `${name}: “${text}” is not a valid ${currency} amount. Enter ${exponent === 0 ? "a whole number, such as 1200" : `a number with at most ${exponent} decimal places, such as 12.5`}.`,
+    ambiguous: (name: string, text: string) =>
+      `${name}: “${text}” has two readings. Enter it without a thousands separator, and with a point before any decimals.`,
+    aboveDebt: (debtor: string, creditor: string, limit: string) =>
+      `The balances of ${debtor} and ${creditor} allow a write-off of at most ${limit}. Enter a smaller amount.`,
+    noDebt: (debtor: string, creditor: string, currency: string) =>
+      `By their balances, ${debtor} owes ${creditor} nothing in ${currency}. Choose other members or another currency.`,
     tooLarge: (name: string) =>
       `${name}: the amount is too large for the ledger. Enter a smaller one.`,
     shares: (name: string, text: string) =>
-      `${name}: “${text}” is not a number of shares. Enter a whole number, such as 2.`,
+      `${name}: “${text}” is not a number of shares. Enter a number such as 2 or 0.5.`,
     percent: (name: string, text: string) =>
       `${name}: “${text}” is not a valid percentage. Enter a number with at most 6 decimal places, such as 33.3.`,
     sameMember: (name: string) =>
@@ -199,12 +206,16 @@ const messages = {
   },
   eventNotApplied:
     "The event was recorded, but the relay could not append its journal. The outbox shows its state.",
-  eventPending:
-    "The event is in the outbox. The relay has not delivered it, so there is no journal yet.",
+  eventPending: (amount: string | undefined) =>
+    `The event${amount === undefined ? "" : ` for ${amount}`} is in the outbox. The relay has not delivered it, so there is no journal yet.`,
   duplicateEvent: "The ledger already has this idempotency key, so nothing was appended.",
   show: "Show",
-  appended: (sequence: number, kind: string, title: string, lines: number) =>
-    `Appended journal ${sequence}: ${kind}${title === "" ? "" : ` “${title}”`}, ${lines} postings.`,
+  appended: (
+    sequence: number,
+    { kind, title, amount }: Readonly<Record<"kind" | "title" | "amount", string>>,
+    lines: number,
+  ) =>
+    `Appended journal ${sequence}: ${kind}${title === "" ? "" : ` “${title}”`}, ${amount}, ${lines} postings.`,
 
   tamper: "Try to rewrite history",
   tamperIntro:
@@ -246,12 +257,11 @@ const messages = {
     middle: (journal: number) => `Journal ${journal} and its postings were deleted.`,
     moved: (journal: number) =>
       `Money was moved between the shares of journal ${journal}, and the stored balances were adjusted to match.`,
-    chain: "Journal 3 now has a made-up digest in the hash chain.",
+    chain: (journal: number) => `Journal ${journal} now has a made-up digest in the hash chain.`,
     guard: "The trigger that rejects changes to journals is now disabled.",
     grant: "The application’s role now has the privileges to update and delete postings.",
   },
-  nothingToCorrupt:
-    "Nothing changed, because an earlier step removed the rows that this one needs.",
+  nothingToCorrupt: "Nothing changed, because the earlier steps left no rows that suit this one.",
   verify: "Verify the ledger",
   rebuild: "Rebuild the balances",
   clean: "No problems found.",

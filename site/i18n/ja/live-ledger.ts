@@ -112,14 +112,14 @@ export const messages: LiveLedgerMessages = {
   modes: {
     equal: "等分",
     exact: "金額を決める",
-    shares: "口数で",
+    shares: "口数",
     percent: "割合で",
     adjustments: "等分してから調整",
   },
   parts: {
     equal: "分ける人",
     exact: "負担する額",
-    shares: "口数（整数）",
+    shares: "口数",
     percent: "パーセント",
     adjustments: "余分に負担する額",
   },
@@ -134,6 +134,7 @@ export const messages: LiveLedgerMessages = {
   load: "フォームに読み込む",
   delete: "削除する",
   none: "ありません",
+  choose: "選んでください",
   version: (title, amount, version) => `${title}、${amount}（バージョン${version}）`,
   transfer: "支払いと帳消し",
   from: "借りている人",
@@ -153,23 +154,30 @@ export const messages: LiveLedgerMessages = {
   deliver: "アウトボックスを配信する",
   deliveredCount: (count) =>
     count === 0 ? "配信するイベントはありません。" : `イベントを${count}件配信しました。`,
-  noExpense: "変更できる支出がありません。先に支出を追加してください。",
-  noPayment: "取り消せる支払いがありません。先に支払いを記録してください。",
+  noExpense: "先に支出を選んでください。",
+  noPayment: "先に支払いを選んでください。",
   problems: {
     empty: (field) => `「${field}」を入力してください。`,
     emptyColumn: (field) => `少なくとも1人の「${field}」を入力してください。`,
     nobodyIncluded: (field) => `「${field}」を1人以上選んでください。`,
     label: (field) =>
-      `「${field}」は200文字以内で入力してください。タブなどの制御文字は使えません。`,
+      `「${field}」は、見える文字を含む200文字以内で入力してください。タブなどの制御文字は使えません。`,
     date: (field) => `「${field}」に、4桁の年と月日を入力してください。`,
-    nameTaken: (name) => `${name}はすでにメンバーです。別の名前にしてください。`,
+    nameTaken: (name) =>
+      `「${name}」は既存のメンバーの名前と見分けがつきません。別の名前にしてください。`,
     amount: (name, text, currency, exponent) =>
-      `${name}：「${text}」は${currency}の金額として読めません。${exponent === 0 ? "1200のような整数" : `12.5のような小数${exponent}桁までの数`}を半角で入力してください。`,
+      `${name}：「${text}」は${currency}の金額として読めません。${exponent === 0 ? "1200のような整数" : `12.5のような小数${exponent}桁までの数`}を入力してください。`,
+    ambiguous: (name, text) =>
+      `${name}：「${text}」は2通りに読めます。桁区切りを使わず、小数点にはピリオドを使って入力してください。`,
+    aboveDebt: (debtor, creditor, limit) =>
+      `${debtor}と${creditor}の残高では、帳消しにできるのは${limit}までです。小さい金額にしてください。`,
+    noDebt: (debtor, creditor, currency) =>
+      `残高によると、${debtor}は${creditor}に${currency}の借りがありません。別のメンバーか通貨を選んでください。`,
     tooLarge: (name) => `${name}：金額が台帳の上限を超えています。小さい金額にしてください。`,
     shares: (name, text) =>
-      `${name}：「${text}」は口数として読めません。2のような0以上の整数を半角で入力してください。`,
+      `${name}：「${text}」は口数として読めません。2や0.5のような数を入力してください。`,
     percent: (name, text) =>
-      `${name}：「${text}」は割合として読めません。33.3のような小数6桁までの数を半角で入力してください。`,
+      `${name}：「${text}」は割合として読めません。33.3のような小数6桁までの数を入力してください。`,
     sameMember: (name) =>
       `借りている人と貸している人が、どちらも${name}です。別々のメンバーを選んでください。`,
     notPositive: (field) => `「${field}」には、0より大きい数を入力してください。`,
@@ -186,11 +194,12 @@ export const messages: LiveLedgerMessages = {
   },
   eventNotApplied:
     "イベントを記録しましたが、リレーは仕訳を追記できませんでした。アウトボックスで状態を確認できます。",
-  eventPending: "イベントはアウトボックスにあります。まだ配信されていないため、仕訳はありません。",
+  eventPending: (amount) =>
+    `${amount === undefined ? "" : `${amount}の`}イベントはアウトボックスにあります。まだ配信されていないため、仕訳はありません。`,
   duplicateEvent: "すでに台帳にあるため、何も追記しませんでした。",
   show: "表示",
-  appended: (sequence, kind, title, lines) =>
-    `追記：仕訳${sequence}、${kind}${title === "" ? "" : `「${title}」`}、${lines}行。`,
+  appended: (sequence, { kind, title, amount }, lines) =>
+    `追記：仕訳${sequence}、${kind}${title === "" ? "" : `「${title}」`}、${amount}、${lines}行。`,
 
   tamper: "履歴を書き換えてみる",
   tamperIntro:
@@ -231,11 +240,12 @@ export const messages: LiveLedgerMessages = {
     middle: (journal) => `仕訳${journal}とその明細を削除しました。`,
     moved: (journal) =>
       `仕訳${journal}の負担額の間でお金を動かし、保存されている残高も合わせました。`,
-    chain: "ハッシュチェーンにある仕訳3のダイジェストを、でたらめな値にしました。",
+    chain: (journal) =>
+      `ハッシュチェーンにある仕訳${journal}のダイジェストを、でたらめな値にしました。`,
     guard: "仕訳の変更を拒否するトリガーを無効にしました。",
     grant: "アプリケーションのロールに、明細を更新、削除する権限を与えました。",
   },
-  nothingToCorrupt: "対象の行が以前の操作でなくなっているため、何も変わりませんでした。",
+  nothingToCorrupt: "以前の操作の結果、この操作に合う行がないため、何も変わりませんでした。",
   verify: "台帳を検証する",
   rebuild: "残高を再構築する",
   clean: "何も見つかりませんでした。",

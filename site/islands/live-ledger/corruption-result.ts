@@ -13,7 +13,7 @@ type Change = {
   readonly after: SnapshotGroup;
 };
 
-/** Says what a corruption changed. An earlier step may have removed the rows that it looks for. */
+/** Says what a corruption changed. Earlier steps may have left no rows that suit it. */
 export function describeCorruption(
   name: CorruptionName,
   change: Change,
@@ -22,6 +22,7 @@ export function describeCorruption(
   const { corrupted } = messages;
   switch (name) {
     case "chain":
+      return corrupted.chain(change.after.journals.at(-1)?.sequence ?? 0);
     case "guard":
     case "grant":
       return corrupted[name];
@@ -59,7 +60,7 @@ function describeBalanceChange(
 }
 
 /** Returns the first journal of `group` that `other` lacks, or has with other amounts. */
-function findChangedJournal(
+export function findChangedJournal(
   group: SnapshotGroup,
   other: SnapshotGroup,
 ): SnapshotJournal | undefined {

@@ -48,7 +48,7 @@ const descriptions: Readonly<Record<CorruptionName, RegExp>> = {
   forged: /^Journal 11 was appended/,
   middle: /^Journal 2 and its postings/,
   moved: /shares of journal \d+/,
-  chain: /^Journal 3 .* digest/,
+  chain: /^Journal 10 .* digest/,
   guard: /trigger .* disabled/,
   grant: /update and delete postings/,
 };
@@ -72,17 +72,36 @@ test.each(corruptionNames)(
 test("a corruption whose rows are already gone says that nothing changed", async () => {
   const ledger = await createTripLedger();
   await corrupt(ledger, "balances");
-  await corrupt(ledger, "middle");
+  for (let count = 0; count < 8; count += 1) await corrupt(ledger, "middle");
   for (const name of ["balance", "balances", "middle"] as const)
     expect(await corrupt(ledger, name)).toMatch(/^Nothing changed/);
 });
 
-test("moved shares pass verification once the event and the hash chain are rewritten", async () => {
-  const ledger = await createTripLedger();
-  for (const sql of [corruptions.moved.sql, concealForgerySql])
-    expect(await ledger.tamper(sql)).toMatchObject({ ok: true });
-  expect((await ledger.verify()).status).toBe(0);
-});
+test.for([
+  ["the published ledger", 0, "0"],
+  ["an expense that one member shares", 1, "1000"],
+  ["shares that are smaller than the moved amount", 2, "100"],
+  ["a refund", 2, "-5000"],
+] as const)(
+  "after %s, moved shares pass verification once the event and the hash chain are rewritten",
+  async ([, sharerCount, minor]) => {
+    const ledger = await createTripLedger();
+    const { schema, groups } = JSON.parse(events);
+    const among = groups[0].members.slice(0, sharerCount).map(({ id }: { id: string }) => id);
+    const id = "00000000-0000-4000-8000-000000000001";
+    const expense = {
+      ...{ type: "expense.created", id, expense: id, version: 1, group: groups[0].id },
+      ...{ at: "2026-10-25T09:00:00.000Z", date: "2026-10-25", title: "Gift" },
+      ...{ total: { currency: "JPY", minor }, paidBy: [{ member: among[0], minor }] },
+      split: { mode: "equal", among },
+    };
+    const added = sharerCount === 0 ? [] : [expense];
+    expect((await ledger.apply(JSON.stringify({ schema, groups, events: added }))).status).toBe(0);
+    expect(await corrupt(ledger, "moved")).toMatch(descriptions.moved);
+    expect(await ledger.tamper(concealForgerySql)).toMatchObject({ ok: true });
+    expect((await ledger.verify()).status).toBe(0);
+  },
+);
 
 test("the database rejects every tampering statement, and the ledger still passes verification", async () => {
   const ledger = await createTripLedger();

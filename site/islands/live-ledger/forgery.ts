@@ -1,5 +1,6 @@
 import type { ChainHead } from "@receipts/formats/ledger/heads.ts";
 import { type Content, element, line, setContent, verdictLine } from "../widget/elements.ts";
+import { findChangedJournal } from "./corruption-result.ts";
 import { concealForgerySql, corruptions } from "./corruptions.ts";
 import { createCollapsibleSection, createQuotedMessage } from "./layout.ts";
 import { messages } from "./messages.ts";
@@ -23,9 +24,12 @@ export function createForgerySection(page: LedgerState): HTMLElement {
     ]);
   };
   const runAsOwner = (sql: string, outcome: string) => async () => {
+    const before = page.group();
     const response = await page.session.perform({ tag: "statements", as: "owner", sql });
     await page.refresh();
-    return [response.ok ? line(outcome) : renderStatementResult(response), createSqlBox(sql)];
+    const isFutile = sql === corruptions.moved.sql && !findChangedJournal(before, page.group());
+    const text = isFutile ? messages.nothingToCorrupt : outcome;
+    return [response.ok ? line(text) : renderStatementResult(response), createSqlBox(sql)];
   };
   const verifyWithAnchor = async () =>
     anchor === undefined

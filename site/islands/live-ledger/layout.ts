@@ -21,6 +21,11 @@ export function createFormSection(title: string, ...content: readonly Content[])
   if (form.querySelector("input[type=text]") !== null)
     form.querySelector("button")?.setAttribute("type", "submit");
   form.addEventListener("submit", (event) => event.preventDefault());
+  // The second click of a double click would find the form cleared, and replace its confirmation with a rejection.
+  const ignoreRepeat = (event: MouseEvent): void => {
+    if (event.detail > 1 && event.target instanceof HTMLButtonElement) event.stopPropagation();
+  };
+  form.addEventListener("click", ignoreRepeat, { capture: true });
   return form;
 }
 

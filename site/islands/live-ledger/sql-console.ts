@@ -88,7 +88,9 @@ function renderRows(records: Rows): Markup {
   const rows = records.map((record) =>
     row(names.map((name) => renderValueCell(record[name] ?? null))),
   );
-  return table({ class: "rows", head: names.map(columnHead), rows });
+  // The keys of columns with one name differ in their trailing zero characters.
+  const head = names.map((name) => columnHead(name.replaceAll("\0", "")));
+  return table({ class: "rows", head, rows });
 }
 
 function renderValueCell(value: string | null): Markup {

@@ -1,9 +1,9 @@
+import { getMemberName } from "@receipts/astro/views/book/ledger-text.ts";
 import { buttonRow, element, line } from "../widget/elements.ts";
 import { checkbox, dateInput, field, select, setOptions, textInput } from "../widget/fields.ts";
-import { createUuid, formatEventsFile, toMinorText } from "./events.ts";
-import { createCurrencySelect, getExponent } from "./expense-form.ts";
-import { findMemberProblem, findTransferProblem } from "./form-problems.ts";
-import { createFieldRow, createFormSection, createRejectionLine } from "./layout.ts";
+import { createUuid, formatEventsFile } from "./events.ts";
+import { createCurrencySelect } from "./expense-form.ts";
+import { createFieldRow, createFormSection } from "./layout.ts";
 import { messages } from "./messages.ts";
 import { createActionArea, type LedgerState } from "./state.ts";
 
@@ -19,26 +19,43 @@ export function createTransferForm(page: LedgerState): HTMLElement {
     setOptions(to, members);
   });
   to.selectedIndex = to.length - 1;
-  const createSubmitHandler = (createEvent: () => object) => async () => {
-    const exponent = Number(getExponent(page, currency.value));
-    const draft = { amount: amount.value, date: date.value, currency: currency.value, exponent };
-    const problem = findTransferProblem(draft, messages);
-    if (problem !== undefined) return createRejectionLine(problem);
-    const money = { currency: draft.currency, minor: toMinorText(draft.amount, exponent) };
-    return (await page.record({ ...createEvent(), date: date.value, amount: money })).lines;
+  const submit = async (event: object, isWriteOff: boolean) => {
+    const parties = { debtor: readParty(from.value), creditor: readParty(to.value) };
+    const fields = await page.readForm({
+      kind: "transfer",
+      amount: amount.value,
+      date: date.value,
+      currency: currency.value,
+      // Recording the event reports a member who is both.
+      parties: isWriteOff && from.value !== to.value ? parties : undefined,
+    });
+    if (fields instanceof HTMLElement) return fields;
+    const { lines, isRecorded } = await page.record({ ...event, ...fields });
+    if (isRecorded) amount.value = "";
+    return lines;
   };
-  const pay = createSubmitHandler(() => ({
-    type: "settlement.recorded",
-    settlement: createUuid(),
-    from: from.value,
-    to: to.value,
-  }));
-  const writeOff = createSubmitHandler(() => ({
-    type: "write_off.recorded",
-    writeOff: createUuid(),
-    debtor: from.value,
-    creditor: to.value,
-  }));
+  const readParty = (member: string) => {
+    const group = page.group();
+    const balance = group.balances.find(
+      (it) => it.member === member && it.currency === currency.value,
+    );
+    return { name: getMemberName(group, member), balance: balance?.minor ?? 0n };
+  };
+  const pay = () =>
+    submit(
+      { type: "settlement.recorded", settlement: createUuid(), from: from.value, to: to.value },
+      false,
+    );
+  const writeOff = () =>
+    submit(
+      {
+        type: "write_off.recorded",
+        writeOff: createUuid(),
+        debtor: from.value,
+        creditor: to.value,
+      },
+      true,
+    );
   return createFormSection(
     messages.transfer,
     createFieldRow(
@@ -63,10 +80,10 @@ export function createMemberForm(page: LedgerState): HTMLElement {
   const { result, createActionButton } = createActionArea(page);
   const join = async () => {
     const { group, name: groupName, members } = page.group();
-    const names = members.map((other) => other.name);
-    const problem = findMemberProblem(name.value, names, messages);
-    if (problem !== undefined) return createRejectionLine(problem);
-    const member = { id: createUuid(), name: name.value.trim() };
+    const others = members.map((other) => ({ id: other.member, name: other.name }));
+    const fields = await page.readForm({ kind: "member", name: name.value, members: others });
+    if (fields instanceof HTMLElement) return fields;
+    const member = { id: createUuid(), name: String(fields["name"]) };
     const events = formatEventsFile({ id: group, name: groupName, members: [member] }, []);
     const response = await session.perform({ tag: "record", events });
     if (!response.ok) throw new Error(response.error);
