@@ -337,7 +337,7 @@ describe("the live ledger", () => {
       await press("Rewrite the event and the hash chain");
       expect(await press("Verify without the anchor")).toContain("No problems found");
       expect(await press("Verify against the anchor")).toMatch(
-        new RegExp(`Failed checks: 1.*anchored as ${digest}, now [0-9a-f]{64}`),
+        new RegExp(`Failed checks: 1.*anchored as ${digest}, found [0-9a-f]{64}`),
       );
     });
   }
@@ -534,6 +534,7 @@ describe("the live ledger", () => {
   });
 
   test("shows the first field below the balances when an expense is edited on a phone", async () => {
+    await page.getByLabel("Expense to change").selectOption({ index: 1 });
     const button = page.getByRole("button", { name: "Edit in the form" });
     await button.evaluate((element) => scrollBy(0, element.getBoundingClientRect().top - 280));
     await button.press("Enter");
