@@ -1,15 +1,20 @@
 import { expect, test } from "vitest";
-import { type ImportOptions, listAdvisedCommands } from "./import-options.ts";
+import { type ImportOptions, toImportCommand } from "./import-options.ts";
+import { importFile } from "./tables/import-export.ts";
 
 test.each<[string, Partial<ImportOptions>]>([
-  ["--dates day-first", { dates: "day-first" }],
-  ["--date 2026-03-01", { date: "2026-03-01" }],
-  ["--currency EUR", { currency: "EUR" }],
-  ["--encoding windows-1250", { encoding: "windows-1250" }],
   ["--column Wie=payer --column Wat=description", { column: ["Wie=payer", "Wat=description"] }],
-  ["--as A=Ann", { as: ["A=Ann"] }],
-  ["--database URL", { database: "postgres://ann:secret@/ledger" }],
-])("the advised command that repeats an import keeps %s", (flags, options) => {
-  const { repeat } = listAdvisedCommands({ file: "a.csv", group: "Flat", ...options }, false);
-  expect(repeat.join(" ")).toBe(`import a.csv --group Flat ${flags}`);
+  ["--dry-run", { dryRun: true, dropMissing: false }],
+  ["--sheet=-1", { sheet: "-1" }],
+])("a printed command keeps %s", (flags, options) => {
+  const words = toImportCommand({ file: "a.csv", group: "Flat", ...options });
+  expect(words.join(" ")).toBe(`import a.csv --group Flat ${flags}`);
+});
+
+test("a printed command has every flag that was given, but not a server's address", () => {
+  const flags = Object.keys(importFile.flags);
+  const given = Object.fromEntries(flags.map((flag) => [flag, "secret"]));
+  const words = toImportCommand({ ...given, file: "a.csv", group: "Flat" });
+  expect(words.filter((word) => word.startsWith("--"))).toHaveLength(flags.length);
+  expect(words.join(" ")).toContain("--database URL");
 });

@@ -3,10 +3,11 @@ import { labelSchema } from "@receipts/formats/ledger/events.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { createsPostings } from "../journal/build-postings.ts";
 import { createUuidv7Generator, seededBits } from "../journal/uuidv7.ts";
+import { checkNewName, checkNewNames } from "../operations/input/visible-text.ts";
 import { type EntryContent, getEntryContent } from "./entry-content.ts";
 import { entryToEvents } from "./entry-events.ts";
 import type { ImportEntry } from "./import-entry.ts";
-import type { ImportNote, ImportProblem, RowProblem } from "./import-problem.ts";
+import type { ImportProblem, RowProblem } from "./import-problem.ts";
 import type { ParsedExport } from "./parsed-export.ts";
 import { buildRoundingEntries } from "./rounding.ts";
 import { findUnreadSharers } from "./sheets/unread-sharers.ts";
@@ -18,7 +19,6 @@ import { findUnreadSharers } from "./sheets/unread-sharers.ts";
 type ConvertedExport = {
   readonly events: EventsFile;
   readonly rounding: readonly EntryContent[];
-  readonly notes: readonly ImportNote[];
 };
 
 /**
@@ -33,11 +33,13 @@ export function exportToEvents(
   const { people, firstDay, entries } = file;
   const nameError = findNameProblem(groupName, people);
   if (nameError !== undefined) return failure(nameError);
+  const invalid = checkNewName(groupName, []) ?? checkNewNames(people, []);
+  if (invalid?.ok === false) return failure({ code: "new_name", message: invalid.error.message });
   const randomBits = seededBits(seed);
   const createIdAt = (day: string) => createUuidv7Generator(() => Date.parse(day), randomBits)();
   const startDay = firstDay ?? "2000-01-01";
   const members = people.map((name) => ({ id: createIdAt(startDay), name }));
-  const { problem, notes } = checkUnknownColumns(file);
+  const problem = checkUnknownColumns(file);
   if (problem !== undefined) return failure(problem);
   const group = createIdAt(startDay);
   const problems: RowProblem[] = [];
@@ -59,13 +61,12 @@ export function exportToEvents(
   return success({
     events: { schema: "evenly.events/2", replay: { seed }, groups, events },
     rounding,
-    notes,
   });
 }
 
 /** Checks a sheet's columns against its own people, who share every row that names no sharers. */
 function checkUnknownColumns({ sheet, people }: ParsedExport) {
-  if (sheet === undefined) return { problem: undefined, notes: [] };
+  if (sheet === undefined) return undefined;
   const everyone = people.map((name) => ({ name, weight: 1n }));
   const bills = sheet.bills.map((bill) =>
     bill.sharers.length > 0 ? bill : { ...bill, sharers: everyone },

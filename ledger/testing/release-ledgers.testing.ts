@@ -11,6 +11,7 @@ import type { LocationFlags } from "../commands/open-location.ts";
 import { getText } from "../store/row.ts";
 import { readAllRows } from "./backups.testing.ts";
 import { runEvenlyWith } from "./evenly.ts";
+import { findReplacingCommand } from "./printed-commands.ts";
 
 const releases = "tests/release/fixtures";
 export const fixtureDirectories = readdirSync(releases)
@@ -112,6 +113,11 @@ export function readSteps(fixtures: string): readonly string[] {
   return existsSync(file) ? readFileSync(file, "utf8").trimEnd().split("\n") : [];
 }
 
+/** Splits a recorded command. One step of release 0.3.0 abbreviates a name. */
+function toArguments(command: string, group: string): readonly string[] {
+  return command.split(" ").map((word) => (group === "Club" && word === "Ann" ? "Ann Rao" : word));
+}
+
 function isDump(file: string): boolean {
   return file.endsWith(".sql");
 }
@@ -159,7 +165,7 @@ async function readContent({ database, evenly }: OpenLedger) {
 }
 
 /** Runs the commands that the release recorded, such as known sheets and `undo`, and checks the balances after each. */
-async function followSteps({ database, evenly }: OpenLedger, fixtures: string): Promise<void> {
+async function followSteps({ database, run }: OpenLedger, fixtures: string): Promise<void> {
   // The steps of release 0.8.0 omit a flag.
   const flags = fixtures.includes("0.8.0") ? ["--column", "Who ate=sharers"] : [];
   for (const [index, step] of readSteps(fixtures).entries()) {
@@ -168,7 +174,10 @@ async function followSteps({ database, evenly }: OpenLedger, fixtures: string): 
     if (cells.length === 2) cells.unshift("Flat");
     const [group = "", command = "", expected = ""] = cells;
     const before = await readAllRows(database);
-    await evenly(...command.split(" "), "--group", group, ...flags);
+    const first = await run(...toArguments(command, group), "--group", group, ...flags);
+    const advice = findReplacingCommand(first.err);
+    const { status, err } = advice === undefined ? first : await run(...advice);
+    expect(status, `${step}: ${err}`).toBe(0);
     // Each list begins with a file whose rows are all in the ledger.
     if (index === 0)
       expect((await readAllRows(database))["journals"], step).toEqual(before["journals"]);

@@ -4,6 +4,7 @@ import { readBalances } from "../reads/balances.ts";
 import type { Database } from "../store/database.ts";
 import { type CommandResult, runEvenlyWith } from "./evenly.ts";
 import { testIdsAndClock } from "./event-fixtures.ts";
+import { listPrintedCommands } from "./printed-commands.ts";
 
 /** The inputs of a command besides its arguments. Without `answers`, the command runs as if there were no terminal. */
 type RunOptions = {
@@ -19,6 +20,8 @@ export type TestShell = {
     line: string,
     options?: RunOptions,
   ) => Promise<CommandResult & { readonly prompts: string[] }>;
+  /** Runs a command that is refused, and then the printed command that has `flag`. */
+  readonly follow: (line: string, flag: string, options?: RunOptions) => Promise<CommandResult>;
   /**
    * Runs commands that modify the ledger, each with `--yes`, and returns the output of the last one. Throws if a
    * command fails.
@@ -45,6 +48,12 @@ export function createTestShell(ledger: Database, seed = "shell"): TestShell {
   };
   return {
     run,
+    follow: async (line, flag, options) => {
+      const { status, out, err } = await run(line, options);
+      const command = listPrintedCommands(err).find((args) => args.join(" ").includes(flag));
+      if (status !== 2 || command === undefined) throw new Error(`evenly ${line}: ${out}${err}`);
+      return run(command.map((word) => `"${word}"`).join(" "), options);
+    },
     write: async (...lines) => {
       let output = "";
       for (const line of lines) {

@@ -47,14 +47,12 @@ test.each([
     columns: ["Split between", "Ann owes", "Ben owes"],
     rows: ['2026-01-02,Pizza,10,Ann,"Ann, Ben",5,5', "2026-01-03,Tea,4,Ann,Ben,0,4"],
     balance: "900",
-    warns: false,
   },
   {
     kind: "a running balance",
     columns: ["Ann balance", "Ben balance"],
     rows: ["2026-01-02,Pizza,10,Ann,5,-5", "2026-01-03,Tea,4,Ben,3,-3"],
     balance: "300",
-    warns: false,
   },
   {
     kind: "a shop that has a member's name",
@@ -65,12 +63,11 @@ test.each([
       "2026-01-09,Pasta,8,Ann,Roma",
     ],
     balance: "1100",
-    warns: true,
   },
 ])("a sheet with $kind is imported, as in release 0.8.0", (sheet) => {
   const { importSheet, readAnnBalance } = createGroup(sheet.kind, sheet.columns);
   const { stderr } = importSheet("flat.csv", sheet.rows);
-  expect(stderr.includes("warning")).toBe(sheet.warns);
+  expect(stderr).not.toContain("warning");
   expect(readAnnBalance()).toBe(sheet.balance);
 });
 
@@ -83,28 +80,17 @@ const trip = [
 ];
 const inYear = (year: number, rows: readonly string[]) => rows.map((row) => `${year}-${row},Ann`);
 
-test.each([
-  { kind: "lost most rows", rows: inYear(2025, trip.slice(0, 2)), kept: "25500", right: "6000" },
-  { kind: "has a corrected year", rows: inYear(2026, trip), kept: "51000", right: "25500" },
-])(
-  "a sheet that $kind gives the balances of release 0.9.0 with a warning, and the right ones with --sheet",
-  ({ kind, rows, kept, right }) => {
-    const { importSheet, readAnnBalance } = createGroup(kind);
-    importSheet("trip.csv", inYear(2025, trip));
-    const { stderr } = importSheet("trip.csv", rows, ["--drop-missing"]);
-    expect(stderr).toMatch(/Hotel.*--sheet trip/s);
-    expect(readAnnBalance()).toBe(kept);
-    if (stderr.includes("evenly undo")) evenly(["undo", "--group", kind, "--yes"]);
-    importSheet("trip.csv", rows, ["--drop-missing", "--sheet", "trip"]);
-    expect(readAnnBalance()).toBe(right);
-  },
-);
-
 test("a file with only corrected rows updates the sheet that --sheet names", () => {
   const { importSheet, readAnnBalance } = createGroup("Corrections");
   importSheet("trip.csv", inYear(2026, trip));
   const rows = inYear(2026, ["05-02,Lunch,30", "05-06,Boat,60"]);
-  importSheet("corrections.csv", rows, ["--sheet", "trip", "--changed", "update"]);
+  importSheet("corrections.csv", rows, [
+    "--sheet",
+    "trip",
+    "--changed",
+    "update",
+    "--keep-missing",
+  ]);
   expect(readAnnBalance()).toBe("26000");
 });
 

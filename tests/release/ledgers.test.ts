@@ -1,5 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { afterAll, describe, expect, test } from "vitest";
+import { findReplacingCommand } from "../../ledger/testing/printed-commands.ts";
 import { fixtureLines, fixtureText, listReleasesWith } from "./fixture-files.ts";
 import { installedPackages, runNode } from "./installed-packages.ts";
 import { expectStoredReports, importEvenly, linkEvenly } from "./ledger-commands.ts";
@@ -106,7 +107,7 @@ describe.for(storedLedgers)("$file of release $release", (stored) => {
     const location = "url" in ledger ? { server: ledger.url } : { folder: ledger.folder };
     const steps = stored.later ? readSteps(release, stored.later) : [getPayment(stored)];
     for (const { group, args, balances, journals } of steps) {
-      evenly([...args, "--group", group]);
+      runWithAdvice([...args, "--group", group], ledger);
       const actual = await readLedger(location, group);
       expect(actual.balances, args.join(" ")).toEqual(balances.toSorted());
       if (journals !== undefined) expect(actual.journals, args.join(" ")).toBe(journals);
@@ -141,6 +142,17 @@ test.for(listReleasesWith("ledger/calls.mjs"))(
   },
 );
 
+/** Runs a command or, if an import is refused, the command that it prints. */
+function runWithAdvice(args: readonly string[], ledger: { directory: string; url?: string }): void {
+  const flags = ledger.url === undefined ? ["--data", "folder"] : ["--database", ledger.url];
+  const run = (words: readonly string[]) =>
+    installed.run("evenly", [...words, ...flags], ledger.directory);
+  const first = run(args);
+  const advice = findReplacingCommand(first.stderr);
+  const { status, stderr } = advice === undefined ? first : run(advice);
+  expect(status, `${args.join(" ")}: ${stderr}`).toBe(0);
+}
+
 function readSteps(release: string, { group, flags = [], journals }: LaterSteps) {
   const lines = fixtureLines(`${release}/ledger/expected/later.txt`);
   expect(journals).toHaveProperty([lines.length]);
@@ -149,7 +161,10 @@ function readSteps(release: string, { group, flags = [], journals }: LaterSteps)
     const [command = "", balances = ""] = cells.slice(-2);
     return {
       group: group ?? cells[0] ?? "",
-      args: [...command.split(" "), ...flags],
+      // One step of release 0.3.0 abbreviates a name.
+      args: [...command.split(" "), ...flags].map((word) =>
+        cells[0] === "Club" && word === "Ann" ? "Ann Rao" : word,
+      ),
       balances: balances.split(", ").filter(Boolean),
       journals: journals[index + 1],
     };

@@ -4,10 +4,10 @@ import { createTestShell } from "../../testing/shell.ts";
 
 const ledgers = useSharedLedgers();
 
-async function createEmptyLedger() {
+async function createEmptyLedger(sheet = "--sheet flat") {
   const shell = createTestShell(await ledgers.fresh());
   const importCsv = (csv: string, flags = "", answers: readonly string[] = []) =>
-    shell.run(`import a.csv --own --group Flat ${flags}`, { csv, answers });
+    shell.run(`import a.csv --own --group Flat ${sheet} ${flags}`, { csv, answers });
   return { ...shell, importCsv };
 }
 
@@ -22,7 +22,6 @@ const rentBalances = ["Ann Rao 600.00 EUR", "Bea Lind -300.00 EUR", "Carl Moe -3
 describe("importing a row that changed since the last import", () => {
   test.each([
     ["title", "2026-10-01,October,Rent,900.00,EUR,600.00,-300.00,-300.00", "600.00"],
-    ["date", "2026-10-03,Rent,Rent,900.00,EUR,600.00,-300.00,-300.00", "600.00"],
     ["cost", "2026-10-01,Rent,Rent,990.00,EUR,660.00,-330.00,-330.00", "660.00"],
     ["payer", "2026-10-01,Rent,Rent,900.00,EUR,-300.00,600.00,-300.00", "-300.00"],
     ["title and cost", "2026-10-01,Flat,Rent,990.00,EUR,660.00,-330.00,-330.00", "660.00"],
@@ -45,7 +44,7 @@ describe("importing a row that changed since the last import", () => {
 
   test.each([
     ["u", 0, "600.00"],
-    ["add", 1, "1,200.00"],
+    ["add", 0, "1,200.00"],
     ["", 1, "600.00"],
     ["no", 1, "600.00"],
   ])(
@@ -72,38 +71,25 @@ describe("importing a row that changed since the last import", () => {
   });
 
   test("treats an identical row dated a month later as a new entry", async () => {
-    const { importCsv } = await createEmptyLedger();
+    const { importCsv } = await createEmptyLedger("");
     await importCsv(octoberCsv);
     const november = rentRow.replace("10-01", "11-01");
     expect((await importCsv(file(november))).out).toBe("Flat: 1 new entry, 0 already imported\n");
   });
 
-  test.each([
-    ["Splitwise", octoberCsv],
-    [
-      "Spliit",
-      "Date,Description,Category,Currency,Cost,Is Reimbursement,Split mode,Ann,Bea\n2026-10-01,Rent,Rent,EUR,9,No,Evenly,4.5,-4.5",
-    ],
-  ])(
-    "reports a likely correction if the date of the first row in a complete %s export moves by a month",
-    async (_, csv) => {
-      const { importCsv } = await createEmptyLedger();
-      await importCsv(csv);
-      expect((await importCsv(csv.replace("10-01", "11-01"))).err).toContain(
-        "looks like a correction",
-      );
-    },
-  );
+  test("refuses an export without a sheet name that has lost its oldest row", async () => {
+    const { importCsv } = await createEmptyLedger("");
+    const tea = "2026-10-05,Tea,General,3.00,EUR,-1.00,2.00,-1.00";
+    await importCsv(file(rentRow, tea));
+    expect((await importCsv(file(tea, tea.replace("05", "09")))).err).toContain("lacks these rows");
+  });
 
-  test("keeps the entry of a removed row until --drop-missing is passed, and imports the row again if it reappears", async () => {
+  test("reverses the entry of a removed row only with --drop-missing, and imports the row again if it reappears", async () => {
     const { importCsv, balances } = await createEmptyLedger();
     const csvWithBothRows = file(rentRow, "2026-10-05,Tea,General,3.00,EUR,-1.00,2.00,-1.00");
     await importCsv(csvWithBothRows);
     const withoutRow = await importCsv(octoberCsv);
-    expect(withoutRow.status).toBe(1);
-    expect(withoutRow.out).toContain(
-      "no longer in the file: 2026-10-05 Tea, 3.00 EUR (still counted;",
-    );
+    expect(withoutRow).toMatchObject({ status: 2, err: expect.stringContaining("2026-10-05 Tea") });
     expect(await importCsv(retitledCsv, "--drop-missing")).toMatchObject({ status: 0 });
     expect(await balances()).toEqual(rentBalances);
     expect((await importCsv(csvWithBothRows, "--changed update")).out).toContain(
@@ -130,7 +116,7 @@ describe("importing a row that changed since the last import", () => {
     const { importCsv, write } = await createEmptyLedger();
     await write(
       'group add Flat "Ann Rao" "Bea Lind" "Carl Moe"',
-      "add Miete 900 EUR --paid Ann --date 2026-10-01",
+      'add Miete 900 EUR --paid "Ann Rao" --date 2026-10-01',
     );
     expect(await importCsv(octoberCsv, "--drop-missing")).toMatchObject({ status: 2 });
   });
@@ -171,14 +157,14 @@ describe("importing a file after a member was renamed", () => {
   test("a member who was renamed in evenly is still matched to their column", async () => {
     const { importCsv, write } = await createEmptyLedger();
     await importCsv(octoberCsv);
-    await write("group rename Bea Trixi --group Flat");
+    await write('group rename "Bea Lind" Trixi --group Flat');
     expect((await importCsv(octoberCsv)).out).toBe("Flat: 0 new entries, 1 already imported\n");
   });
 });
 
 describe("importing an exported table that was edited in a spreadsheet", () => {
   async function setUpExportedTable() {
-    const shell = await createEmptyLedger();
+    const shell = await createEmptyLedger("");
     await shell.write("group add Flat Ann Bea Carl", "add Soap 9 EUR --paid Ann --date 2026-10-02");
     return { ...shell, table: (await shell.run("export --to table")).out };
   }
@@ -193,13 +179,12 @@ describe("importing an exported table that was edited in a spreadsheet", () => {
     expect(await balances()).toEqual(["Bea 5.00 EUR", "Carl -5.00 EUR"]);
   });
 
-  test("corrects the most similar entry if the table has no ids", async () => {
-    const { importCsv, balances } = await setUpExportedTable();
+  test("corrects no entry if the table has no ids", async () => {
+    const { importCsv } = await setUpExportedTable();
     const table = `Date,Description,Category,Cost,Currency,Paid by,Ann,Bea,Carl
 2026-10-02,Soap,Expense,12.00,EUR,Ann,8.00,-4.00,-4.00\n`;
-    expect(await importCsv(table)).toMatchObject({ status: 2 });
-    expect(await importCsv(table, "--drop-missing")).toMatchObject({ status: 0 });
-    expect(await balances()).toEqual(corrected);
+    const { status, err } = await importCsv(table, "--drop-missing");
+    expect([status, err.match(/--changed \w+/g)]).toEqual([2, ["--changed add"]]);
   });
 
   test("keeps an equal split when only the title changed", async () => {
@@ -287,7 +272,7 @@ describe("reconciling an import with the file's totals", () => {
   });
 
   test("a group whose fractional yen amounts sum to zero has no balances after its printed events are applied", async () => {
-    const { run, importCsv, balances } = await createEmptyLedger();
+    const { run, importCsv, balances } = await createEmptyLedger("");
     const { out, err } = await run("import a.csv --group Flat", { csv: settledCsv });
     expect(err).toContain("added “Rounding of fractional JPY”");
     expect(err).toMatch(/nothing was stored in a ledger: pass --own.* or --database URL\n$/);

@@ -41,7 +41,9 @@ const lastYear = january.map((row) => `2025-${row}`);
 describe("an import with --sheet", () => {
   // biome-ignore format: one case per line
   test.each<[string, Step[], Step, number, string]>([
-    ["keeps deleted rows without --drop-missing", [named], ["b.csv --sheet January", [rent]], 397, "pass --drop-missing"],
+    ["keeps deleted rows with --keep-missing", [named], ["b.csv --sheet January --keep-missing", [rent]], 397, "(still counted)"],
+    ["does not reverse a row that was kept", [named, [`${named[0]} --keep-missing`, [rent]]], [`${named[0]} ${drop}`, [rent]], 397, "1 already imported"],
+    ["keeps the entry of a changed row that is added as well", [named], [`${named[0]} --changed add`, [rent, phone, food, "01-27,Water,44,Bea"]], 375, "1 new entry"],
     ["reverses a first row although the sheet ends later", [named], [`a.csv --sheet january ${drop}`, [phone, food, water, soap]], -55, "Rent, 900.00 EUR (reversed)"],
     ["leaves the sheet that it was copied from", [named], [`a.csv --sheet february ${drop}`, [rent, phone, soap]], 395, 'also in the sheet "january", and counted once: 2 rows'],
     ["adds a row that resembles another sheet's", [named], ["a.csv --sheet february --changed update", ["01-12,Food,18,Bea"]], 388, '"february" is new'],
@@ -49,13 +51,12 @@ describe("an import with --sheet", () => {
     ["retires a sheet that has only its header", [named, ["a.csv --sheet bills", [lamp]]], [`a.csv --sheet january ${drop}`, []], 10, "(reversed)"],
     ["tells apart names that differ before a slash", [["a.csv --sheet 2025/01", lastYear]], [`a.csv --sheet 2026/01 ${drop}`, january], 794, "is new"],
     ["takes over an unchanged file", [unnamed], ["b.csv --sheet bills", january], 397, 'takes over the imported file "january", with 4 entries from 2026-01-01 to 2026-01-27'],
-    ["takes over the file of its name, whatever its rows", [unnamed], [`b.csv --sheet january ${drop}`, ["01-12,Lamp,20,Ann"]], 10, "takes over"],
-    ["takes over half of a file with the same file name", [unnamed], [`january.csv --sheet bills ${drop}`, [rent, phone]], 432, "takes over"],
-    ["does not take over half of a file with another name", [unnamed], [`b.csv --sheet bills ${drop}`, [rent, phone]], 397, "is new"],
+    ["takes over the file that --replaces names, whatever its rows", [unnamed], [`b.csv --sheet bills --replaces 3 ${drop}`, ["01-12,Lamp,20,Ann"]], 10, "takes over"],
+    ["does not take over half of a file", [unnamed], ["january.csv --sheet bills --keep-missing", [rent, phone]], 397, "is new"],
     ["takes over the namesake that has its rows", [["ann/a.csv", january], ["bea/a.csv", [lamp, soap]]], [`ann/a.csv --sheet a ${drop}`, january], 405, "with 4 entries"],
     ["corrects a row that an older version still lists", [unnamed, ["january.csv", [phone, food, water, soap]], ["january.csv --sheet bills", [phone, food, water, soap]]], [`a.csv --sheet bills ${drop}`, [phone, "01-12,Food,50,Bea", water, soap]], 385, "1 corrected"],
-    ["continues an import that forgot the name", [named, ["b.csv", [...january, lamp]]], [`a.csv --sheet january ${drop}`, january], 397, "Lamp, 20.00 EUR (reversed)"],
-    ["keeps its name after a file that joins two sheets", [named, ["a.csv --sheet bills", [lamp]], ["all.csv", [...january, lamp]]], [`a.csv --sheet january ${drop}`, january], 407, 'the sheet "bills" lists'],
+    ["takes over an import that forgot the name", [named, ["b.csv", [...january, lamp]]], [`${named[0]} --replaces 5 ${drop}`, january], 397, "Lamp, 20.00 EUR (reversed)"],
+    ["keeps its name after a file that joins two sheets", [named, ["a.csv --sheet bills", [lamp]], ["all.csv", [...january, lamp]]], [`a.csv --sheet january ${drop}`, january], 407, "4 already imported"],
   ])("%s, and writes nothing again", async (...[, earlier, step, annBalance, message]) => {
     const { last, balances, importRows, countEvents } = await createFlat(...earlier, step);
     expect(last).toMatchObject({ out: expect.stringContaining(message), err: "" });
@@ -83,27 +84,30 @@ describe("an import with --sheet", () => {
   });
 });
 
-describe("a file that has no date in common with its sheet", () => {
-  const earlier: Step = [named[0], lastYear];
+describe("a file that leaves a choice", () => {
+  const old: Step = [named[0], lastYear];
+  const corrected = [rent, phone, food, "01-27,Water,44,Bea"];
 
   // biome-ignore format: one case per line
-  test.each<[string, Step, Step]>([
-    ["corrects its entries", earlier, [`${named[0]} --changed update`, [rent]]],
-    ["reverses its entries", earlier, [`${named[0]} ${drop}`, [lamp]]],
-    ["replaces the file that it takes over", unnamed, [`${named[0]} ${drop}`, [lamp]]],
-  ])("gets a warning if it %s, and the advised undo restores the sheet", async (_, first, step) => {
-    const { importRows, write } = await createFlat(first);
-    const preview = await importRows([`${step[0]} --dry-run`, step[1]]);
-    expect(preview.err).toContain("no date in common");
-    expect(preview.err).not.toContain("undo");
-    const { status, err } = await importRows(step);
-    expect([status, err]).toEqual([0, expect.stringMatching(/^warning.*no date in common/)]);
-    await write(/`evenly (.*?)`/.exec(err)?.[1] ?? "");
-    expect((await importRows(first)).out).toBe("Flat: 0 new entries, 4 already imported\n");
-  });
-
-  test("gets no warning if it changes none of the sheet's entries", async () => {
-    expect((await createFlat(earlier, [named[0], [lamp]])).last.err).toBe("");
+  test.each<[string, Step, Step, Record<string, number>]>([
+    ["lacks rows of its sheet", named, [named[0], [rent]], { [drop]: 450, "--keep-missing": 397 }],
+    ["has no date in common with its sheet", old, [`${named[0]} ${drop}`, [lamp]], { "--replaces": 10, "--sheet january-2026-01-22": 407 }],
+    ["would correct a sheet with no date in common", old, [`${named[0]} --changed update --drop-missing`, [rent]], { "--replaces": 450, "--sheet january-": 847 }],
+    ["has the name of an unnamed import, but not its rows", unnamed, [`${named[0]} ${drop}`, [lamp]], { "--replaces": 10, "--keep-missing": 407 }],
+    ["gets a name, and lacks rows", unnamed, [`b.csv --sheet bills ${drop}`, [rent, phone]], { "--replaces": 432, "--keep-missing": 397 }],
+    ["is a copy of part of a file", unnamed, [`february.csv ${drop}`, [rent, phone, soap]], { "--replaces": 430, "--keep-missing": 395 }],
+    ["is a copy of part of a sheet", named, ["february.csv", [rent, phone, soap]], { "--sheet january": 430, "--keep-missing": 395 }],
+    ["has no name, and a corrected row", unnamed, ["january (1).csv --changed update", corrected], { "--sheet january --replaces": 395 }],
+    ["has a receipt like another file's", unnamed, ["february.csv --changed update", ["01-12,Food,18,Bea", soap]], { "--changed add": 386 }],
+    ["names no import with --replaces", unnamed, ["b.csv --sheet bills --replaces 9", [lamp]], { "--sheet bills": 407 }],
+  ])("is refused if it %s, and each printed command gets through", async (...[, first, step, results]) => {
+    for (const [flag, annBalance] of Object.entries(results)) {
+      const { follow, toFile, balances } = await createFlat(first);
+      const line = `import "${step[0].replace(".csv", '.csv"')} --own --group Flat --currency EUR`;
+      const file = { ...toFile(step), file: step[0].replace(/(?<=\.csv).*/, "") };
+      expect(await follow(line, flag, file), flag).toMatchObject({ status: 0, err: "" });
+      expect(await balances(), flag).toContain(`Ann ${annBalance}.00 EUR`);
+    }
   });
 });
 
@@ -117,8 +121,7 @@ describe("a row whose entry was edited in evenly", () => {
     ["its sharers were edited", [edit], update(), true],
     ["its title was edited", ["edit Rent --title Lease"], update(), true],
     ["a correction kept the edit", [edit, update("01-01,Rent,950,Ann")], update(), true],
-    ["the file has no sheet name", [edit], [`january.csv ${drop}`, rest], true],
-    ["the entry is kept", [edit], [named[0], rest], false],
+    ["the entry is kept", [edit], [`${named[0]} --keep-missing`, rest], false],
     ["the edit was undone", [edit, "undo"], update(), false],
     ["the sheet adopted the edit", ["edit Rent --amount 950 --for Ann,Bea", update("01-01,Rent,960,Ann")], update(), false],
     ["only an import corrected it", ["group add Flat Cy", update("01-02,Rent,900,Ann")], update(), false],
@@ -128,32 +131,6 @@ describe("a row whose entry was edited in evenly", () => {
     const err = warns ? expect.stringMatching(/^warning.*will not return.*\n {2}2026-01-01/) : "";
     expect(await importRows(last)).toMatchObject({ status: 0, err });
   });
-
-  test("gets the advice to undo only once if another month replaces its sheet", async () => {
-    const { importRows, write } = await createFlat(named);
-    await write(edit);
-    const { err } = await importRows([`${named[0]} ${drop}`, ["12-24,Tree,31,Bea"]]);
-    expect(err).toMatch(/no date in common.*will not return/s);
-    expect(err.match(/evenly undo/g)).toHaveLength(1);
-  });
-
-  test.each([
-    ["corrected", "02-01,Rent,800,Ann", false],
-    ["reversed", "02-03,Boiler,800,Ann", true],
-  ])(
-    "has its edit after the manual's recovery from a reused name that %s it",
-    async (_, row, isLost) => {
-      const { importRows, write, balances } = await createFlat(named);
-      await write(edit);
-      const { err } = await importRows([`${named[0]} ${drop}`, [row]]);
-      expect(err.includes("will not return")).toBe(isLost);
-      await write("add Soap 4 EUR --paid Ann --date 2026-02-09");
-      expect((await importRows(update(rent))).err).toContain("no date in common");
-      if (isLost) await write(edit);
-      await importRows([`a.csv --sheet february ${drop}`, [row]]);
-      expect(await balances()).toContain("Ann 1,249.00 EUR");
-    },
-  );
 
   test("keeps the edit if it is corrected, and then imported first in its new sheet", async () => {
     const { importRows, write, balances } = await createFlat(named);
@@ -176,7 +153,7 @@ describe("a sheet with --date", () => {
     ["a title and declared headers", { csv: "Trip\r\nWat;Cost;Payer\r\nHotel;100;Ann", flags: "--column Wat=description", ann: 50 }],
     ["an ignored date column", { csv: "Day,Item,Cost,Payer\nMon,Hotel,100,Ann", flags: "--column Day=ignore", ann: 50 }],
     ["totals without a payer", { csv: `${trip}\nSubtotal,120,\nTea,4,Ann\n,124,`, ann: 42, err: "row 6: skipped the total" }],
-    ["a possible total", { csv: `${trip}\nBoat,120,Ann`, ann: 100, err: "If it is a total, remove it" }],
+    ["a possible total", { csv: `${trip}\nBoat,120,Ann`, ann: 100, err: "may be a total" }],
   ])("and %s is imported once, on that date", async (_, { csv, flags = "", ann, err = "^$" }) => {
     const { run, balances, countEvents } = await createFlat();
     expect(await run(`${command} ${flags}`, { csv })).toMatchObject({ status: 0, err: expect.stringMatching(err) });
@@ -188,10 +165,9 @@ describe("a sheet with --date", () => {
   });
 
   test("is not doubled by another date", async () => {
-    const { run, balances } = await createFlat();
+    const { run, follow, balances } = await createFlat();
     await run(command, { csv: trip });
-    const { err } = await run(command.replace("03-01", "04-01"), { csv: trip });
-    expect(err).toContain("no date in common");
+    await follow(command.replace("03-01", "04-01"), "--replaces", { csv: trip });
     expect(await balances()).toContain("Ann 40.00 EUR");
   });
 
@@ -242,7 +218,7 @@ describe("an entry that was added by hand, and has a row in a named sheet", () =
     await write(...before);
     await importRows(toStep(plumber));
     await write(...after, "group add Flat Cy");
-    if (row !== plumber) await importRows(toStep(row));
+    if (row !== plumber) await importRows([`${toStep()[0]} --replaces 1`, [row]]);
     const count = await countEvents();
     expect(await importRows(toStep(row))).toMatchObject({ status: 0, err: "" });
     expect(await balances()).toEqual([`Ann ${ann}.00 EUR`, `Bea -${ann}.00 EUR`]);
@@ -260,46 +236,24 @@ describe("an entry that was added by hand, and has a row in a named sheet", () =
 
 describe("an import without --sheet", () => {
   // biome-ignore format: one case per line
-  test.each<[string, Step, Step, { before: number; after: number; undoes: boolean; err?: RegExp }]>([
-    ["a copy that reverses a month", unnamed, [`february.csv ${drop}`, [rent, phone, soap]], { before: 430, after: 395, undoes: true }],
-    ["a copy that only loses rows", unnamed, ["february.csv", [rent, phone]], { before: 397, after: 397, undoes: false }],
-    ["a copy of a named sheet", named, [`february.csv ${drop}`, [rent, phone, soap]], { before: 430, after: 395, undoes: true }],
-    ["a receipt that overwrites another file's", unnamed, ["february.csv --changed update", ["01-12,Food,18,Bea", soap]], { before: 401, after: 386, undoes: true }],
-    ["a shortened sheet", unnamed, ["january.csv", [rent]], { before: 397, after: 450, undoes: false }],
-    ["a shortened sheet that has a name", named, ["january.csv", [rent]], { before: 397, after: 450, undoes: false }],
-    ["a corrected year", ["january.csv", lastYear], [`january(1).csv ${drop}`, january], { before: 794, after: 397, undoes: true, err: /no date in common/ }],
-  ])("warns once of %s, with the commands for the other result", async (...[, first, step, expected]) => {
-    const { last, balances, run, write, toFile } = await createFlat(first, step);
-    expect(last.err.match(/^warning/gm)).toHaveLength(1);
-    expect(await balances()).toContain(`Ann ${expected.before}.00 EUR`);
-    const commands = last.err.replaceAll("'", '"').match(/(?<=^ {2}evenly ).*/gm) ?? [];
-    expect(commands).toHaveLength(expected.undoes ? 2 : 1);
-    await write(...commands.slice(0, -1));
-    const again = await run(`${commands.at(-1)} ${drop}`.replace(`${drop} --sheet`, "--sheet"), toFile(step));
-    expect(again).toMatchObject({ status: 0, err: expect.stringMatching(expected.err ?? /^$/) });
-    expect(await balances()).toContain(`Ann ${expected.after}.00 EUR`);
-  });
-
-  // biome-ignore format: one case per line
-  test.each<[string, Step]>([
-    ["a renamed file with a corrected row", [`b.csv ${drop}`, [rent, phone, food, "01-27,Water,44,Bea"]]],
-    ["the next period under the same name", [`january.csv ${drop}`, [water, lamp, soap]]],
-    ["a rolling export with a corrected row", [`b.csv ${drop}`, [phone, food, "01-27,Water,44,Bea", soap]]],
-    ["a rolling export with a deleted row", [`january.csv ${drop}`, [phone, soap]]],
-    ["the next year with the same rent", [`january.csv ${drop}`, [`2027-${rent}`, `2027-${soap}`]]],
-    ["ISO dates whose days and months are swapped", ["may.csv", ["05-01,Phone,36,Bea"]]],
-  ])("does not warn of %s", async (_, step) => {
-    expect((await createFlat(unnamed, step)).last.err).toBe("");
+  test.each<[string, Step, number]>([
+    ["a rolling file", ["b.csv", [phone, food, water, soap]], 395],
+    ["a rolling file with --drop-missing", [`january.csv ${drop}`, [water, lamp, soap]], 405],
+    ["a rolling file after a quiet week", ["january.csv", [phone, food, water]], 397],
+    ["the next year with the same rent", [`january.csv ${drop}`, [`2027-${rent}`, `2027-${soap}`]], 845],
+    ["ISO dates whose days and months are swapped", ["may.csv", ["05-01,Phone,36,Bea"]], 379],
+  ])("only adds the new rows of %s", async (_, step, annBalance) => {
+    const { last, balances } = await createFlat(unnamed, step);
+    expect(last.err).toBe("");
+    expect(await balances()).toContain(`Ann ${annBalance}.00 EUR`);
   });
 });
 
-test("--dry-run writes no event and no file, and its warning does not advise undo", async () => {
-  const { importRows, countEvents } = await createFlat(unnamed);
+test("--dry-run writes no event and no file", async () => {
+  const { importRows, countEvents } = await createFlat(named);
   const count = await countEvents();
-  const preview = await importRows([`b.csv ${drop} --dry-run --result r`, [rent, phone, soap]]);
+  const preview = await importRows([`${named[0]} ${drop} --dry-run --result r`, [rent, phone]]);
   expect(preview.out).toMatch(/Food.*reversed.*nothing was written/s);
-  expect(preview.err).toContain("--sheet b");
-  expect(preview.err).not.toContain("undo");
   expect([preview.written.size, await countEvents()]).toEqual([0, count]);
 });
 
@@ -344,7 +298,20 @@ test.each([
   ["--sheet a", "Date,Item,Cost,Payer", "need an existing ledger"],
   ["--dry-run", "Date,Item,Cost,Payer", "need an existing ledger"],
   ["--own", "Date,Item,Cost,Payer", "no rows below its header"],
-  ["--own --sheet a", "Date,Description,Category,Cost,Currency,Ann,Bea", "remove --sheet"],
+  ["--own --sheet a", "Date,Description,Category,Cost,Currency,Paid by,Ann,Bea", "remove --sheet"],
+  ["--own --replaces 1", "Date,Item,Cost,Payer\n2026-01-01,Tea,€4,Ann", "--replaces needs --sheet"],
+  ["--own --sheet a --drop-missing --keep-missing", "Date,Item,Cost,Payer", "pass either"],
+  ["--own --sheet a --replaces x", "Date,Item,Cost,Payer", "is not a number"],
+  [
+    "--own",
+    "Date,Item,Cost,Payer\n2026-01-01,\u200b,€4,Ann\n2026-01-02,Tea,€4,Bea",
+    "1 row cannot",
+  ],
+  [
+    "--own",
+    "Date,Item,Cost,Payer\n2026-01-01,Tea,€4,Ann\n2026-01-02,Tea,€4,\u0410nn",
+    "looks like the name",
+  ],
   ["--own", "Date,Item,Category,Cost\n2026-01-01,Tea,Food,4", "no column for the payer"],
   ["--own", "Item;Cost;Payer\nTea;4;Ann", "no column for the date"],
   ["--own", "PK\u0003\u0004", "save the sheet as CSV"],

@@ -3,7 +3,7 @@ import { useSharedLedgers } from "../../testing/shared-ledgers.testing.ts";
 import { createTestShell } from "../../testing/shell.ts";
 
 const ledgers = useSharedLedgers();
-const update = "--changed update";
+const update = "--sheet a --changed update";
 
 /** Creates a group of Ann and Bea, and imports a sheet for each list of rows. */
 async function createFlat(...sheets: readonly (readonly string[])[]) {
@@ -32,7 +32,8 @@ describe("a new row with the date and description of an entry from before Cy joi
     ["above the old row, whose amount changed", [taxi(90, "Cy"), taxi(80, "Ann")], update, ["Ann 10", "Bea -70", "Cy 60"]],
     ["above the old row, whose payer changed", [taxi(90, "Cy"), taxi(60, "Bea")], update, ["Ann -60", "Cy 60"]],
   ])("is split among all three if it is %s, and is recognized afterwards", async (_, rows, flags, expected) => {
-    const { importRows, write, balances } = await createFlat([old]);
+    const { importRows, write, balances } = await createFlat();
+    await importRows([old], flags === update ? "--sheet a" : "");
     await write("group add Flat Cy");
     expect(await importRows(rows, flags)).toMatchObject({ status: 0 });
     expect(await balances()).toEqual(expected.map((balance) => `${balance}.00 EUR`));
@@ -55,7 +56,7 @@ test("a correction prints the shares that it recorded, including the odd cent", 
   const { importRows, write, run } = await createFlat();
   await write("group add Flat Cy");
   const paidBy = (payer: string) => [..."123456789"].map((day) => `10-0${day},Food,71.15,${payer}`);
-  await importRows(paidBy("Cy"));
+  await importRows(paidBy("Cy"), "--sheet a");
   const { out } = await importRows(paidBy("Ann"), update);
   const table = await run("export --to table --group Flat");
   const printed = [...out.matchAll(/is now .*Ann (\S+) EUR, Bea (\S+) EUR, Cy (\S+) EUR/g)];
@@ -68,36 +69,27 @@ describe("a row that resembles January's rent", () => {
   const [soap, rent] = ["01-10,Soap,4,Bea", "01-31,Rent,900,Ann"];
   const [nextRent, bulbs] = ["02-02,Rent,900,Ann", "02-14,Bulbs,6,Bea"];
 
-  // biome-ignore format: one case per line
-  test.each([
-    ["February's sheet", [[soap, rent]], [nextRent, bulbs], update, 895],
-    ["February's sheet without an option", [[soap, rent]], [nextRent, bulbs], "", 895],
-    ["February's sheet with --drop-missing", [[soap, rent]], [nextRent, bulbs], `${update} --drop-missing`, 895],
-    ["the first row of February's sheet", [[soap, rent]], [nextRent], update, 898],
-    ["February's sheet, after January's grew by that row", [[soap], [soap, rent]], [nextRent, bulbs], update, 895],
-    ["a later version of February's sheet", [[soap, rent], [bulbs]], [nextRent, bulbs], update, 895],
-  ])("is added without a warning from %s", async (...[, sheets, rows, flags, annBalance]) => {
-    const { importRows, balances } = await createFlat(...sheets);
-    expect(await importRows(rows, flags)).toMatchObject({ status: 0, err: "" });
-    expect(await importRows(rows, flags)).toMatchObject({ status: 0, err: "" });
-    expect(await balances()).toContain(`Ann ${annBalance}.00 EUR`);
+  test.each(["", "--changed update --drop-missing"])(
+    "is added from February's file with the options %j",
+    async (flags) => {
+      const { importRows, balances } = await createFlat([soap, rent]);
+      expect(await importRows([nextRent, bulbs], flags)).toMatchObject({ status: 0, err: "" });
+      expect(await importRows([nextRent, bulbs], flags)).toMatchObject({ status: 0, err: "" });
+      expect(await balances()).toContain("Ann 895.00 EUR");
+    },
+  );
+
+  test("corrects the rent in a new version of its sheet", async () => {
+    const { importRows, balances } = await createFlat();
+    await importRows([soap, rent], update);
+    expect(await importRows([soap, nextRent], update)).toMatchObject({ status: 0, err: "" });
+    expect(await balances()).toContain("Ann 448.00 EUR");
   });
 
-  // biome-ignore format: one case per line
-  test.each([
-    ["the files share a row", [soap, rent], [soap, nextRent], 448],
-    ["another row has an entry's date and title", [soap, rent], ["01-10,Soap,8,Bea", nextRent], 446],
-    ["another row has an entry's date and amount", [soap, rent], ["01-10,Shampoo,4,Ann", nextRent], 452],
-    ["it was the only row of its file", [rent], [nextRent, bulbs], 447],
-  ])("corrects the rent if %s", async (_, january, rows, annBalance) => {
-    const { importRows, balances } = await createFlat(january);
-    expect(await importRows(rows, update)).toMatchObject({ status: 0, err: "" });
-    expect(await balances()).toContain(`Ann ${annBalance}.00 EUR`);
-  });
-
-  test("corrects the rent if it was added by hand", async () => {
+  test("corrects a rent that was added by hand only with --sheet", async () => {
     const { importRows, write, balances } = await createFlat();
     await write("add Rent 900 EUR --paid Ann --date 2026-01-31");
+    expect((await importRows([nextRent, bulbs], "--changed update")).err).toContain(update);
     await importRows([nextRent, bulbs], update);
     expect(await balances()).toContain("Ann 447.00 EUR");
   });
@@ -107,17 +99,12 @@ describe("one sheet per month", () => {
   const drop = "--drop-missing";
   const october = ["10-01,Rent,900,Ann", "10-20,Gas,60,Bea", "10-28,Food,30,Bea"];
   const [rent, soap, lamp] = ["11-02,Rent,900,Ann", "11-20,Soap,4,Bea", "10-18,Lamp,20,Bea"];
-  const wine = (day: string) => `${day},Wine,12,Bea`;
 
   // biome-ignore format: one case per line
   test.each([
-    ["corrects a date that was too early", [[wine("10-04"), rent, soap]], [rent, wine("11-04"), soap], update, 847],
-    ["corrects that date with --drop-missing", [[wine("10-04"), rent, soap]], [rent, wine("11-04"), soap], drop, 847],
-    ["reverses its deleted first row", [[wine("11-01"), rent, soap]], [rent, soap], drop, 853],
-    ["reverses its deleted late receipt after it grew", [[lamp, rent], [lamp, rent, soap]], [rent, soap], drop, 853],
     ["adds a late receipt", [], [rent, lamp], "", 845],
     ["adds a late receipt with --drop-missing", [], [rent, lamp], drop, 845],
-    ["adds its own gas bill after a late receipt", [[lamp, rent], [lamp, rent, soap]], [lamp, rent, soap, "11-21,Gas,60,Bea"], update, 813],
+    ["adds its own gas bill after a late receipt", [[lamp, rent], [lamp, rent, soap]], [lamp, rent, soap, "11-21,Gas,60,Bea"], "--changed update", 813],
     ["is imported again", [[rent, soap]], [rent, soap], "", 853],
   ])("November's sheet %s, and neither changes nor lists October's entries", async (...[, sheets, rows, flags, annBalance]) => {
     const { importRows, balances } = await createFlat(october, ...sheets);
@@ -153,31 +140,13 @@ describe("one sheet per month", () => {
     }
   });
 
-  // biome-ignore format: one case per line
-  test.each([
-    ["keeps a one-row file within its dates", [wine("11-04")], [rent, soap], drop, 442],
-    ["keeps the rest of a file that it corrects", october, ["10-20,Gas,20,Bea", rent], `${drop} ${update}`, 875],
-    ["corrects and shortens its earlier version", [rent, wine("11-04"), soap], [rent, "11-20,Soap,8,Bea"], drop, 446],
-    ["corrects its only row", [rent], ["11-02,Rent,800,Ann"], drop, 400],
-    ["corrects all of its rows", [rent, soap], ["11-02,Rent,800,Ann", "11-20,Soap,8,Bea"], drop, 396],
-  ])("with --drop-missing, a sheet %s", async (...[, earlier, rows, flags, annBalance]) => {
-    const { importRows, balances } = await createFlat(earlier);
-    expect(await importRows(rows, flags)).toMatchObject({ status: 0 });
-    expect(await balances()).toContain(`Ann ${annBalance}.00 EUR`);
-  });
-
   test("October's sheet reverses nothing from a growing sheet with a late receipt", async () => {
     const { importRows, balances } = await createFlat(october, [lamp, rent], [lamp, rent, soap]);
     await importRows(october, drop);
     expect(await balances()).toContain("Ann 843.00 EUR");
   });
 
-  test("a sheet with a late receipt counts the other files' entries that it overlaps", async () => {
-    const { importRows } = await createFlat(october);
-    expect((await importRows([rent, lamp], drop)).out).toContain("kept 2 entries from other files");
-  });
-
-  test.each([update, drop])(
+  test.each(["--changed update", drop])(
     "a sheet that starts with October's last row keeps October with %s",
     async (flags) => {
       const { importRows, balances } = await createFlat(october);
@@ -187,32 +156,20 @@ describe("one sheet per month", () => {
       expect(await balances()).toContain("Ann 853.00 EUR");
     },
   );
-
-  test("after an overwritten rent is added again, neither month's sheet reverses the other's", async () => {
-    const first = ["10-10,Tea,2,Bea", "10-31,Rent,900,Ann"];
-    // November's sheet can still overwrite a rent that came from a file of one row.
-    const { importRows, balances } = await createFlat(first.slice(1));
-    expect((await importRows([rent, soap], update)).out).toContain("1 corrected");
-    expect((await importRows(first, "--changed add")).out).not.toContain("still counted");
-    await importRows(first, drop);
-    await importRows([rent, soap], drop);
-    expect(await balances()).toContain("Ann 897.00 EUR");
-  });
 });
 
 test.each([
   ["month-first", "day-first"],
   ["day-first", "month-first"],
 ])(
-  "a sheet that is imported as %s and then as %s warns about each repeated row",
+  "a sheet that is imported as %s and then as %s is refused, and the printed command corrects its dates",
   async (wrong, right) => {
-    const { run } = await createFlat();
+    const { run, follow, balances } = await createFlat();
     const csv = "Date,Description,Amount,Payer\n01/11/2026,Rent,€900,Ann\n03/11/2026,Gas,€60,Bea";
-    const command = `import a.csv --own --group Flat ${update} --dates`;
+    const command = "import a.csv --own --group Flat --dates";
     await run(`${command} ${wrong}`, { csv });
-    expect((await run(`${command} ${right}`, { csv })).err).toMatch(
-      /swapped.*`evenly delete 1`.*\n.*swapped.*`evenly delete 2`/,
-    );
+    expect((await follow(`${command} ${right}`, "update", { csv })).out).toContain("2 corrected");
+    expect(await balances()).toContain("Ann 420.00 EUR");
   },
 );
 
@@ -257,9 +214,9 @@ test("two corrected rows whose shares differ by less than a yen are both recogni
   );
   // The ids decide who gets the odd yen, and they differ by group.
   for (const group of "ABCDEFGHIJKL") {
-    const command = `import a.csv --own --group Trip${group}`;
+    const command = `import a.csv --own --group Trip${group} --sheet a`;
     await run(command, { csv: earlier });
-    expect((await run(`${command} ${update}`, { csv })).out).toContain("2 corrected");
+    expect((await run(`${command} --drop-missing`, { csv })).out).toContain("2 corrected");
     expect((await run(command, { csv })).out).toContain("3 already imported");
   }
 });

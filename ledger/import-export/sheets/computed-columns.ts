@@ -50,7 +50,7 @@ export function isComputedColumn(
 }
 
 /** Returns whether a cell has its amount, apart from rounding. */
-export function showsAmount({ text, amount, currency }: CheckedCell): boolean {
+function showsAmount({ text, amount, currency }: CheckedCell): boolean {
   return parseCell(text).some((shown) => absAmount(shown - amount) <= getMinorUnit(currency));
 }
 
@@ -68,7 +68,7 @@ function isRunningTotal(cells: readonly CheckedCell[]): boolean {
 }
 
 /** Returns the cell's value under each decimal mark, scaled to `billDigits` decimals. A dash or an empty cell is 0. */
-export function parseCell(text: string): readonly bigint[] {
+function parseCell(text: string): readonly bigint[] {
   if (/^[\s\p{Pd}\p{Sc}]*$/u.test(text)) return [0n];
   const { number } = splitAmountCell(text);
   return ([".", ","] as const).flatMap((decimalMark) => {

@@ -115,10 +115,10 @@ describe("importing a plain sheet", () => {
   test("imported rows keep their sharers and edits after a member joins", async () => {
     const { run, write, balances } = createTestShell(await ledgers.fresh());
     const csv = `${sheet}2026-10-15,,0.05,Ann\n`;
-    await run(command, { csv });
+    await run(`${command} --sheet a`, { csv });
     await write("edit Tea --for Ann", "group add Flat Cal", "group rename Bea Bee --group Flat");
     const later = `${csv.replace("1200.00", "1300.00")}2026-12-02,Bus,9,Ann`;
-    expect(await run(`${command} --drop-missing`, { csv: later })).toMatchObject({
+    expect(await run(`${command} --sheet a --drop-missing`, { csv: later })).toMatchObject({
       status: 0,
       out: expect.stringContaining("1 new entry, 1 corrected, 2 already imported"),
       err: "",

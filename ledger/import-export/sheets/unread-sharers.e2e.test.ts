@@ -17,33 +17,19 @@ async function createFlat() {
 
 describe("a sheet with a column that has no role", () => {
   test.each([
-    ["Teilnehmer", '"Ann, Bea"', '--column "Teilnehmer=sharers"'],
-    ["Teilnehmer", "ann und BEA.", '--column "Teilnehmer=ignore"'],
-    ["Avec", "Bea/Zoe", 'as in "Bea/Zoe"'],
-    ["Avec", "Zoë Roy Bea", '--column "Avec=sharers"'],
-    ["参加者", "葵と花子", '--column "参加者=sharers"'],
-    ["参加者", "葵・花子", '--column "参加者=sharers"'],
+    ["Teilnehmer", '"Ann, Bea"', "--column Teilnehmer=sharers"],
+    ["Avec", "Zoe", 'as in "Zoe"'],
+    ["参加者", "葵と花子", "--column '参加者=sharers'"],
+    ["For,Entered by", ",Bea", "--column 'Entered by=ignore'"],
+    ["Teile", "Ann: 10.00; Bea: 290.00", "A row is always split equally"],
     [",Shop", "Ann & Bea,Inn", 'give it the header "Split between"'],
     ["Ann share,Bea share", "x,x", '--column "Ann share=ignore" --column "Bea share=ignore"'],
     ["Ann share,Bea share", "x,", '"Ann share", "Bea share" name members'],
-    ["Involved", '"Ann, Cy"', 'as in "Ann, Cy"'],
-    ["Involved", "ann and cy", '--column "Involved=sharers"'],
-    ["Involved", "Ann Bea Cy", '--column "Involved=sharers"'],
-    ["参加者", "葵と太郎", '--column "参加者=sharers"'],
     ["For,Share Ann,Share Bea", '"Ann, Bea",200,100', '"Share Ann=ignore" --column "Share Bea='],
     ["For,Bea owes", '"Ann, Bea",€ 100.00', 'the amounts under "Bea owes"'],
     ["For,Ann owes,Bea owes", '"Ann, Bea",150,100', 'the amounts under "Bea owes"'],
     ["Ann share,Bea share", "150,150", '"Ann share", "Bea share" name members'],
     ["Ann balance,Bea balance", "240,-70", '"Ann balance", "Bea balance" name members'],
-    ["Teile", "Ann: 10.00; Bea: 290.00", 'lists members with amounts, as in "Ann: 10.00; Bea'],
-    ["Teile", '"ann 150,00 €, ZOE 150,00 €"', '--column "Teile=ignore"'],
-    ["Teile", "EUR 100 Zoë Roy and EUR 200 Bea", '--column "Teile=ignore"'],
-    ["Teile", "Ann (20%) | Bea (80%)", '--column "Teile=ignore"'],
-    ["Teile", "Bea=300", '--column "Teile=ignore"'],
-    ["Teile", "Ann 60; Bea 60; Zoë 60; 葵 59; 花子 61", '--column "Teile=ignore"'],
-    ["Teile", "Bea 75; Zoë 75; 葵 75; 花子 75", '--column "Teile=ignore"'],
-    ["内訳", "葵１００円と花子２００円", '--column "内訳=ignore"'],
-    [",Shop", "Ann 1 000.50; Bea 2,Inn", 'give it the header "Notes"'],
     ["Bea,葵", "x,x", '"Bea", "葵" name members'],
   ])("is refused if %j has %j, with: %s", async (headers, cells, message) => {
     const { run, balances } = await createFlat();
@@ -56,26 +42,14 @@ describe("a sheet with a column that has no role", () => {
 
   test.each([
     ["Notes", '"Ann, Bea"'],
-    ["Bemerkung", "Ann and Bea have the receipt"],
-    ["Bemerkung", '"Ann, paid in cash"'],
     ["For,Ann's remarks,Bea's remarks", ",room 12 was cold,good"],
-    ["Entered by", "Bea"],
-    ["Entered by", '"Roy, Zoë"'],
     ["Ann's remarks", "good"],
-    ["Receipt", "Bea: page 3"],
     ["Receipt", "Annex 12"],
-    ["Card", "Ann 4821"],
-    ["Checked", "Bea 03.05.2026"],
-    ["Teile", "Ann: 60.00; Bea: 60.01; Zoë: 59.99; 葵: 60; 花子: 60"],
-    ["Teile", "Ann 20%; Bea 20%; Zoë 20%; 葵 20%; 花子 20%"],
-    ["Teile", "Bea 60; Zoë 60; 葵 60; 花子 60"],
-    ["Teile", "Bea 20%; Zoë 20%; 葵 20%; 花子 20%"],
-    ["For,Teile", ",Ann: 10.00; Bea: 290.00"],
+    ["Rooms", "all"],
     ["Ann share,Bea share", ","],
     ["Ann share,Bea share", '€60.00,"60,00 EUR"'],
     ["Ann owes,Bea owes", "-,60"],
     ["For,Ann net,Bea net", ",240,(60.00)"],
-    ["Split between,Booked by", ',"Ann, Bea"'],
   ])("is split among everyone if %j has %j", async (headers, cells) => {
     const { run, balances } = await createFlat();
     expect(await run(command, { csv: sheet(headers, cells) })).toMatchObject({ status: 0 });
@@ -90,7 +64,7 @@ describe("a sheet with a column that has no role", () => {
     expect(await run(line, { csv: `${csv}2026-10-14,Taxi,9 EUR,Bea,Bea` })).toMatchObject({
       status: 2,
       out: "",
-      err: expect.stringContaining('a.csv:1: the column "Teilnehmer" lists members'),
+      err: expect.stringContaining('a.csv:1: the column "Teilnehmer" names members'),
     });
   });
 
@@ -100,14 +74,9 @@ describe("a sheet with a column that has no role", () => {
     ["Ann balance,Bea balance", ["108,-52", "104,-36", "136,-44", "135,-40"], 0, ""],
     ["Ann balance,Bea balance", ["35,10", "27,12", "31,-4", "-1,4"], 0, ""],
     ["Ann balance,Bea balance", ["8,-2", "4,14", "24,-6", "23,-2"], 2, "name members"],
-    ["Shop", ["Aldi", "Aldi", "Bea & Sons", "Aldi"], 0, 'warning: the column "Shop" lists'],
-    ["Teile", ["", "Ann 5; Bea 15", "Bea 40", "cash"], 2, "lists members with amounts"],
-    ["Teile", ["Bea 100%", "", "", ""], 2, "lists members with amounts"],
-    ["Teile", ["Bea 70%", "", "", ""], 2, "lists members with amounts"],
-    ["Teile", ["card", "Ann 5; Bea 15", "Bea 40", "cash"], 0, 'warning: the column "Teile" lists'],
-    ["Teile", ["Ann 2; Cy 8", "Bea 5; Cy 15", "", ""], 0, 'warning: the column "Teile" lists'],
-    ["Avec", ["", "", "Bea & Sons", "Aldi"], 2, 'the column "Avec" lists'],
-    ["Avec", ["all", "all", "Ann & Bea", "All"], 2, 'the column "Avec" lists'],
+    ["Shop", ["Aldi", "Aldi", "Bea & Sons", "Aldi"], 0, 'ignored "Shop"'],
+    ["Avec", ["", "", "Bea", ""], 2, 'the column "Avec" names'],
+    ["Avec", ["all", "all", "Ann & Bea", "All"], 2, 'the column "Avec" names'],
   ])("with %j and the cells %j exits with %i", async (headers, cells, status, message) => {
     const { run } = await createFlat();
     const lines = rows.map((row, index) => `2026-10-13,${row},${cells[index]}`);
@@ -122,25 +91,23 @@ describe("a sheet with a column that has no role", () => {
     ["sharers", ["Ann 300.00 EUR", "Bea -150.00 EUR", "葵 -150.00 EUR"]],
     ["other-sharers", ["Ann 200.00 EUR", "Bea -100.00 EUR", "葵 -100.00 EUR"]],
   ])("that omits the payer can take the advised role %s", async (role, expected) => {
-    const { run, balances } = await createFlat();
+    const { follow, balances } = await createFlat();
     const owed = { csv: sheet("Owed by", '"Bea, 葵"') };
-    const flag = `--column "Owed by=${role}"`;
-    expect((await run(command, owed)).err).toContain(flag);
-    await run(`${command} ${flag}`, owed);
+    await follow(command, `Owed by=${role}`, owed);
     expect(await balances()).toEqual(expected);
   });
 
   test("only warns while it writes nothing, and --column corrects the earlier import", async () => {
     const { run, balances } = await createFlat();
-    await run(`${command} --column Teilnehmer=ignore`, { csv });
+    await run(`${command} --sheet a --column Teilnehmer=ignore`, { csv });
     expect(await run(command, { csv })).toMatchObject({
       status: 0,
       out: "Flat: 0 new entries, 1 already imported\n",
-      err: expect.stringContaining('warning: the column "Teilnehmer" lists members'),
+      err: expect.stringContaining('warning: the column "Teilnehmer" names members'),
     });
     const changed = { csv: csv.replace("300", "400") };
     expect(await run(`${command} --changed update`, changed)).toMatchObject({ status: 2 });
-    await run(`${command} --column Teilnehmer=sharers --changed update`, { csv });
+    await run(`${command} --sheet a --column Teilnehmer=sharers --changed update`, { csv });
     expect(await balances()).toEqual(["Ann 150.00 EUR", "Bea -150.00 EUR"]);
   });
 });

@@ -4,14 +4,8 @@ import type { UnreadSharers } from "../import-problem.ts";
 import type { Person } from "../matching/match-people.ts";
 import type { UnknownColumn } from "../parsed-export.ts";
 import { isComputedColumn } from "./computed-columns.ts";
-import { agreesWithEqualSplit, canBeShares, createAmountListParser } from "./listed-amounts.ts";
 import type { SheetColumn } from "./sheet-columns.ts";
-import {
-  containsName,
-  createListTest,
-  createMentionTest,
-  createOpenListTest,
-} from "./sheet-names.ts";
+import { containsName, createMentionTest } from "./sheet-names.ts";
 
 // If a sheet names its sharers under an unknown header, ignoring that column would charge every row to everyone.
 
@@ -28,12 +22,6 @@ type SheetColumns = {
   readonly bills: readonly Bill[];
 };
 
-/** `problem` rejects the sheet, and `notes` are warnings. */
-type ColumnFindings = {
-  readonly problem: UnreadSharers | undefined;
-  readonly notes: readonly UnreadSharers[];
-};
-
 /** Lists the columns without a role. That includes the empty ones, such as that of a member who shares nothing. */
 export function listUnknownColumns(
   { row, rows }: ParsedTable,
@@ -46,61 +34,30 @@ export function listUnknownColumns(
   });
 }
 
-/**
- * Finds the unknown columns that seem to say who shares the rows. A single name, as in the header "Ann's remarks" or in
- * a cell under "Entered by", says nothing about sharing.
- */
-export function findUnreadSharers(sheet: SheetColumns, people: readonly Person[]): ColumnFindings {
-  const lists = sheet.hasSharersColumn
-    ? []
-    : [...findMemberLists(sheet.unknownColumns, people), ...findAmountLists(sheet, people)];
-  return {
-    problem: lists.find(({ isRare }) => !isRare)?.list ?? findMemberColumns(sheet, people),
-    notes: lists.filter(({ isRare }) => isRare).map(({ list }) => list),
-  };
+/** Finds an unknown column that may say who shares the rows, or who was repaid. */
+export function findUnreadSharers(
+  sheet: SheetColumns,
+  people: readonly Person[],
+): UnreadSharers | undefined {
+  return findMemberCells(sheet.unknownColumns, people) ?? findMemberColumns(sheet, people);
 }
 
-/** Finds the columns with a list of members. It `isRare` if most cells name no member, as with one shop "Ben & Sons". */
-function findMemberLists(columns: readonly UnknownColumn[], people: readonly Person[]) {
-  const [isList, isOpenList] = [createListTest(people), createOpenListTest(people)];
-  const names = people.flatMap(({ name }) => name.split(/\s+/));
-  const namesMember = (text: string) =>
-    everyonePattern.test(text) || names.some((name) => containsName(text, name));
-  return columns.flatMap(({ row, header, cells }) => {
-    const values = [...new Set(cells.values())];
-    const example = values.find(isList) ?? values.find(isOpenList);
-    if (example === undefined) return [];
-    const naming = new Set(values.filter(namesMember));
-    const isRare = 2 * [...cells.values()].filter((text) => naming.has(text)).length < cells.size;
-    return [{ list: { code: "member_lists", row, column: header, example } as const, isRare }];
-  });
-}
-
-/**
- * Finds the columns in which a list of people with amounts differs from the equal split. It `isRare` unless most cells
- * are such lists, with only members.
- */
-function findAmountLists({ unknownColumns, bills }: SheetColumns, people: readonly Person[]) {
-  const parse = createAmountListParser(people);
-  return unknownColumns.flatMap(({ row, header, cells }) => {
-    const lists = new Map([...cells].map(([number, text]) => [number, parse(text)]));
-    const memberLists = [...lists.values()].filter(
-      (list) => list.length > 0 && list.every(({ member }) => member !== undefined),
-    );
-    const isRare = 2 * memberLists.length <= cells.size;
-    const unequal = bills.find((bill) => {
-      const list = lists.get(bill.row) ?? [];
-      if (bill.isPayment || list.every(({ member }) => member === undefined)) return false;
-      const cell = cells.get(bill.row) ?? "";
-      return (
-        (isRare ? list.length > 1 : canBeShares(list, bill, cell)) &&
-        !agreesWithEqualSplit(list, bill, cell)
-      );
-    });
-    const example = unequal && cells.get(unequal.row);
-    if (example === undefined) return [];
-    return [{ list: { code: "amount_lists", row, column: header, example } as const, isRare }];
-  });
+/** Finds the first column in which most filled cells name members. */
+function findMemberCells(
+  columns: readonly UnknownColumn[],
+  people: readonly Person[],
+): UnreadSharers | undefined {
+  const names = people.flatMap(({ name }) => name.split(/\s+/)).filter((it) => /\p{L}/u.test(it));
+  const namesMember = (text: string) => names.some((name) => containsName(text, name));
+  for (const { row, header, cells } of columns) {
+    const texts = [...cells.values()];
+    const naming = new Set([...new Set(texts)].filter(namesMember));
+    const count = texts.filter((text) => naming.has(text) || everyonePattern.test(text)).length;
+    const [example] = naming;
+    if (example !== undefined && 2 * count > texts.length)
+      return { code: "member_cells", row, column: header, example };
+  }
+  return undefined;
 }
 
 /** Finds the columns whose headers name members, unless their amounts agree with the equal split. */
