@@ -46,6 +46,7 @@ export function verifyEventsConformance(ledgers: TestLedgers): void {
       ["a currency", yenKey, "e3", "postings", "update postings set currency = 'KRW' where currency = 'JPY' and posting_kind like 'EXPENSE%'"],
       ["a journal's date", yenKey, "e3", "header", `update journals set event_date = '2020-01-01' where idempotency_key = '${yenKey}'`],
       ["an event's expense", yenKey, "e3", "header", setPayload(`payload || '{"expense": "${id("3")}"}'`)],
+      ["the entry that a reversal's event names", `settlement:${id("51")}:reversal`, "e5", "header", `update outbox set payload = payload || '{"settlement": "${id("52")}"}' where event_id = '${id("e5")}'`],
       ["an event, which has an unknown field", yenKey, "e3", "invalid_event", setPayload(`payload || '{"note": 1}'`)],
       ["an event, whose payments miss its total", yenKey, "e3", "invalid_event", setPayload(`jsonb_set(payload, '{total,minor}', '"1"')`)],
       ["an event, which is now a reversal", yenKey, "e3", "invalid_event", setPayload(`(select payload from outbox where event_id = '${id("e5")}')`)],
