@@ -1,4 +1,4 @@
-import { readdirSync, symlinkSync } from "node:fs";
+import { readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { copyOfFixture, fixtureDump } from "./fixture-files.ts";
@@ -14,6 +14,10 @@ async function openFixture() {
   onTestFinished(stop);
   const directory = copyOfFixture("0.14.0/evenly");
   linkEvenly(installed, directory);
+  // A new form has an id after the entry's number. The stored forms are still sent as they are.
+  const checks = path.join(directory, "check.mjs");
+  const stripId = `$&if (what.endsWith("/form/entry")) got = got.split("@")[0];`;
+  writeFileSync(checks, readFileSync(checks, "utf8").replace(/function same.*\n/, stripId));
   const evenly = (line: string) =>
     expectSuccess(installed.run("evenly", [...line.split(" "), "--database", url], directory));
   const check = (program: string, ...args: string[]) => {

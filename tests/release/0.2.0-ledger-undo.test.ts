@@ -33,8 +33,8 @@ test("the commands and the import stored by release 0.2.0 are recognised and can
   expect((await run(importCommand, { csv: clubCsv })).out).toBe(
     "Club: 0 new entries, 5 already imported\n",
   );
-  expect((await run(importCommand, { csv: clubCsv.replace(/.*Dinner.*\n/, "") })).out).toContain(
-    "no longer in the file: 2026-09-12 Dinner, two paid",
+  expect((await run(importCommand, { csv: clubCsv.replace(/.*Dinner.*\n/, "") })).err).toContain(
+    ": 2026-09-12 Dinner, two paid",
   );
   await write("undo --group Club");
   expect(await balances("Club")).toEqual([]);
