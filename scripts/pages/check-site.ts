@@ -47,8 +47,8 @@ export function checkSite(
   ].sort((left, right) => compare(left.file, right.file));
 }
 
-/** Returns the IDs of the runs that an article or another page of text shows, or that fill a marker in the repository. */
-export function listShownRuns(directory: string, base: string, root: string): ReadonlySet<string> {
+/** Returns the IDs of the runs that an article, a manual or another page of text shows. */
+export function listShownRuns(directory: string, base: string): ReadonlySet<string> {
   const textPage = new RegExp(
     `^${base}${languagePattern}/(?:blog|demos|notes|docs|library|bench)/`,
   );
