@@ -106,9 +106,7 @@ test.for([
   expect(errors.map(({ message }) => message)).toEqual(error ? [expect.stringContaining(error)] : []);
 });
 
-test("a filled marker keeps working with a row that is longer than the header, and gets a warning", async () => {
-  const { text, errors, warnings } = await fillFromCsv("a,b\n1,2,note\n", "t.csv /0/b", "7");
-  expect(errors).toEqual([]);
-  expect(text).toContain("-->2<!--");
-  expect(warnings).toEqual([{ line: 1, message: expect.stringContaining("row 2 has 3 cells") }]);
+test("a filled marker on a row that is longer than the header is an error", async () => {
+  const { errors } = await fillFromCsv("a,b\n1,2,note\n", "t.csv /0/b", "7");
+  expect(errors).toEqual([{ line: 1, message: expect.stringContaining("row 2 has 3 cells") }]);
 });

@@ -197,7 +197,7 @@ export function getAllIgnoredNote(
       ];
 }
 
-export function createUntestedNote(reason: string): Note {
+function createUntestedNote(reason: string): Note {
   return { code: "untested", message: `POSSIBLY UNTESTED: ${reason}` };
 }
 

@@ -80,7 +80,9 @@ const certificateSubject: FuzzSubject = {
     assertThat(
       status === 1
         ? output.out !== ""
-        : /^r\.json: (invalid JSON|(this is )?not an? )/.test(output.error),
+        : /^r\.json: (invalid JSON|cannot be read: line \d+ has a zero byte|(this is )?not an? )/.test(
+            output.error,
+          ),
       output.error,
     );
     return "rejected";
