@@ -15,17 +15,26 @@ const assumptionNotes: Readonly<Record<IgnoredOrder, string>> = {
   ids: "Assumed: neither the calls nor the rules depend on the order of generated ids. Each call drew its ids from a range of its own.",
 };
 
-/** Returns the notes that name the assumptions of a race, and those that suggest further ones. */
+/** Returns the notes that name the assumptions of a race, and one that suggests further ones. */
 export function getOrderNotes(
   ignored: readonly IgnoredOrder[],
   suggested: readonly IgnoredOrder[],
 ): readonly Note[] {
-  return ignorableOrders.flatMap<Note>((order) => {
-    if (ignored.includes(order))
-      return { code: `ignored_${order}`, message: assumptionNotes[order] };
-    if (!suggested.includes(order)) return [];
-    return `Some steps conflict only because they decide the order of ${subjects[order]}. If nothing depends on that order, run fewer interleavings with --ignore-order ${order} or the option ignoreOrder: ["${order}"].`;
-  });
+  const assumptions = ignorableOrders
+    .filter((order) => ignored.includes(order))
+    .map((order): Note => ({ code: `ignored_${order}`, message: assumptionNotes[order] }));
+  const further = ignorableOrders.filter(
+    (order) => suggested.includes(order) && !ignored.includes(order),
+  );
+  if (further.length === 0) return assumptions;
+  // One order alone may leave the race too large, so the advice has all of them.
+  const all = [...ignored, ...further];
+  const flags = all.map((order) => `--ignore-order ${order}`).join(" ");
+  const option = all.map((order) => `"${order}"`).join(", ");
+  return [
+    ...assumptions,
+    `Some steps conflict only because they decide the order of ${formatSubjects(further)}. If nothing depends on that order, run fewer interleavings with ${flags} or the option ignoreOrder: [${option}].`,
+  ];
 }
 
 /** Returns the clause of a verdict that names the assumptions in a level's notes, or "" if there are none. */
@@ -34,5 +43,9 @@ export function formatAssumptions(notes: readonly CodedNote[] = []): string {
     notes.some(({ code }) => code === `ignored_${order}`),
   );
   if (assumed.length === 0) return "";
-  return `, assuming that the order of ${assumed.map((order) => subjects[order]).join(" and ")} does not matter`;
+  return `, assuming that the order of ${formatSubjects(assumed)} does not matter`;
+}
+
+function formatSubjects(orders: readonly IgnoredOrder[]): string {
+  return orders.map((order) => subjects[order]).join(" and ");
 }
