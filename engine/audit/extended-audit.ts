@@ -16,6 +16,7 @@ import { loadPrograms, type ProgramSet, type RunProvider } from "../runs/program
 import { findToolChanges } from "../runs/programs/tools.ts";
 import { type Requirements, UnavailableError } from "../runs/requirements.ts";
 import { createProblem } from "./published-copy.ts";
+import { describePublishedTools } from "./published-tools.ts";
 import { compareWithRebuild } from "./rebuild/compare-rebuild.ts";
 import { rememberDigests } from "./rebuild/digested-copy.ts";
 import { openRebuild } from "./rebuild/rebuild.ts";
@@ -265,7 +266,8 @@ async function auditRerun(
     const reduced = withoutUnpublishedLibraries(run);
     // Any failure or difference may be due to the missing libraries.
     const result = reduced && (await rerunInScratch(reduced, context).catch(() => undefined));
-    return result?.problems.length === 0 ? reportRerun(run, result, log) : skip(unpublished);
+    if (result?.problems.length === 0) return reportRerun(run, result, log);
+    return skip((reduced && (await describePublishedTools(context.copy, run))) ?? unpublished);
   }
   try {
     return reportRerun(run, await rerunInScratch(run, context), log);

@@ -25,14 +25,8 @@ const parseJson = memoizeByBytes((bytes): unknown => {
 const getIntegrity = memoizeByBytes((bytes) => `sha512-${hash("sha512", bytes, "base64")}`);
 
 /** Lists the published tools that a run's entry names. `read` takes a path from the project's root. */
-export function listUsedTools(
-  { command, tools = [], dependencies = [] }: Run,
-  read: ReadBytes,
-): readonly UsedTool[] {
-  const words = [
-    ...command.flatMap((arg) => arg.split(/[\s/;&|]/)),
-    ...tools.map(({ name }) => name),
-  ];
+export function listUsedTools(run: Run, read: ReadBytes): readonly UsedTool[] {
+  const { command, tools = [], dependencies = [] } = run;
   const readField = (file: string, ...keys: readonly string[]) => {
     const bytes = read(file);
     const value = keys.reduce((parent, key) => Object(parent)[key], bytes && parseJson(bytes));
@@ -62,20 +56,42 @@ export function listUsedTools(
     return {
       name,
       version,
-      archive: isInstalled ? { file: `tools/${name}.tgz`, bytes } : undefined,
+      archive: isInstalled ? { file: getArchiveName(name), bytes } : undefined,
     };
   };
-  return publishedTools
-    .filter((name) => words.includes(name))
-    .flatMap((name): readonly UsedTool[] => {
-      const installed = directories
-        .map((directory) => findInstalled(name, directory))
-        .find(Boolean);
-      if (installed !== undefined) return [installed];
-      const tool = tools.find((each) => each.name === name);
-      if (tool === undefined && command[0] !== name) return [];
-      return [
-        { name, version: tool?.version === "any" ? undefined : tool?.version, archive: undefined },
-      ];
-    });
+  return listNamedTools(run).flatMap((name): readonly UsedTool[] => {
+    const installed = directories.map((directory) => findInstalled(name, directory)).find(Boolean);
+    if (installed !== undefined) return [installed];
+    const tool = tools.find((each) => each.name === name);
+    if (tool === undefined && command[0] !== name) return [];
+    return [
+      { name, version: tool?.version === "any" ? undefined : tool?.version, archive: undefined },
+    ];
+  });
+}
+
+/** Lists the published tools that occur in a run's command or among its tools. */
+export function listNamedTools({ command, tools = [] }: Run): readonly string[] {
+  const words = [
+    ...command.flatMap((arg) => arg.split(/[\s/;&|]/)),
+    ...tools.map(({ name }) => name),
+  ];
+  return publishedTools.filter((name) => words.includes(name));
+}
+
+/** Returns the name of a tool's archive in a published copy. */
+export function getArchiveName(tool: string): string {
+  return `tools/${tool}.tgz`;
+}
+
+/** Returns the shell commands that install the published archives of programs into `tools/`, and put them on `PATH`. */
+export function formatInstallCommands(
+  files: readonly string[],
+  getUrl: (file: string) => string,
+): readonly string[] {
+  return [
+    ...files.map((file) => `curl -fL --create-dirs -o ${file} ${getUrl(file)}`),
+    `npm install --global --prefix tools ${files.map((file) => `./${file}`).join(" ")}`,
+    'export PATH="$PWD/tools/bin:$PATH"',
+  ];
 }

@@ -85,7 +85,7 @@ test("the size of the largest admissible set is labelled as exact if it was prov
   };
   for (const proof of ["table", "sorted prefix"] as const) {
     expect(renderWithProof(proof)).toContain(messages.bestAnyOrder);
-    expect(renderWithProof(proof)).toContain(messages.bestFixedOrder);
+    expect(renderWithProof(proof)).toContain(messages.bestFixedOrder(2));
   }
   expect(renderWithProof("bound")).toContain(messages.bestAnyOrderUpperBound);
   expect(renderWithProof("bound")).toContain(messages.bestFixedOrderUpperBound);

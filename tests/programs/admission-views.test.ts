@@ -1,6 +1,8 @@
+import { listAmountFields } from "@receipts/astro/views/admission/amount-fields.ts";
 import { renderBands } from "@receipts/astro/views/admission/bands.ts";
 import { createEnglishText } from "@receipts/astro/views/admission/english.ts";
 import { createJapaneseText } from "@receipts/astro/views/admission/japanese.ts";
+import { buildOperationTable } from "@receipts/astro/views/admission/operation-table.ts";
 import { renderVerdictTable } from "@receipts/astro/views/admission/verdict-table.ts";
 import { createMarker } from "@receipts/astro/views/mark-numbers.ts";
 import { runInMemory } from "@receipts/command-line/run-in-memory.ts";
@@ -35,8 +37,26 @@ const cases = [
     batch:
       "id,operation,card,shop,amount,fee\np1,pay,card,shop,60.5,7\np2,fill,card,,3,\np3,pay,card,shop,60,0.25",
     flags: ["--scale", "2"],
-    rows: ["p1|pay|card −67.50, shop +60.50, fees +7.00|admitted", "by 27.75 if it ran after p1"],
+    rows: ["p1|pay|card −67.50;shop +60.50;fees +7.00|admitted", "by 27.75 if it ran after p1"],
     labels: ["100.00", "32.50", "floor 0.00", "p3: 27.75 short"],
+  },
+  {
+    name: "decimals, a bounded sum, and operations that are undecided or fit in no order",
+    rules: {
+      operations: { pay: { ...pay, notes: ["till"] } },
+      limits: { ...floor, float: { atLeast: 0, sumOf: ["card", "fees"] } },
+    },
+    state: "card,120.50\nshop,0\nfees,0",
+    batch:
+      "id,card,shop,amount,fee,till\na,card,shop,70,1,\nb,card,kiosk,1,0.5,100\nc,card,shop,-5,0,7\nd,card,shop,1500,22.50,",
+    flags: ["--scale", "2"],
+    rows: [
+      "a|card −71.00;shop +70.00;fees +1.00|admitted",
+      "b|card: card;shop: kiosk;amount: 1.00;fee: 0.50;till: 100|inconclusive\nunknown key: there is no key kiosk.",
+      "c|card: card;shop: shop;amount: −5.00;fee: 0.00;till: 7|refused",
+      "d would put card below its floor (no overdraft) even on its own, and by 1473.00 together with a",
+    ],
+    labels: ["49.50", "d: 1473.00 short"],
   },
   {
     name: "several keys with long names and different sizes",
@@ -80,10 +100,11 @@ describe.for(cases)(
     const text = result.files[0]?.text ?? expect.unreachable(result.stderr);
     const admission = decodeAdmission(text);
     const marker = createMarker("run", { name: "a.json", bytes: Buffer.from(text) });
+    const amountFields = listAmountFields(JSON.stringify(rules));
     const [english, japanese] = [createEnglishText, createJapaneseText].map((create) => {
       const messages = create((name) => name);
       const views = [
-        renderVerdictTable(admission, messages, () => undefined),
+        renderVerdictTable({ ...admission, amountFields }, messages, () => undefined),
         renderBands(admission, messages, "b"),
       ];
       return parseHTML(`<div>${marker.render(views)}</div>`).document;
@@ -94,9 +115,21 @@ describe.for(cases)(
 
     test("list each operation with its verdict", () => {
       const lines = select(".verdicts tr").map((row) =>
-        [...row.children].map((cell) => cell.textContent).join("|"),
+        [...row.children]
+          .map((cell) =>
+            [...cell.childNodes]
+              .map((part) => part.textContent)
+              .join(cell.querySelector("div") ? ";" : ""),
+          )
+          .join("|"),
       );
-      for (const row of rows) expect(lines.join("\n").replaceAll("\u00a0", " ")).toContain(row);
+      for (const row of rows) expect(lines.join("\n")).toContain(row);
+    });
+
+    test("list only the keys of an undecided operation if the decimals of its input are unknown", () => {
+      const { rows } = buildOperationTable(admission);
+      for (const { operation, cells } of rows.filter((it) => !("path" in it.operation)))
+        expect(cells).toEqual([operation.footprint]);
     });
 
     test("label the bands with the solver's amounts", () => {

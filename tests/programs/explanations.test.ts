@@ -115,17 +115,17 @@ const [en, ja] = [admissionMessages.en, admissionMessages.ja];
 test.each(explanations)(
   "$name: the terminal and the page give the same explanation",
   ({ admission, lines }) => {
-    const prefixes = admission.operations.flatMap((operation) =>
+    const reasons = admission.operations.flatMap((operation) =>
       en
         .explainVerdict(operation, admission)
-        .map(() => (operation.verdict === "inconclusive" ? `${operation.reason}. ` : "")),
+        .map(() => (operation.verdict === "inconclusive" ? operation.reason : "")),
     );
     const explained = [
       ...admission.operations.flatMap((operation) => en.explainVerdict(operation, admission)),
       ...en.independence(admission),
     ];
     expect(explained.map((text) => toPlainText([text]))).toEqual(
-      lines.map((line, index) => (prefixes[index] ?? "") + line),
+      lines.map((line, index) => line.replace(/^.*? is inconclusive(?=:)/, reasons[index] ?? "")),
     );
   },
 );

@@ -1,5 +1,6 @@
 import { renderBalances } from "@receipts/astro/views/book/balance-table.ts";
 import { createEnglishText } from "@receipts/astro/views/book/english.ts";
+import { renderJournalTable } from "@receipts/astro/views/book/journal-table.ts";
 import { selectGroups } from "@receipts/astro/views/book/select.ts";
 import { renderVerifyReport } from "@receipts/astro/views/book/verify-report.ts";
 import { renderHtml } from "@receipts/astro/views/html.ts";
@@ -64,6 +65,51 @@ test("the balances have each currency's own decimals", () => {
   for (const row of ["Ann 1,234.56 USD", "Bea −123,456 JPY", "Bea −123.456 KWD"])
     expect(text).toContain(row);
 });
+
+test.for([
+  ["Ann", "Bea"],
+  ["émile", "Zoë"],
+  ["Zoë", "美咲"],
+])("the balances list %s before %s, whatever their ids are", (names) => {
+  for (const [first = "", second = ""] of [names, names.toReversed()]) {
+    const renamed = [
+      { member: ann, name: first },
+      { member: bea, name: second },
+    ];
+    const text = toText(
+      snapshot.groups.map((it) => renderBalances(snapshot, { ...it, members: renamed }, messages)),
+    );
+    expect(text).toMatch(new RegExp(`Currency ${names[0]} .* ${names[1]} `));
+  }
+});
+
+test.for([
+  ["EXPENSE", 1n, "Expense", "paid"],
+  ["EXPENSE", -1n, "Refund", "received"],
+  ["EXPENSE_REVERSAL", -1n, "Expense reversal", "paid"],
+  ["EXPENSE_REVERSAL", 1n, "Refund reversal", "received"],
+] as const)(
+  "a journal of kind %s whose payer's sign is %s is labelled %s",
+  ([kind, sign, heading, type]) => {
+    const book = snapshot.groups[0] ?? expect.unreachable();
+    const journals = book.journals.map((journal) => ({
+      ...journal,
+      kind,
+      postings: journal.postings.map((posting) => ({ ...posting, minor: sign * posting.minor })),
+    }));
+    const options = {
+      snapshot,
+      group: book,
+      messages,
+      showsKeys: false,
+      caption: "",
+      remarks: () => [],
+    };
+    expect(toText(renderJournalTable(journals, options))).toMatch(
+      new RegExp(`${heading} +· Hall.* Ann ${type} 1,234.56`),
+    );
+  },
+);
 
 test("a group that the book lacks fails with the location and the book's groups", () => {
   expect(() => selectGroups(snapshot, "Flat", "a.mdx:3")).toThrow(

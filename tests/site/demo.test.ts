@@ -124,9 +124,7 @@ describe("the admission workbench", () => {
     // The search exceeds its bound, which is shown by text, shape and colour.
     await openFolds();
     await control("parity").press("Space");
-    await expect
-      .poll(() => readText(".explanation p"))
-      .toContain("search bound exhausted. t1 is inconclusive: 24");
+    await expect.poll(() => readText(".explanation p")).toContain("search bound exhausted: 24");
     await expect.poll(() => readText(".lessons")).toContain("The search bound is exceeded.");
     const mark = workbench().locator(".tile .mark").first();
     expect(await mark.textContent()).toBe("inconclusive");

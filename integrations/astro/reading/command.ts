@@ -21,15 +21,3 @@ export function formatSetupCommands(
     materials.some(({ name }) => name === programPath) && `chmod +x ${quotePath(program)}`,
   ].filter((line) => line !== false);
 }
-
-/** Returns the shell commands that install the published archives of programs into `tools/`, and put them on `PATH`. */
-export function formatInstallCommands(
-  files: readonly string[],
-  getUrl: (file: string) => string,
-): readonly string[] {
-  return [
-    ...files.map((file) => `curl -fL --create-dirs -o ${file} ${getUrl(file)}`),
-    `npm install --global --prefix tools ${files.map((file) => `./${file}`).join(" ")}`,
-    'export PATH="$PWD/tools/bin:$PATH"',
-  ];
-}

@@ -6,6 +6,7 @@ import {
 } from "@receipts/formats/engine/manifest.ts";
 import type { Messages } from "receipts/presentation/language/english.ts";
 import { interpolate } from "receipts/presentation/language/messages.ts";
+import type { UsedTool } from "receipts/presentation/tool-archives.ts";
 
 /** Explains a verdict. A match is called exact only if the run's outputs are compared byte for byte. */
 export function describeVerdict(run: Run, verdict: Verdict, messages: Messages): string {
@@ -24,17 +25,29 @@ export function listNeeds({ tools = [], requires }: Run, messages: Messages): re
  * Returns the notes to show beside a run's command: how its outputs were compared, and what it needs besides its input
  * files.
  */
-export function describeConditions(run: Run, messages: Messages): readonly string[] {
+export function describeConditions(
+  run: Run,
+  messages: Messages,
+  tools: readonly UsedTool[] = [],
+): readonly string[] {
   const { normalize = [], tolerance, dependencies = [], environment = [] } = run;
   const patterns = normalize.map((pattern) => `/${pattern}/`).join(", ");
   const variables = environment.map(({ name, value }) =>
     value === undefined ? `${name} (${messages.withheld})` : `${name}=${value}`,
   );
+  const published = tools.filter(({ archive }) => archive !== undefined).map(({ name }) => name);
+  const libraries = interpolate(
+    published.length > 0 ? messages.otherLibraries : messages.libraries,
+    {
+      names: dependencies.join(", "),
+      tools: published.join(messages.separator),
+    },
+  );
   return [
     normalize.length > 0 && interpolate(messages.normalized, { patterns }),
     tolerance !== undefined && !run.recorded && interpolate(messages.tolerance, { tolerance }),
     variables.length > 0 && interpolate(messages.variables, { names: variables.join(", ") }),
-    dependencies.length > 0 && interpolate(messages.libraries, { names: dependencies.join(", ") }),
+    dependencies.length > 0 && libraries,
     discardsStderr(run) && messages.noStderr,
   ].filter((message) => typeof message === "string");
 }

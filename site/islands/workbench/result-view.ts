@@ -49,7 +49,7 @@ export function renderResult({ view }: AdmitDecision): Markup {
     section(messages.headings.bands, renderBandTable(admission, admissionText.bands)),
     section(
       messages.headings.cost,
-      renderWriteRounds(admissionText.rounds, renderFigure),
+      renderWriteRounds(admission.rounds, admissionText.rounds, renderFigure),
       admission.price === null
         ? undefined
         : renderAnyOrderCost(admission.price, admissionText.rounds, renderFigure),

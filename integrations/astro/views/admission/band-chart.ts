@@ -3,6 +3,13 @@ import { formatUnits } from "@receipts/formats/solver/admission-messages.ts";
 import { element, type Markup, type MarkupElement, withSources } from "../markup.ts";
 import { type BandFrame, estimateWidth } from "./band-frame.ts";
 import {
+  areLabelsLegible,
+  listEndLabels,
+  spreadHeight,
+  spreadLabels,
+  type ValueLabel,
+} from "./band-labels.ts";
+import {
   type BandLayout,
   type BandLimit,
   type BandOvershoot,
@@ -24,6 +31,8 @@ type ChartOptions = {
   readonly getEmphasis?: (segment: BandRow["segments"][number]) => string | undefined;
 };
 
+type BandOptions = Omit<ChartOptions, "name">;
+
 /** No line has room for more operations. The rest are counted. */
 const listedMax = 12;
 
@@ -38,10 +47,27 @@ export function renderBandChart(
   options: ChartOptions,
 ): MarkupElement {
   const layout = layOutEscrowBands(admission, options.frame);
-  const rows = layout.rows.map((row, index) =>
-    withSources(renderBandRow(row, layout, options), `/keys/${index}`),
-  );
-  return renderChartFrame(layout, options, rows);
+  const { frame } = options;
+  let addedHeight = 0;
+  const rows = layout.rows.map((row, index) => {
+    const labels = listValueLabels(row, layout, options);
+    const ends = listEndLabels(row, frame);
+    const hasAllEnds = ends.every(({ text }) => row.ends.some((end) => end.text === text));
+    const isCrowded = !hasAllEnds || !areLabelsLegible(labels, frame);
+    const above = isCrowded ? spreadHeight.above : 0;
+    const below = isCrowded && ends.length > 0 ? spreadHeight.below : 0;
+    const y = row.y + addedHeight + above;
+    addedHeight += above + below;
+    const notes = renderNotes(row, layout, options);
+    const band = element(
+      "g",
+      { transform: `translate(0 ${y})` },
+      (isCrowded ? renderCrowdedBand : renderBand)(row, layout, options),
+      below > 0 ? element("g", { transform: `translate(0 ${below})` }, notes) : notes,
+    );
+    return withSources(band, `/keys/${index}`);
+  });
+  return renderChartFrame({ ...layout, height: layout.height + addedHeight }, options, rows);
 }
 
 /** Wraps the rows of a chart in an SVG element, with a description of each interval. */
@@ -77,13 +103,11 @@ export function describeBands(
   return descriptions.join(" ");
 }
 
-function renderBandRow(row: BandRow, layout: BandLayout, options: ChartOptions): MarkupElement {
-  const { y, overshoots, hiddenOvershoots } = row;
+/** Draws the deferred operations and the lists below a band. */
+function renderNotes(row: BandRow, layout: BandLayout, options: ChartOptions): Markup {
+  const { overshoots, hiddenOvershoots } = row;
   const { frame, messages } = options;
-  return element(
-    "g",
-    { transform: `translate(0 ${y})` },
-    renderBand(row, layout, options),
+  return [
     overshoots.map((excess) =>
       renderExcess(excess, messages[excess.kind](excess.id, excess.shortfall)),
     ),
@@ -95,22 +119,53 @@ function renderBandRow(row: BandRow, layout: BandLayout, options: ChartOptions):
           messages.more(hiddenOvershoots.count),
         ),
     frame.compact ? renderOperationLists(row, layout.left, options) : undefined,
-  );
+  ];
 }
 
 /** Draws a key's name, admitted operations, limits, and its initial, lowest and highest balance. */
-export function renderBand(
-  { key, start, segments, ends, limits }: BandRow,
-  { left, right }: BandLayout,
-  { frame, messages, getEmphasis }: Omit<ChartOptions, "name">,
-): Markup {
-  const anchor = start.x > right - 20 ? "end" : "middle";
+export function renderBand(row: BandRow, layout: BandLayout, options: BandOptions): Markup {
   return [
-    element(
-      "text",
-      { class: "name", x: 0, y: frame.hasNamesAbove ? -6 : bandCenterY + 5 },
-      shorten(key.key, frame.width),
+    renderName(row, options.frame, 0),
+    renderRange(row, layout, options),
+    listValueLabels(row, layout, options).map((label) =>
+      renderLabel(label.name, label, label.text),
     ),
+    renderTick("start", row.start.x),
+  ];
+}
+
+/** Draws a band whose labels do not fit at their values. They are spread above and below it, each with a leader line. */
+function renderCrowdedBand(row: BandRow, layout: BandLayout, options: BandOptions): Markup {
+  const { frame } = options;
+  const above = listValueLabels(row, layout, options)
+    .filter(({ name }) => name !== "end")
+    .map((label) => ({ ...label, y: label.y - spreadHeight.above }));
+  const renderLine = (labels: readonly ValueLabel[], y1: number, y2: number) =>
+    spreadLabels(labels, frame.width).map((label) => [
+      element("line", { class: "leader", x1: label.lineX, x2: label.x, y1, y2 }),
+      renderLabel(label.name, label, label.text),
+    ]);
+  return [
+    renderName(row, frame, spreadHeight.above),
+    renderRange(row, layout, options),
+    renderLine(above, bandTop - 6, 3),
+    renderLine(listEndLabels(row, frame), bandTop + bandHeight, bandTop + bandHeight + 10),
+    renderTick("start", row.start.x),
+  ];
+}
+
+function renderName({ key }: BandRow, frame: BandFrame, raisedBy: number): MarkupElement {
+  const y = frame.hasNamesAbove ? -6 - raisedBy : bandCenterY + 5;
+  return renderLabel("name", { x: 0, y }, shorten(key.key, frame.width));
+}
+
+/** Draws the axis, the admitted operations and the lines of the limits. */
+function renderRange(
+  { segments, limits }: BandRow,
+  { left, right }: BandLayout,
+  { getEmphasis }: BandOptions,
+): Markup {
+  return [
     element("line", { class: "base", x1: left, x2: right, y1: bandCenterY, y2: bandCenterY }),
     segments.map((piece) => [
       element("rect", {
@@ -130,16 +185,40 @@ export function renderBand(
           )
         : undefined,
     ]),
-    limits.map((limit) => [
-      renderTick("limit", limit.x),
-      renderLabel("soft", getLimitLabelPosition(limit), formatLimit(limit, frame, messages)),
-    ]),
-    ends.map((end) =>
-      renderLabel("end", { ...end, y: end.isAbove ? 12 : bandCenterY + 4.5 }, end.text),
-    ),
-    renderTick("start", start.x),
-    renderLabel("value", { x: start.x, y: 12, anchor }, start.text),
+    limits.map(({ x }) => renderTick("limit", x)),
   ];
+}
+
+/** Lists the labels of a band from the lowest value, at the positions that they have if there is room. */
+function listValueLabels(
+  { start, ends, limits }: BandRow,
+  { right }: BandLayout,
+  { frame, messages }: BandOptions,
+): readonly ValueLabel[] {
+  const anchor = start.x > right - 20 ? "end" : "middle";
+  const toLimitLabel = (limit: BandLimit): ValueLabel => ({
+    name: "soft",
+    text: formatLimit(limit, frame, messages),
+    lineX: limit.x,
+    x: limit.labelX,
+    y: 12,
+    anchor: limit.labelSide === "left" ? "end" : "start",
+  });
+  const endLabels = ends.map(
+    ({ isAbove, ...end }): ValueLabel => ({
+      ...end,
+      name: "end",
+      lineX: end.x,
+      y: isAbove ? 12 : bandCenterY + 4.5,
+    }),
+  );
+  const labels: readonly ValueLabel[] = [
+    ...limits.filter(({ kind }) => kind === "at_least").map(toLimitLabel),
+    ...endLabels,
+    { ...start, name: "value", lineX: start.x, y: 12, anchor },
+    ...limits.filter(({ kind }) => kind === "at_most").map(toLimitLabel),
+  ];
+  return labels.toSorted((a, b) => a.lineX - b.lineX);
 }
 
 /** Draws how far a deferred operation would push the value past a limit. */
@@ -207,18 +286,21 @@ function formatLimit({ kind, limit }: BandLimit, frame: BandFrame, messages: Cha
   return kind === "at_least" ? messages.floor(limit) : messages.cap(limit);
 }
 
-function getLimitLabelPosition({ labelX, labelSide }: BandLimit): LabelPosition {
-  return { x: labelX, y: 12, anchor: labelSide === "left" ? "end" : "start" };
-}
-
-type LabelPosition = { readonly x: number; readonly y: number; readonly anchor?: string };
+type LabelPosition = {
+  readonly x: number;
+  readonly y: number;
+  readonly anchor?: string;
+  readonly width?: number | undefined;
+};
 
 export function renderLabel(
   name: string,
-  { x, y, anchor }: LabelPosition,
+  { x, y, anchor, width }: LabelPosition,
   text: string,
 ): MarkupElement {
-  return element("text", { class: name, x, y, "text-anchor": anchor }, text);
+  const condensed =
+    width === undefined ? {} : { textLength: width, lengthAdjust: "spacingAndGlyphs" };
+  return element("text", { class: name, x, y, "text-anchor": anchor, ...condensed }, text);
 }
 
 /** Draws a cross on a band, at a balance that is wrong. */

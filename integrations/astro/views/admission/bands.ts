@@ -65,7 +65,11 @@ export function renderBandTable(
     );
     const amounts = [initial, interval.low, interval.high, final].map(format).map(numberCell);
     return withSources(
-      row(rowHead(element("code", {}, key)), amounts, cell(limits.join("; "))),
+      row(
+        rowHead(element("code", {}, key)),
+        amounts,
+        cell(limits.map((limit) => element("div", { class: "bound" }, limit))),
+      ),
       `/keys/${index}`,
     );
   });

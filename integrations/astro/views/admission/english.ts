@@ -10,6 +10,7 @@ import {
   formatUnits,
 } from "@receipts/formats/solver/admission-messages.ts";
 import { joinWithAnd } from "@receipts/formats/text/join-with-and.ts";
+import { pluralize } from "@receipts/formats/text/plural.ts";
 import type { Translate } from "../names.ts";
 import { emphasise, type RichText, strong } from "../rich-text.ts";
 import { englishChartText } from "./chart-text.ts";
@@ -63,13 +64,17 @@ export function createEnglishText(translateName: Translate) {
     },
     // Each of these labels follows a number.
     rounds: {
-      serial: "write rounds, one operation at a time",
-      escrow: "write round for the admitted set",
+      serial: (count: number) =>
+        `write ${pluralize(count, "round", "rounds")}, one operation at a time`,
+      escrow: (count: number) =>
+        `write ${pluralize(count, "round", "rounds")} for the admitted set`,
       admitted: "admitted, safe in every order",
       bestAnyOrder: "in the largest set that is safe in every order",
       bestAnyOrderUpperBound: "is an upper bound for a set that is safe in every order",
-      arrivalOrder: "succeed serially, in arrival order",
-      bestFixedOrder: "succeed in the best fixed order",
+      arrivalOrder: (count: number) =>
+        `${pluralize(count, "succeeds", "succeed")} serially, in arrival order`,
+      bestFixedOrder: (count: number) =>
+        `${pluralize(count, "succeeds", "succeed")} in the best fixed order`,
       bestFixedOrderUpperBound: "is an upper bound for the best fixed order",
     },
   };
@@ -83,7 +88,12 @@ export function explainUndecided(
   const messages = explainOperation(operation, admission);
   return operation.verdict === "refused"
     ? [emphasise(messages.join(" "), [operation.rule])]
-    : [[strong(operation.reason), ". ", ...messages]];
+    : [
+        [
+          strong(operation.reason),
+          messages.join(" ").replace(`${operation.id} is inconclusive`, ""),
+        ],
+      ];
 }
 
 /** Explains a deferral in one sentence: the invariants at risk, the operations in the way, and the amounts that fit. */
@@ -103,16 +113,21 @@ function summarizeDeferral(
 }
 
 function summarizeBound(
-  { bound, key, shortfall, heldBy }: BoundWhyTrace,
+  { bound, key, shortfall, heldBy, smallest }: BoundWhyTrace,
   scale: Admission["scale"],
   translate: Translate,
 ): RichText {
   const side = heldBy.side === "debits" ? "below its floor" : "over its cap";
   const holders = heldBy.ids === undefined ? `${heldBy.upTo} others` : joinWithAnd(heldBy.ids);
+  const excess = `by ${formatUnits(shortfall, scale)}`;
+  const withHolders =
+    smallest.count === 0
+      ? `even on its own, and ${excess} together with ${holders}`
+      : `${excess} if it ran after ${holders}`;
   return [
     `would put ${key} ${side} (`,
     strong(translate(bound)),
-    `) by ${formatUnits(shortfall, scale)}${heldBy.upTo === 0 ? "" : ` if it ran after ${holders}`}`,
+    `) ${heldBy.upTo === 0 ? excess : withHolders}`,
   ];
 }
 

@@ -13,10 +13,14 @@ export function fitFrame(
 ): BandFrame {
   const { keys } = admission;
   const getExtraWidth = (amounts: readonly string[], digits: number) =>
-    digitWidth *
-    amounts.reduce(
-      (most, units) => Math.max(most, formatUnits(units, decimals).length - digits),
-      0,
+    Math.min(
+      // Longer amounts would leave no room for the band.
+      Math.floor(frame.width / 7),
+      digitWidth *
+        amounts.reduce(
+          (most, units) => Math.max(most, formatUnits(units, decimals).length - digits),
+          0,
+        ),
     );
   const bounds = keys.flatMap((key) => key.bounds);
   const extraWidth = getExtraWidth(

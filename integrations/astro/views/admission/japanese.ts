@@ -54,13 +54,13 @@ export function createJapaneseText(translateName: Translate): AdmissionText {
       atMost: (name, limit) => `${translateName(name)}：${limit}以下`,
     },
     rounds: {
-      serial: "回の書き込み（1件ずつの場合）",
-      escrow: "回の書き込み（まとめた場合）",
+      serial: () => "回の書き込み（1件ずつの場合）",
+      escrow: () => "回の書き込み（まとめた場合）",
       admitted: "件を受理（どの順序でも安全）",
       bestAnyOrder: "件（どの順序でも安全な集合の最大）",
       bestAnyOrderUpperBound: "件以下（どの順序でも安全な集合の上界）",
-      arrivalOrder: "件（届いた順に1件ずつ処理する場合）",
-      bestFixedOrder: "件（順序を1つに決めた場合の最大）",
+      arrivalOrder: () => "件（届いた順に1件ずつ処理する場合）",
+      bestFixedOrder: () => "件（順序を1つに決めた場合の最大）",
       bestFixedOrderUpperBound: "件以下（順序を1つに決めた場合の上界）",
     },
   };
@@ -96,12 +96,17 @@ function summarizeDeferral(
 }
 
 function summarizeBound(
-  { bound, key, shortfall, heldBy }: BoundWhyTrace,
+  { bound, key, shortfall, heldBy, smallest }: BoundWhyTrace,
   scale: Admission["scale"],
   translate: Translate,
 ): RichText {
   const [limit, verb] = heldBy.side === "debits" ? ["下限", "下回る"] : ["上限", "超える"];
   const holders = heldBy.ids === undefined ? `ほかの${heldBy.upTo}件` : joinIds(heldBy.ids);
+  if (heldBy.upTo > 0 && smallest.count === 0) {
+    const together = `${holders}と合わせると${formatUnits(shortfall, scale)}${verb}`;
+    const alone = heldBy.side === "debits" ? "下回り" : "超え";
+    return [`単独でも${key}が${limit}（`, strong(translate(bound)), `）を${alone}、${together}`];
+  }
   return [
     `${heldBy.upTo === 0 ? "" : `${holders}の後では`}${key}が${limit}（`,
     strong(translate(bound)),

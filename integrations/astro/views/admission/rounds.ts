@@ -1,4 +1,4 @@
-import type { AdmissionPrice } from "@receipts/formats/solver/admission.ts";
+import type { Admission, AdmissionPrice } from "@receipts/formats/solver/admission.ts";
 import { element, type Markup, type MarkupElement } from "../markup.ts";
 import type { AdmissionText } from "./english.ts";
 
@@ -12,13 +12,14 @@ type LabelledFigure = { readonly pointer: string; readonly label: string };
 
 /** Renders the number of write rounds needed with serial execution and with escrow admission. */
 export function renderWriteRounds(
+  { serial, escrow }: Admission["rounds"],
   messages: AdmissionText["rounds"],
   renderFigure: FigureRenderer,
 ): MarkupElement {
   return renderFigureList(
     [
-      { pointer: "/rounds/serial", label: messages.serial },
-      { pointer: "/rounds/escrow", label: messages.escrow },
+      { pointer: "/rounds/serial", label: messages.serial(serial) },
+      { pointer: "/rounds/escrow", label: messages.escrow(escrow) },
     ],
     renderFigure,
   );
@@ -43,12 +44,12 @@ export function renderAnyOrderCost(
           ? messages.bestAnyOrderUpperBound
           : messages.bestAnyOrder,
       },
-      { pointer: "/price/arrivalSerial", label: messages.arrivalOrder },
+      { pointer: "/price/arrivalSerial", label: messages.arrivalOrder(price.arrivalSerial) },
       {
         pointer: "/price/bestFixedOrder/size",
         label: isUpperBound(price.bestFixedOrder)
           ? messages.bestFixedOrderUpperBound
-          : messages.bestFixedOrder,
+          : messages.bestFixedOrder(price.bestFixedOrder.size),
       },
     ],
     renderFigure,

@@ -9,11 +9,18 @@ import {
 import { lookUp } from "../names.ts";
 import { type RichText, renderRichText } from "../rich-text.ts";
 import { columnHead, scrollable, table, viewScroll } from "../table.ts";
+import { estimateWidth } from "./band-frame.ts";
 import type { AdmissionText } from "./english.ts";
-import { buildOperationTable } from "./operation-table.ts";
+import { buildOperationTable, type TabulatedBatch } from "./operation-table.ts";
 
-type DecidedBatch = Pick<Admission, "operations" | "replay" | "scale">;
+type DecidedBatch = TabulatedBatch & Pick<Admission, "replay">;
 type Row = ReturnType<typeof buildOperationTable>["rows"][number];
+
+/** A table that is wider than a column of text, or than a phone, has its cells below each operation's verdict there. */
+const stackingClasses = [
+  { widthMin: 620, name: "stacks-always" },
+  { widthMin: 330, name: "stacks-on-phone" },
+];
 
 /** Renders the operations in arrival order. Below each operation that was not admitted, a row gives the reason. */
 export function renderVerdictTable(
@@ -22,18 +29,32 @@ export function renderVerdictTable(
   getAnchor: (id: string) => string | undefined,
 ): Markup {
   const { columns, rows } = buildOperationTable(admission);
-  const fields = columns.map(({ name, numeric }) =>
-    element(
-      "th",
-      { scope: "col", class: numeric && "number" },
-      lookUp(messages.fields, messages.translateName(name)),
-    ),
+  const headings = columns.map(({ name }) =>
+    lookUp(messages.fields, messages.translateName(name)).replace(/^./u, (it) => it.toUpperCase()),
   );
+  const fields = columns.map(({ numeric }, index) =>
+    element("th", { scope: "col", class: numeric && "number" }, headings[index]),
+  );
+  const width = estimateTableWidth([
+    [[messages.operation], ...headings.map((heading) => [heading]), [messages.verdict]],
+    ...rows.map(({ operation: { id, verdict }, cells }) => [
+      [id],
+      ...cells,
+      [`* ${messages.verdicts[verdict]}`],
+    ]),
+  ]);
+  const stacking = stackingClasses.find(({ widthMin }) => width >= widthMin)?.name;
   const renderRow = ({ operation, cells }: Row, position: number): Markup => {
     const { id, verdict } = operation;
-    const values = cells.map((cell, index) =>
-      element("td", { class: columns[index]?.numeric === true && "number" }, cell),
-    );
+    const values = cells.map((lines, index) => {
+      const { name, numeric = false } = columns[index] ?? {};
+      const hasLabel = stacking !== undefined && name !== "effects";
+      return element(
+        "td",
+        { class: numeric && "number", "data-column": hasLabel && headings[index] },
+        name === "effects" ? lines.map((line) => element("div", {}, line)) : lines,
+      );
+    });
     const reasons = explain(operation, admission, messages);
     return [
       element(
@@ -52,9 +73,24 @@ export function renderVerdictTable(
   const label = messages.table;
   return scrollable(
     label,
-    table({ class: "receipts-view verdicts", label, head, rows: rows.map(renderRow) }),
+    table({
+      class: ["receipts-view verdicts", stacking].filter(Boolean).join(" "),
+      label,
+      head,
+      rows: rows.map(renderRow),
+    }),
     viewScroll,
   );
+}
+
+/** Estimates the pixels that a table needs to break no line of its cells. */
+function estimateTableWidth(rows: readonly Row["cells"][]): number {
+  const widths: number[] = [];
+  for (const cells of rows)
+    for (const [index, lines] of cells.entries())
+      for (const line of lines)
+        widths[index] = Math.max(widths[index] ?? 0, estimateWidth(line, 8));
+  return widths.reduce((sum, width) => sum + 16 + width, -16);
 }
 
 function explain(

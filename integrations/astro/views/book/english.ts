@@ -28,6 +28,13 @@ const kinds = {
     EXCHANGE_GIVE: "gives",
     EXCHANGE_TAKE: "receives",
   } satisfies Record<PostingKind, string>,
+  // The labels that differ for an expense with a negative total.
+  refund: {
+    EXPENSE: "Refund",
+    EXPENSE_REVERSAL: "Refund reversal",
+    EXPENSE_PAID: "received",
+    EXPENSE_SHARE: "share",
+  },
 };
 
 const findings = {
@@ -94,7 +101,8 @@ export function createEnglishText(translateTitle: Translate) {
     ...kinds,
     journalTable: (group: string) => `Journals for ${translateTitle(group)}, oldest first`,
     journalsTitle: (group: string) => `Journals for ${translateTitle(group)}`,
-    balanceTable: (group: string) => `Balances for ${translateTitle(group)}`,
+    balanceTable: (group: string) =>
+      `Balances for ${translateTitle(group)} (positive: is owed, negative: owes)`,
     unnamedGroup: "an unnamed group",
     postingType: "Type",
     member: "Member",

@@ -23,6 +23,12 @@ const kinds = {
     EXCHANGE_GIVE: "渡す",
     EXCHANGE_TAKE: "受け取る",
   },
+  refund: {
+    EXPENSE: "返金",
+    EXPENSE_REVERSAL: "返金の逆仕訳",
+    EXPENSE_PAID: "受け取り",
+    EXPENSE_SHARE: "取り分",
+  },
 };
 
 const findings = {
@@ -87,7 +93,7 @@ export function createJapaneseText(translateTitle: Translate): LedgerText {
     ...kinds,
     journalTable: (group) => `「${translateTitle(group)}」の仕訳（追記された順）`,
     journalsTitle: (group) => `「${translateTitle(group)}」の仕訳`,
-    balanceTable: (group) => `「${translateTitle(group)}」の残高`,
+    balanceTable: (group) => `「${translateTitle(group)}」の残高（プラスは貸し、マイナスは借り）`,
     unnamedGroup: "名前のないグループ",
     postingType: "種類",
     member: "メンバー",

@@ -6,7 +6,7 @@ import type {
 import { type Attributes, element, type Markup, withSources } from "../markup.ts";
 import { cell, columnHead, numberCell, numberHead, row } from "../table.ts";
 import type { LedgerText } from "./english.ts";
-import { formatLedgerAmount, getMemberName } from "./ledger-text.ts";
+import { formatLedgerAmount, getKindLabels, getMemberName } from "./ledger-text.ts";
 
 type JournalTableOptions = {
   readonly snapshot: LedgerSnapshot;
@@ -48,6 +48,7 @@ function renderJournalRows(
   { snapshot, group, messages, showsKeys, remarks }: JournalTableOptions,
 ): Markup {
   const { sequence, kind, title, date, key, postings } = journal;
+  const labels = getKindLabels(journal, messages);
   const [year = 0, month = 0, day = 0] = date.split("-").map(Number);
   const time = element("time", { datetime: date }, messages.formatDate(year, month, day));
   const details = [time, ...remarks(journal)].map((item) => [" · ", item]);
@@ -55,10 +56,7 @@ function renderJournalRows(
     "th",
     { scope: "rowgroup", colspan: 5 },
     [element("span", { class: "sequence" }, String(sequence)), " "],
-    [
-      element("b", {}, messages.journals[kind]),
-      title === null ? "" : ` · ${messages.translateTitle(title)}`,
-    ],
+    [element("b", {}, labels[kind]), title === null ? "" : ` · ${messages.translateTitle(title)}`],
     element(
       "span",
       { class: "soft" },
@@ -70,7 +68,7 @@ function renderJournalRows(
   const rows = postings.map(({ member, kind: postingKind, currency, minor }, index) =>
     row(
       cell(getMemberName(group, member)),
-      element("td", { class: "soft" }, messages.postings[postingKind]),
+      element("td", { class: "soft" }, labels[postingKind]),
       [minor, -minor].map((side) => {
         if (side <= 0n) return numberCell("");
         const text = formatLedgerAmount(snapshot, currency, side);

@@ -1,6 +1,11 @@
 import { formatDecimal } from "@receipts/formats/ledger/minor.ts";
-import type { LedgerSnapshot, SnapshotGroup } from "@receipts/formats/ledger/snapshot.ts";
+import type {
+  LedgerSnapshot,
+  SnapshotGroup,
+  SnapshotJournal,
+} from "@receipts/formats/ledger/snapshot.ts";
 import { formatThousands } from "../thousands.ts";
+import type { LedgerText } from "./english.ts";
 
 /** Formats minor units with thousands separators and a minus sign as wide as a digit. */
 export function formatLedgerAmount(
@@ -13,6 +18,15 @@ export function formatLedgerAmount(
   return formatDecimal(minor, BigInt(exponent))
     .replace(/\d+/, (integer) => formatThousands(BigInt(integer)))
     .replace(/^-/, "\u2212");
+}
+
+/** Returns the labels for the kinds of a journal and its postings. An expense with a negative total is a refund. */
+export function getKindLabels({ kind, postings }: SnapshotJournal, messages: LedgerText) {
+  const paid = postings
+    .filter((posting) => posting.kind === "EXPENSE_PAID")
+    .reduce((sum, { minor }) => sum + minor, 0n);
+  const isRefund = kind === "EXPENSE_REVERSAL" ? paid > 0n : paid < 0n;
+  return { ...messages.journals, ...messages.postings, ...(isRefund && messages.refund) };
 }
 
 /** Returns a member's name, or the end of the id if the member is unknown. */

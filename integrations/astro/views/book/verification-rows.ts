@@ -1,7 +1,7 @@
 import type { LedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
 import type { Verification } from "@receipts/formats/ledger/verification.ts";
 import type { LedgerText } from "./english.ts";
-import { formatLedgerAmount, getMemberName, shortenId } from "./ledger-text.ts";
+import { formatLedgerAmount, getKindLabels, getMemberName, shortenId } from "./ledger-text.ts";
 
 /** A table row for one check of the ledger verification, with the problems that the check found (its findings). */
 export type VerificationRow = {
@@ -90,5 +90,5 @@ function formatField(
   const journal = group?.journals.find((it) => it.journal === value);
   return journal === undefined
     ? shortenId(value)
-    : `#${journal.sequence} ${messages.journals[journal.kind]}`;
+    : `#${journal.sequence} ${getKindLabels(journal, messages)[journal.kind]}`;
 }
