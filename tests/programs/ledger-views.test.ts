@@ -5,6 +5,7 @@ import { selectGroups } from "@receipts/astro/views/book/select.ts";
 import { renderVerifyReport } from "@receipts/astro/views/book/verify-report.ts";
 import { renderHtml } from "@receipts/astro/views/html.ts";
 import type { Markup } from "@receipts/astro/views/markup.ts";
+import { minorSchema } from "@receipts/formats/ledger/minor.ts";
 import { decodeLedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
 import { type Verification, verificationSchema } from "@receipts/formats/ledger/verification.ts";
 import { expect, test } from "vitest";
@@ -95,7 +96,10 @@ test.for([
     const journals = book.journals.map((journal) => ({
       ...journal,
       kind,
-      postings: journal.postings.map((posting) => ({ ...posting, minor: sign * posting.minor })),
+      postings: journal.postings.map((posting) => ({
+        ...posting,
+        minor: minorSchema.parse(String(sign * posting.minor)),
+      })),
     }));
     const options = {
       snapshot,
