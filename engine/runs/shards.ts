@@ -72,8 +72,14 @@ export async function saveShard(
       );
     }
     // The outputs alone do not show that an observed run reads undeclared files, so such a run is left out.
-    const { run: measured, verdict } = comparisons.find(({ run }) => run.id === id) ?? {};
-    if (measured && getRunOptions(measured).isTraced && verdict !== "good") continue;
+    // So is a new result that may be private.
+    const {
+      run: measured,
+      verdict,
+      isUnreviewed,
+    } = comparisons.find(({ run }) => run.id === id) ?? {};
+    if (measured && (getRunOptions(measured).isTraced || isUnreviewed) && verdict !== "good")
+      continue;
     for (const [name, bytes] of files) write.set(`runs/${id}/${name}`, bytes);
     const { exitCode, undeclared, materials, usage } = execution;
     const run = before.runs.find((each) => each.id === id);

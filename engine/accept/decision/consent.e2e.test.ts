@@ -1,5 +1,6 @@
 import { existsSync, rmSync } from "node:fs";
 import { expect, test, vi } from "vitest";
+import { sha256 } from "../../bytes.ts";
 import { runReceipts } from "../../command-line.testing.ts";
 import {
   commit,
@@ -136,8 +137,114 @@ test("--withhold of an input is refused with a command that withholds all that d
 test("the results of an input that git starts to ignore need consent once", async () => {
   await newPipeline({ show: "cat data/a.csv" });
   runInProject("echo data/ >>.gitignore; git rm -q --cached data/a.csv");
-  await follow(await receipts("accept", 1));
+  const refusal = /show reads the private .*/.exec(await receipts("publish ../site", 1))?.[0] ?? "";
+  expect(existsSync(inRoot("../site"))).toBe(false);
+  expect(await receipts("rerun", 1)).toContain(refusal);
+  expect(await receipts("accept", 1)).toContain(refusal);
+  await follow(refusal);
   await receipts("accept");
+  await receipts("publish ../site");
+});
+
+test.for([
+  "accept count --publish stdout.txt",
+  "add size -- wc -c data/a.csv",
+  "add show -- sh show.sh",
+])(
+  "%s does not settle the other results of an input that git starts to ignore",
+  async (command) => {
+    await newPipeline({ show: "cat data/a.csv", count: "wc -l data/a.csv" });
+    runInProject("echo data/ >>.gitignore; git rm -q --cached data/a.csv");
+    await follow(await receipts(command, 2));
+    expect(existsSync(inRoot("accepted/show"))).toBe(false);
+    await receipts("publish ../site");
+  },
+);
+
+test.for(["cat pay.csv", "true"])(
+  "a public text is not withdrawn when its script gains a private output and runs %s",
+  async (step) => {
+    await newPipeline({ show: "echo hi" });
+    write("pay.csv", row);
+    editScripts({ show: `echo hi; ${step}; cp pay.csv pay-2.csv` });
+    expect(await receipts("accept", 1)).toMatch(/accept show --publish stdout.txt$/m);
+    expect(readResult("show")).toBe("hi");
+    await receipts("accept show --withhold stdout.txt");
+  },
+);
+
+test.for([
+  ["private data and the result", 1, () => write("pay.csv", row.repeat(3))],
+  ["only private data", 0, () => write("pay.csv", "a\nb\n")],
+  ["only the script", 0, () => editScripts({ count: "wc -c <pay.csv >count.txt" })],
+] as const)("--publish after a review and a change of %s exits with %i", async ([, code, edit]) => {
+  await newPayroll();
+  write("pay.csv", row.repeat(2));
+  await receipts("accept", 1);
+  edit();
+  await receipts("accept --publish count.txt", code);
+  expect(read("accepted/count/count.txt") === "1\n").toBe(code === 1);
+  await receipts("accept --publish count.txt");
+});
+
+test("a job that passes --publish every time is not refused, even if its commits are dropped", async () => {
+  await newPayroll();
+  for (const count of [2, 3, 4]) {
+    write("pay.csv", row.repeat(count));
+    await receipts("accept --publish count.txt");
+    await receipts("rerun --all");
+    if (count === 3) git("reset", "--quiet", "--hard");
+  }
+});
+
+test("no report has the digest of a result that lacks consent", async () => {
+  await newPayroll();
+  await added("next", "tee next.txt <count.txt");
+  await receipts("accept");
+  write("pay.csv", row.repeat(2));
+  const output = await receipts("rerun", 1);
+  const digest = sha256(Buffer.from("2\n")).slice(0, 12);
+  expect(output + read(`${artifactsDirectory}/rerun.json`)).not.toContain(digest);
+});
+
+test("add and accept refuse a command with a secret of the .env file that it reads", async () => {
+  const token = "tok_9f8e7d6c5b4a3210";
+  newRepository({ ".gitignore": ".env\n", ".env": `API_TOKEN=${token}\n`, "job.sh": "true" });
+  await receipts(`add job -- sh job.sh ${token}`);
+  editScripts({ job: ". ./.env" });
+  expect(await receipts("accept", 1)).toContain("the value of API_TOKEN from .env");
+  expect(await receipts(`add job -- sh job.sh ${token}`, 2)).toContain("API_TOKEN");
+  await receipts("add job -- sh job.sh");
+});
+
+test("a page and accept name the withheld output that is to be published", async () => {
+  await newPayroll();
+  await added("rows", "cp pay.csv rows.txt");
+  await receipts("accept");
+  const reader = createProjectReader({ root, artifacts: artifactsDirectory });
+  expect(() => reader.readBytes("artifacts/rows/rows.txt")).toThrow("rows --publish rows.txt");
+  const output = await receipts("accept rows --publish rows.txt");
+  expect(output).toContain("Now public: rows.txt");
+  expect(output).not.toMatch(/\(withheld\)|unchanged/);
+});
+
+test("publish does not advise an accept that needs a missing private input", async () => {
+  newRepository({ ".gitignore": "/*.csv\n", "pay.csv": row });
+  await added("rows", "cp pay.csv rows.csv; wc -l <pay.csv >count.csv");
+  await receipts("accept --publish count.csv");
+  runInProject("rm -f *.csv");
+  const output = await receipts("publish ../site --allow-unavailable");
+  expect(output).not.toMatch(/accept rows$|lacks.*rows.csv/m);
+});
+
+test("one advised command publishes ignored public data with its results", async () => {
+  newRepository({ ".gitignore": "*.csv\n", "a.csv": "1\n", "b.csv": "2\n" });
+  await added("sum", "cat a.csv b.csv | tee sum.txt");
+  const output = await receipts("accept");
+  await follow(output.slice(output.indexOf("If the data is public")));
+  write("b.csv", "3\n");
+  await receipts("accept");
+  expect(readResult("sum")).toBe("1 3");
 });
 
 test("a result that an earlier release published stays public until it changes", async () => {
@@ -167,7 +274,7 @@ test("an accepted output that 0.17.0 withheld without a mark stays withheld", as
 
 test("publishing an input leaves its outputs withheld, and names them", async () => {
   await newPayroll();
-  await added("rows", "cat pay.csv");
+  await added("rows", "tee rows.txt <pay.csv");
   await receipts("accept");
   await follow(await receipts("accept --publish pay.csv"));
   expect(read("accepted/rows/stdout.txt")).toBe(row);

@@ -12,8 +12,7 @@ export function checkExposure({
   accepted: { before, after, executions },
   choices,
 }: Decision): void {
-  const versions = { before: before.runs, after: after.runs };
-  checkOtherReaders(versions, choices.withhold, new Set(executions.keys()));
+  checkOtherReaders({ before, after: after.runs }, choices, new Set(executions.keys()));
   const saved = after.runs.filter(({ id }) => executions.has(id));
   const files = listWithheldFiles(saved).filter(({ path }) => existsSync(inRoot(path)));
   if (files.length === 0) return;

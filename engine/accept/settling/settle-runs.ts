@@ -1,5 +1,6 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { checkArtifacts, clearArtifacts } from "../../ownership/run-files.ts";
+import { type LastExecutions, readLastExecutions } from "../../runs/cache/run-cache.ts";
 import type { RunResult } from "../../runs/comparison/compare-run.ts";
 import { createRedactor, redactComparison } from "../../runs/comparison/withheld-content.ts";
 import { type RunGraph, runInDependencyOrder, withProducers } from "../../runs/inputs/run-graph.ts";
@@ -34,6 +35,8 @@ export type SettledRuns = {
   readonly graph: RunGraph;
   /** The outputs that are no longer written, and whose copies the runs did not see. */
   readonly obsolete: readonly FormerOutput[];
+  /** The results that the author could read before these replaced them. */
+  readonly replaced: LastExecutions;
 };
 
 /** Each other run can outdate a result once or twice. A run that needs this many executions more fails. */
@@ -50,6 +53,7 @@ export function settleRuns(options: SettleOptions): Promise<SettledRuns> {
   return withExecutionLock(async () => {
     const file = withExtraRuns(await readManifest(), options.extraRuns ?? []);
     const settlement = createSettlement(file.manifest.runs, options);
+    const replaced = readLastExecutions();
     await executeUntilSettled(settlement, file, options);
     const results = settlement.listResults();
     const reported = options.isWithholding
@@ -59,7 +63,13 @@ export function settleRuns(options: SettleOptions): Promise<SettledRuns> {
         }))
       : results;
     writeReports(createRerunResult(reported, file));
-    return { file, results, graph: settlement.getGraph(), obsolete: settlement.listObsolete() };
+    return {
+      file,
+      results,
+      graph: settlement.getGraph(),
+      obsolete: settlement.listObsolete(),
+      replaced,
+    };
   });
 }
 

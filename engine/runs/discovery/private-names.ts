@@ -1,5 +1,6 @@
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { getOutputPath } from "../../paths/outputs.ts";
+import { createNameTest } from "../../privacy/private-words.ts";
 import type { Execution } from "../execution/execution.ts";
 import { getFirstBytes } from "../inputs/content.ts";
 import { readScripts } from "../inputs/scripts.ts";
@@ -17,12 +18,10 @@ export function checkOutputNames(
   if (files.length === 0 || sources.length === 0) return undefined;
   const inputs = run.materials.filter((it) => !isWithheld(it)).map(({ name }) => name);
   const known = [readScripts(run), run.directory, ...inputs].join("\n");
-  const contents = sources.flatMap((name) => materials.get(name) ?? []).map(getFirstBytes);
-  const isPrivate = (word: string) =>
-    !known.includes(word) && contents.some((bytes) => bytes.includes(word));
-  const listWords = (name: string) =>
-    name.replace(/\.\w+$/, "").match(/\p{L}[\p{L}\p{N}]{3,}|\d{5,}/gu) ?? [];
-  const file = files.find((name) => listWords(name).some(isPrivate));
+  const texts = sources
+    .flatMap((name) => materials.get(name) ?? [])
+    .map((content) => getFirstBytes(content).toString());
+  const file = files.find(createNameTest(texts, known));
   return (
     file &&
     `names the output ${file} after private data, and the name of a withheld file is public. Number such files, or discard their directory with \`add --temporary\`. If the names may be public, pass their directory to --withhold.`
