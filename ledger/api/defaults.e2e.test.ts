@@ -94,6 +94,16 @@ test("after a restore, a form changes its own entry, and not another that has go
   expect(await listTitles(restored)).toEqual(["Rent", "Coffee"]);
 });
 
+test("a form that is out of date is refused with the advice to load its entry again", async () => {
+  const { ledger } = await setUp();
+  orThrow(await add(ledger, tea, now()));
+  const entry = orThrow(await entries(ledger, { group }))[0]?.form.entry ?? "";
+  orThrow(await remove(ledger, { group, entry }, now()));
+  expect(await remove(ledger, { group, entry }, now())).toMatchObject({
+    problem: { code: "undone_already", message: expect.stringMatching(/load the entry again$/) },
+  });
+});
+
 test("a second removal is refused and names undo, however it selects the entry", async () => {
   const { ledger } = await setUp();
   orThrow(await add(ledger, tea, now()));
@@ -101,7 +111,7 @@ test("a second removal is refused and names undo, however it selects the entry",
   const removed = orThrow(await entries(ledger, { group }))[0]?.form.entry ?? "";
   for (const entry of ["Tea", "1", "2", removed])
     expect(await remove(ledger, { group, entry }, now()), entry).toMatchObject({
-      problem: { message: expect.stringContaining("`undo`") },
+      problem: { message: expect.stringMatching(/`undo (2|ENTRY)`/) },
     });
   expect(await listTitles(ledger)).toEqual([]);
   orThrow(await undo(ledger, { group, entry: removed }, now()));

@@ -17,6 +17,15 @@ const rent = "add Rent 90 EUR --paid Ann --date 2026-11-01";
 const balancesAfterRent = ["Ann 60.00 EUR", "Bea -30.00 EUR", "Carl -30.00 EUR"];
 const carlLeavesCommands = [rent, "pay Carl Ann 30 EUR", "group leave Carl --date 2026-11-30"];
 
+test.each([
+  ["delete 1", "`evenly undo 2 --group Flat --data flat`"],
+  ["delete 2", "`evenly undo 2 --group Flat --data flat`"],
+  ["delete 9", "`evenly log --group Flat --data flat`"],
+])("the refusal of %s advises a command for the same ledger and group", async (line, hint) => {
+  const { run } = await setUpFlatGroup(rent, "delete 1");
+  expect((await run(`${line} --data flat --group Flat --yes`)).err).toContain(hint);
+});
+
 describe("undo", () => {
   test("reverts one more command each time, and fails when none is left", async () => {
     const { write, run, balances } = await setUpFlatGroup(

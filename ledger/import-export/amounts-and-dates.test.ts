@@ -29,6 +29,13 @@ test.each([
   );
 });
 
+test.each(["\\98,000", "¥98,000", "98,000"])(
+  "the cell %s without a currency is refused with the command that names one",
+  async (cell) => {
+    expect(await convert([`2026-10-01;${cell}`])).toMatch(/^exit 2: .*--currency CODE\n$/s);
+  },
+);
+
 test.each([
   ["26/10/01 26/10/15", "", 'exit 2: evenly: a.csv: "26/10/01" may start with its year'],
   ["26/10/01 26/10/15", "--dates year-first", "2026-10-01 700 EUR, 2026-10-15 700 EUR"],

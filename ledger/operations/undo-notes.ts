@@ -1,9 +1,10 @@
 import { success } from "@receipts/formats/result.ts";
+import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import type { OperationResult } from "./base/result.ts";
 import type { GroupHistory, HistoryStep } from "./log/history.ts";
 import type { GroupWithMembers } from "./members/groups.ts";
 import { type Absence, writeMembership } from "./members/membership.ts";
-import type { OutboxNote } from "./members/notes.ts";
+import type { FileListing, OutboxNote } from "./members/notes.ts";
 import { setGroupName, setMemberName } from "./rename.ts";
 import type { WriteContext } from "./write/record-entry.ts";
 
@@ -29,7 +30,7 @@ export async function undoNotes(
   return success(noteIds);
 }
 
-/** Describes the reversal of each membership and name change among these steps. */
+/** Describes the reversal of each membership and name change among these steps, and of an import without entries. */
 export function describeUndoneNotes(
   steps: readonly HistoryStep[],
   group: GroupWithMembers,
@@ -45,10 +46,20 @@ export function describeUndoneNotes(
       case "member.renamed":
       case "group.renamed":
         return [`Renamed ${note.to} back to ${note.from}.`];
+      case "file.imported":
+        return steps.some(({ kind }) => kind === "entry")
+          ? []
+          : [describeUndoneImport(note.listing)];
       default:
         return [];
     }
   });
+}
+
+function describeUndoneImport(listing: FileListing | undefined): string {
+  const kind = listing?.isDeclared ? "sheet" : "file";
+  const source = listing?.name === undefined ? "a file" : `the ${kind} ${quoteInput(listing.name)}`;
+  return `Undid the last import of ${source}. This changes no balance, only which rows belong to which file.`;
 }
 
 function getNotes(steps: readonly HistoryStep[]): readonly OutboxNote[] {

@@ -142,7 +142,7 @@ describe.each(storedLedgers)(
       if (isOtherCluster) {
         expect(await evenly("status", "--format", "json")).toMatchObject({
           status: 1,
-          err: expect.stringContaining("`evenly relay rebase`"),
+          err: expect.stringContaining("`evenly relay rebase --d"),
         });
         const rejectedRelay = await evenly("relay");
         expect(rejectedRelay.err).toContain("the database was restored");

@@ -204,7 +204,7 @@ describe("importing an exported table that was edited in a spreadsheet", () => {
   test("reports an entry whose row was deleted from the table", async () => {
     const { importCsv, table } = await setUpExportedTable();
     expect((await importCsv(table.replace(/2026.*/, ""))).out).toContain(
-      "not in the file: 2026-10-02 Soap, 9.00 EUR (still counted; `evenly delete 1` reverses it)",
+      "not in the file: 2026-10-02 Soap, 9.00 EUR (still counted; `evenly delete 1 --group Flat` reverses it)",
     );
   });
 

@@ -111,6 +111,36 @@ describe("a file that leaves a choice", () => {
   });
 });
 
+describe("undo after an import that changes no entry", () => {
+  // biome-ignore format: one case per line
+  test.each<[string, Step, Step, string, Step, number]>([
+    ["a mistyped name", named, [`a.csv --sheet janury ${drop}`, january], 'sheet "janury"', [`${named[0]} ${drop}`, [phone, food, water]], -53],
+    ["a takeover", unnamed, ["a.csv --sheet bills", january], 'sheet "bills"', [`a.csv --sheet other --replaces 1 ${drop}`, [rent]], 450],
+    ["kept rows of a sheet", named, [`${named[0]} --keep-missing`, [rent]], 'sheet "january"', [`${named[0]} ${drop}`, [rent]], 450],
+    ["kept rows of a file", unnamed, ["b.csv --keep-missing", [rent]], 'file "b"', [`a.csv --sheet bills --replaces 1 ${drop}`, [rent]], 450],
+  ])("reverses %s, but not its repeat or the command before it", async (...[, first, step, source, next, ann]) => {
+    const { run, write, importRows, balances } = await createFlat(first);
+    await write("add Tea 4 EUR --paid Bea");
+    for (const each of [step, step]) expect(await importRows(each)).toMatchObject({ status: 0 });
+    const { out } = await run("undo", { answers: ["y"] });
+    expect(out).toContain(`Undid the last import of the ${source}`);
+    expect(await balances()).toContain("Ann 395.00 EUR");
+    expect(await write("undo")).toContain("“Tea”");
+    expect(await importRows(next)).toMatchObject({ status: 0 });
+    expect(await balances()).toContain(`Ann ${ann}.00 EUR`);
+  });
+});
+
+test("a file with a changed and a deleted row is refused before any question", async () => {
+  const { run, toFile } = await createFlat(named);
+  const file = toFile([named[0], ["01-01,Rent,950,Ann", phone, food]]);
+  const line = `import ${named[0]} --own --group Flat --currency EUR`;
+  expect(await run(line, { ...file, answers: ["u"] })).toMatchObject({ status: 2, prompts: [] });
+  expect(await run(`${line} --keep-missing`, { ...file, answers: ["u"] })).toMatchObject({
+    status: 0,
+  });
+});
+
 describe("a row whose entry was edited in evenly", () => {
   const edit = "edit Rent --for Bea";
   const rest = [phone, food, water];
@@ -162,6 +192,15 @@ describe("a sheet with --date", () => {
     const count = await countEvents();
     await run(`${command} ${flags}`, { csv });
     expect(await countEvents()).toBe(count);
+  });
+
+  test("is replaced by another file only with --drop-missing", async () => {
+    const { run, balances } = await createFlat();
+    await run(command, { csv: trip });
+    const csv = "Item,Cost,Payer\nBoat,8,Ann";
+    expect(await run(command.replace(drop, ""), { csv })).toMatchObject({ status: 2 });
+    expect(await run(command, { csv })).toMatchObject({ status: 0 });
+    expect(await balances()).toContain("Ann 4.00 EUR");
   });
 
   test("is not doubled by another date", async () => {
@@ -229,7 +268,9 @@ describe("an entry that was added by hand, and has a row in a named sheet", () =
     const { importRows, write, balances } = await createFlat();
     await write(add);
     await importRows(toStep(plumber));
-    expect((await importRows(toStep())).out).toMatch(/Plumber.*still counted; `evenly delete 1`/);
+    expect((await importRows(toStep())).out).toMatch(
+      /Plumber.*still counted; `evenly delete 1 --group Flat`/,
+    );
     expect(await balances()).toContain("Ann 60.00 EUR");
   });
 });

@@ -18,14 +18,6 @@ export function createMentionTest(
   };
 }
 
-/** Returns whether a text has no words besides these names, as "Ann -> Bea". */
-export function namesOnlyPeople(text: string, names: readonly string[]): boolean {
-  const known = new Set(names.flatMap((name) => toWords(name).split(" ")));
-  return toWords(text)
-    .split(" ")
-    .every((word) => known.has(word));
-}
-
 /** Returns whether a text has a name as whole words, as "Ann et Bea" has "Ann". */
 export function containsName(text: string, name: string): boolean {
   return includesWords(toWords(text), toWords(name));

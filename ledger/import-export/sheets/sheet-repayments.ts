@@ -16,3 +16,20 @@ export function hasRepaymentWord(
     )
   );
 }
+
+/** Returns whether a description has a word for a repayment in another language. Most also mean a shop's refund. */
+export function hasForeignRepaymentWord(title: string): boolean {
+  return /r(?:ü|ue)ck(?:ge)?zahl|ausgleich|abrechnung|überweis|erstatt|rembours|virement|reembols|rimbors|terugbetal|verreken/.test(
+    normalizeLabel(title),
+  );
+}
+
+/** Returns whether a row is about a debt to a lender, as "Mortgage repayment" is. That is an expense. */
+export function isLoanRow({
+  title,
+  category,
+}: Readonly<Record<"title" | "category", string>>): boolean {
+  return /\b(?:loans?|mortgage|finance)\b|ローン|奨学金/.test(
+    normalizeLabel(`${title} ${category}`),
+  );
+}

@@ -13,6 +13,8 @@ type SummedRow = {
 
 type Sum = { readonly amount: bigint; readonly count: number };
 
+type TotalRow<Row> = { readonly row: Row; readonly count: number };
+
 /** The sums of the rows so far, by `listSumKeys`. */
 type Sums = Map<string, Sum>;
 
@@ -21,16 +23,20 @@ const totalRowsMax = 202;
 
 /**
  * Finds the rows that equal the sum of the rows above them, for one payer or for all. In the middle of a sheet that
- * happens by chance, so a row there must also lack a date or have a label such as "Total".
+ * happens by chance, so a row there must also lack a date or have a label such as "Total". Each total maps to the number
+ * of rows that it and the totals beside it cover.
  */
-export function findTotalRows<Row extends SummedRow>(rows: readonly Row[]): ReadonlySet<Row> {
-  const totals = new Set<Row>();
+export function findTotalRows<Row extends SummedRow>(
+  rows: readonly Row[],
+): ReadonlyMap<Row, number> {
+  const totals = new Map<Row, number>();
   // A total covers the whole sheet, or the rows since the previous totals.
   const [sheetSums, sectionSums]: readonly [Sums, Sums] = [new Map(), new Map()];
   for (const [index, row] of rows.entries()) {
     if (totals.has(row)) continue;
     const found = findRun(rows, index, [sheetSums, sectionSums]);
-    for (const each of found) totals.add(each);
+    const covered = found.reduce((sum, { count }) => sum + count, 0);
+    for (const each of found) totals.set(each.row, covered);
     if (found.length > 0) sectionSums.clear();
     else for (const sums of [sheetSums, sectionSums]) addToSums(sums, row);
   }
@@ -42,8 +48,8 @@ function findRun<Row extends SummedRow>(
   rows: readonly Row[],
   start: number,
   allSums: readonly Sums[],
-): readonly Row[] {
-  const run: { readonly row: Row; readonly count: number }[] = [];
+): readonly TotalRow<Row>[] {
+  const run: TotalRow<Row>[] = [];
   for (let index = start; run.length < totalRowsMax; index += 1) {
     const row = rows[index];
     const count = row && countSummedRows(row, allSums);
@@ -54,7 +60,7 @@ function findRun<Row extends SummedRow>(
   const isClosing = start + run.length === rows.length;
   const end = isClosing ? -1 : run.findIndex(({ row }) => !isMarked(row));
   const totals = end === -1 ? run : run.slice(0, end);
-  return totals.some(({ count }) => count > 1) ? totals.map(({ row }) => row) : [];
+  return totals.some(({ count }) => count > 1) ? totals : [];
 }
 
 /** Returns the most rows whose sum a row equals. A row without a payer may name one in its description instead. */

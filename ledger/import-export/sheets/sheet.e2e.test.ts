@@ -88,7 +88,7 @@ describe("importing a plain sheet", () => {
     ["an import without a ledger", command.replace(" --own", "")],
   ])("%s warns of the payers, but advises neither undo nor apply", async (_, line) => {
     const { err } = await createTestShell(await ledgers.fresh()).run(line, { csv: sheet });
-    expect(err).toContain("name all members with `evenly group add`");
+    expect(err).toContain("name all members with `evenly group add Flat NAMES`");
     expect(err).not.toMatch(/undo|apply/);
   });
 

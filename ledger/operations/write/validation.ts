@@ -1,6 +1,7 @@
 import type { Event, WriteOffRecorded } from "@receipts/formats/ledger/events.ts";
 import { success } from "@receipts/formats/result.ts";
 import { getEventMembers } from "../../delivery/event.ts";
+import { formatCommand } from "../../messages/printed-commands.ts";
 import { formatMoney } from "../../messages/problem-messages.ts";
 import type { OperationResult } from "../base/result.ts";
 import { apiFailure } from "../base/result.ts";
@@ -69,7 +70,7 @@ function rejectFormerMember(
   group: GroupWithMembers,
   detail = "",
 ): OperationResult<never> {
-  const hint = `\`evenly group add ${group.name} ${name}\` adds them again`;
+  const hint = `\`${formatCommand(["group", "add", group.name, name])}\` adds them again`;
   return apiFailure("left", `${name} left ${group.name} on ${left}${detail}: ${hint}`, name);
 }
 
