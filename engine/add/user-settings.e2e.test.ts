@@ -31,10 +31,10 @@ test.each([
   [download, ".toolrc", "~/.toolrc"],
   [download, ".config/tool", "~/.config"],
 ])(
-  "a run with %o that reads ~/%s is kept without it, with one warning",
+  "a run with %o whose result does not depend on ~/%s is kept without it, with one warning",
   async (options, name, place) => {
     newHome();
-    write("bench.sh", `cat ~/${name}; echo 12`);
+    write("bench.sh", `cat ~/${name} >/dev/null; echo 12`);
     const output = await addOutput("bench", ["sh", "bench.sh"], options);
     expect(output.match(/(?<=without your settings and caches: ).*(?=\. No deploy)/g)).toEqual([
       place,
@@ -46,6 +46,7 @@ test.each([
 );
 
 test.each([
+  ["cat ~/.toolrc; echo 12", "the result changes without ~/.toolrc"],
   ["cat ~/.toolrc ~/data/.a", "a change: ~/data/.a. "],
   ["cat ~/.cache/../go/src/a", "a change: ~/go/src/a. "],
   ["cat ~/.toolrc; ls ~", "reads outside the project"],
