@@ -25,7 +25,9 @@ export async function describePublishedTools(
   const tools = named.filter((name) => sums.includes(getArchiveName(name)));
   if (tools.length === 0) return undefined;
   const files = tools.map(getArchiveName);
-  const commands = formatInstallCommands(files, (file) => quoteArgument(getUrl(copy, file)));
+  const install = formatInstallCommands(files, (file) => quoteArgument(getUrl(copy, file)));
+  // The sandbox hides the directory in which the audit starts.
+  const commands = ['cd "$(mktemp -d)"', ...install, "cd -"];
   const names = joinWithAnd(tools);
   const cause = tools.every((name) => getInstalledVersion(name) !== undefined)
     ? `it did not give the published result with this machine's ${names}. It may need other libraries, or the published`

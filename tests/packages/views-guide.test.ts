@@ -63,6 +63,20 @@ test("a reviewer repeats the admission with the commands on its page", async () 
   );
 });
 
+test("a reviewer's audit repeats every run after the commands that it prints", async () => {
+  const reviewer = mkdtempSync(path.join(scratch, "auditor-"));
+  const audit = `"${site}/node_modules/.bin/receipts" audit "${site}/dist" --rerun`;
+  // npm puts this repository's own yichus and evenly on PATH.
+  const PATH = userEnvironment.PATH.split(":")
+    .filter((it) => !it.endsWith("/.bin"))
+    .join(":");
+  const report = await runScript(reviewer, `${audit} || true`, { PATH });
+  const commands = Array.from(report.matchAll(/Run `(.*?)`/g), ([, command]) => command);
+  expect(commands, report).toHaveLength(2);
+  const repeated = await runScript(reviewer, [...commands, audit].join("\n"), { PATH });
+  expect(repeated).toMatch(/reruns +passed/);
+});
+
 test("a view of a run without its document fails the build with the post's line", async () => {
   const body =
     'import { Verdicts } from "@receipts/astro/yichus";\n\n<Verdicts run="costs/ledger" />';
