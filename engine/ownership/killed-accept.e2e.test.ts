@@ -20,7 +20,8 @@ test("a killed accept leaves no private rows that git would commit, and the next
   await acceptWith();
   write("staff.csv", listStaff(60));
   const args = [signalBeforeRename("SIGKILL", inRoot("clean.csv")), program, "accept"];
-  expect(spawnSync(process.execPath, args, { cwd: root }).signal).toBe("SIGKILL");
+  const env = { ...process.env, CI: undefined, GITHUB_ACTIONS: undefined };
+  expect(spawnSync(process.execPath, args, { cwd: root, env }).signal).toBe("SIGKILL");
   await waitForLockRemoval(root);
 
   const hasRows = (name: string) => readFileSync(inRoot(name), "utf8").includes("p11@example.com");

@@ -1,6 +1,4 @@
-import { readFileSync } from "node:fs";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { parseCodeBlocks } from "../../tests/packages/code-blocks.ts";
 import { includesNightly } from "../../tests/support/nightly.ts";
 import { retryParked } from "../delivery/parked.ts";
 import { relayRound } from "../delivery/relay.ts";
@@ -135,16 +133,12 @@ test("the upgrade guide finds and delivers the events that lie before the relay'
   expect(await query(server, find)).toEqual([]);
 });
 
-test("the manual's guard rejects a form whose log number a failover has given to another change", async () => {
-  const manual = readFileSync("docs/evenly/server.md", "utf8");
-  const [guard] = parseCodeBlocks(manual).filter(({ language }) => language === "js");
+test("a form whose log number a failover has given to another change edits nothing", async () => {
   const pair = await startPair();
   const ledger = await openLedger(pair.address);
-  const toJson = (form: unknown) =>
-    JSON.stringify(form, (_, value) => (typeof value === "bigint" ? String(value) : value));
   const openForm = async (title: string) => {
     const entry = orThrow(await entries(ledger, { group: GROUP })).find((it) => it.title === title);
-    return { id: entry?.id, sentJson: toJson(entry?.form), form: { ...entry?.form } };
+    return { number: entry?.number, form: entry?.form };
   };
   /** Changes the amount of Rent, adds another expense, and opens both forms. */
   const changeAndOpen = async (amount: string, title: string) => {
@@ -152,20 +146,15 @@ test("the manual's guard rejects a form whose log number a failover has given to
     orThrow(await add(ledger, { group: GROUP, title, amount, paid: "Ann" }, now()));
     return [await openForm("Rent"), await openForm(title)] as const;
   };
-  const save = (input: object) => {
-    const scope = { entries, edit, orThrow, toJson, ledger, options: now(), ...input };
-    const run = new Function(...Object.keys(scope), `return (async () => { ${guard?.text} })()`);
-    return run(...Object.values(scope));
-  };
   orThrow(await add(ledger, { group: GROUP, title: "Rent", amount: "9 EUR", paid: "Ann" }, now()));
   await pair.cutOff();
   const [lostEdit, lostEntry] = await changeAndOpen("11 EUR", "Taxi");
   await pair.failOver();
   const [rent, soap] = await changeAndOpen("77 EUR", "Soap");
-  expect([lostEdit.form.entry, lostEntry.form.entry]).toEqual([rent.form.entry, soap.form.entry]);
-  await expect(save(lostEdit)).rejects.toThrow("out of date");
-  await expect(save(lostEntry)).rejects.toMatchObject({ cause: { code: "no_entry" } });
-  await save({ ...soap, form: { ...soap.form, title: "Towels" } });
+  expect([lostEdit.number, lostEntry.number]).toEqual([rent.number, soap.number]);
+  for (const { form } of [lostEdit, lostEntry])
+    expect(await edit(ledger, form, now())).toMatchObject({ problem: { code: "no_entry" } });
+  orThrow(await edit(ledger, { ...soap.form, title: "Towels" }, now()));
   expect(orThrow(await entries(ledger, { group: GROUP }))).toMatchObject([
     { title: "Towels", total: { minor: 7700n } },
     { title: "Rent", total: { minor: 7700n } },

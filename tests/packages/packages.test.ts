@@ -237,6 +237,7 @@ describe("on a server", async () => {
       table: "accounts",
       keyColumn: "account",
       balanceColumn: "balance",
+      idsTable: "applied_ids",
     };
     const script = `require("yichus/postgres").openAdmitter(${JSON.stringify(options)}).then(async ({ submit, close }) => {
       console.log((await submit(${JSON.stringify(transfer("rent", "ann", "bo", 10))})).verdict);

@@ -80,13 +80,15 @@ const trip = [
 ];
 const inYear = (year: number, rows: readonly string[]) => rows.map((row) => `${year}-${row},Ann`);
 
-test("a file with only corrected rows updates the sheet that --sheet names", () => {
+test("a file with only corrected rows updates the import that --replaces names", () => {
   const { importSheet, readAnnBalance } = createGroup("Corrections");
   importSheet("trip.csv", inYear(2026, trip));
   const rows = inYear(2026, ["05-02,Lunch,30", "05-06,Boat,60"]);
   importSheet("corrections.csv", rows, [
     "--sheet",
     "trip",
+    "--replaces",
+    "1",
     "--changed",
     "update",
     "--keep-missing",
@@ -99,7 +101,7 @@ test.each([
   { release: "0.6.0", journals: 7, file: "sheet-1.csv", flags: [] },
   { release: "0.7.0", journals: 12, file: "sheet-2.csv", flags: [] },
   { release: "0.8.0", journals: 8, file: "november-2.csv", flags: ["--column", "Who ate=sharers"] },
-  { release: "0.9.0", journals: 9, file: "february-1.csv", flags: [] },
+  { release: "0.9.0", journals: 9, file: "february-1.csv", flags: ["--keep-missing"] },
 ])(
   "a sheet of release $release gets a name without a journal, and keeps it in a backup",
   ({ release, journals, file, flags }) => {

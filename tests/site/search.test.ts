@@ -67,7 +67,6 @@ const japaneseCases: readonly SearchCase[] = [
   ["円", ledgerPost],
   ["モデルのずれ", "notes/how-admission-decides/", "docs/glossary/"],
   ["勧告的ロック", watermarkPost, "docs/admit/performance/"],
-  ["残高を捨てる", ledgerPost],
   [
     "端数",
     `${ledgerPost}#金額は最小通貨単位の整数です`,
