@@ -134,7 +134,7 @@ const messages = {
   copied: "Copied.",
   clipboardBlocked: "The browser blocked clipboard access. The report is selected below:",
   downloadNotice: (siteSize: string | undefined, databaseSize: string) =>
-    `The audit downloads the published files (${siteSize === undefined ? "size not available" : `${siteSize} before compression`}), and PostgreSQL for the ledger runs (${databaseSize}). It reads each page at both of its addresses, and skips the copies of packages under old names. It reruns programs in this tab, which can take several minutes. You can stop it at any time, or leave parts out under “Audit options”.`,
+    `The audit downloads the published files (${siteSize === undefined ? "size not available" : `${siteSize} before compression`}), and PostgreSQL for the ledger runs (${databaseSize}). It reads each page at both of its addresses. It reruns programs in this tab, which can take several minutes. You can stop it at any time, or leave parts out under “Audit options”.`,
   skipped: "skipped",
   runsSkipped: (count: number) =>
     `${count === 1 ? "1 ledger run was" : `${count} ledger runs were`} skipped, as you chose.`,

@@ -115,7 +115,7 @@ export const messages: AuditMessages = {
   copied: "コピーしました。",
   clipboardBlocked: "ブラウザーがコピーを許可しませんでした。下の報告を選択しました。",
   downloadNotice: (siteSize, databaseSize) =>
-    `公開中のファイル（${siteSize === undefined ? "サイズは取得できていません" : `圧縮前で${siteSize}`}）と、台帳の実行に使うPostgreSQL（${databaseSize}）をダウンロードします。各ページは2つのアドレスの両方で読み、古い名前で残しているパッケージのコピーは除きます。このタブでプログラムを再実行するため、数分かかることがあります。いつでも中止でき、「検証する範囲を選ぶ」で対象を減らすこともできます。`,
+    `公開中のファイル（${siteSize === undefined ? "サイズは取得できていません" : `圧縮前で${siteSize}`}）と、台帳の実行に使うPostgreSQL（${databaseSize}）をダウンロードします。各ページは2つのアドレスの両方で読みます。このタブでプログラムを再実行するため、数分かかることがあります。いつでも中止でき、「検証する範囲を選ぶ」で対象を減らすこともできます。`,
   skipped: "スキップ",
   runsSkipped: (count) => `台帳の実行${count}件は、指定どおりスキップしました。`,
 };
