@@ -259,10 +259,9 @@ if (includesNightly) {
     expect((await scan(runSteps("/cached/kim"))).out).toContain("as with a cache");
   });
 
-  test("a failed scan command fails a scan without findings only with --strict", async () => {
+  test("a failed scan command fails a scan without findings", async () => {
     const command = `${runSteps("/deposit/kim")}; exit 3`;
-    expect((await scan(command)).status).toBe(0);
-    expect((await scan(command, { strict: true })).status).toBe(1);
+    expect((await scan(command)).status).toBe(1);
   });
 
   test("a request to the server's own port fails a scan without findings only with --strict, and a test's own write does not", async () => {
