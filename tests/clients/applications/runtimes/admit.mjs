@@ -11,6 +11,7 @@ const { submit, close } = await user.run("opener", () =>
     table: "accounts",
     keyColumn: "account",
     balanceColumn: "balance",
+    idsTable: "applied_ids",
     onNotice() {},
     write: (operations) =>
       process.stdout.write(
