@@ -13,7 +13,7 @@ export function testProjectPages(sites: readonly StoredSite[]): void {
 
   test.for(sites)(
     "the project of release $release builds the same files, outputs and figures, without its private data",
-    async ({ release, base = "/blog/", usesWorkflows, posts = [], prepare, check }) => {
+    async ({ release, base = "/blog/", usesWorkflows, posts = [], figures, prepare, check }) => {
       const project = restoreProject(installed, release);
       prepare?.(project);
       const build = usesWorkflows ? deployProject : buildProject;
@@ -31,9 +31,8 @@ export function testProjectPages(sites: readonly StoredSite[]): void {
       expect(readOutputs(site)).toEqual(readOutputs(published));
       expect(listLeaks(release, files)).toEqual([]);
 
-      const { figures } = getStoredProject(release).report ?? {};
       expect(JSON.parse(project.receipts(`audit ${site} --format json`))).toMatchObject({
-        figures,
+        figures: figures ?? getStoredProject(release).report?.figures,
       });
       for (const post of posts) {
         expect(listResults(site, post)).not.toEqual([]);

@@ -18,6 +18,8 @@ export type StoredSite = {
   readonly usesWorkflows?: boolean;
   /** The posts whose figures, tables and listings must have the same text as in the published copy. */
   readonly posts?: readonly string[];
+  /** The number of figures that an audit checks, if it differs from that of the published copy. */
+  readonly figures?: number;
   readonly prepare?: (project: RestoredProject) => void;
   /** Checks what was new in the release. */
   readonly check?: (built: BuiltSite) => void;
@@ -73,6 +75,8 @@ export const storedSites: readonly StoredSite[] = [
   {
     release: "0.10.0",
     posts: ["trees"],
+    // The published copy also marks four cells of its tables.
+    figures: 8,
     check: ({ site, files }) => {
       expect(listResults(site, "trees").slice(0, 4)).toEqual(["717", "405", "53", "58.25"]);
       const post = files["posts/trees/index.html"] ?? "";
