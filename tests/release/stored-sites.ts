@@ -74,11 +74,18 @@ export const storedSites: readonly StoredSite[] = [
   },
   {
     release: "0.10.0",
-    posts: ["trees"],
     // The published copy also marks four cells of its tables.
     figures: 8,
     check: ({ site, files }) => {
-      expect(listResults(site, "trees").slice(0, 4)).toEqual(["717", "405", "53", "58.25"]);
+      expect(listResults(site, "trees")).toEqual([
+        "717",
+        "405",
+        "53",
+        "58.25",
+        "name|value|spring|41|autumn|53|",
+        "name|value|north|67|south|79|",
+        "runner|seconds|Bea|58.25|",
+      ]);
       const post = files["posts/trees/index.html"] ?? "";
       expect(post).toMatch(/<receipts-rerun .*<textarea[^>]*>\s*oak,312/s);
       expect(Object.keys(files)).toContain(/_astro\/rerun-frame-\w+\.html/.exec(post)?.[0]);
