@@ -138,7 +138,8 @@ test("a form whose log number a failover has given to another change edits nothi
   const ledger = await openLedger(pair.address);
   const openForm = async (title: string) => {
     const entry = orThrow(await entries(ledger, { group: GROUP })).find((it) => it.title === title);
-    return { number: entry?.number, form: entry?.form };
+    if (!entry?.form) throw new Error(`${title} has no form`);
+    return { number: entry.number, form: entry.form };
   };
   /** Changes the amount of Rent, adds another expense, and opens both forms. */
   const changeAndOpen = async (amount: string, title: string) => {

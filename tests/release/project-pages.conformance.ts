@@ -32,7 +32,7 @@ export function testProjectPages(sites: readonly StoredSite[]): void {
       expect(listLeaks(release, files)).toEqual([]);
 
       expect(JSON.parse(project.receipts(`audit ${site} --format json`))).toMatchObject({
-        figures: figures ?? getStoredProject(release).report?.figures,
+        figures: figures ?? getStoredProject(release).report?.["figures"],
       });
       for (const post of posts) {
         expect(listResults(site, post)).not.toEqual([]);
