@@ -21,7 +21,7 @@ export function findWithheldInputs(runs: readonly Run[], root: string): Withheld
 
 /**
  * Returns the outputs whose content must not be shown, by the path that they would have: `artifacts/ID/NAME`. The
- * preview of a development server shows the outputs that nobody has decided about, such as those of a draft.
+ * preview of a development server shows the undecided outputs, such as those of a draft.
  */
 export function listWithheldOutputs(
   runs: readonly Run[],
