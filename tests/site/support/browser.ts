@@ -1,5 +1,5 @@
 import { lstatSync } from "node:fs";
-import { type Browser, chromium } from "playwright-core";
+import { type Browser, chromium, type Locator, type Page } from "playwright-core";
 import { requireChromium } from "../../../scripts/install/browser.ts";
 
 /** How long a test waits for a page to show something. A busy machine may need all of it. */
@@ -62,7 +62,25 @@ export async function openBrowser(extraArgs: readonly string[] = []): Promise<Br
   browser.newContext = async (options) => {
     const context = await newContext(options);
     context.setDefaultTimeout(timeoutMs);
+    context.once("page", waitBeforePressing);
     return context;
   };
   return browser;
+}
+
+let isPressWrapped = false;
+
+/**
+ * Makes every locator's `press` wait until its element is visible, as `click` does. Playwright does not wait, and a
+ * hidden element cannot take the focus, so the key would reach another element whenever a script loads slowly.
+ */
+function waitBeforePressing(page: Page): void {
+  if (isPressWrapped) return;
+  isPressWrapped = true;
+  const prototype: Locator = Object.getPrototypeOf(page.locator("html"));
+  const { press } = prototype;
+  prototype.press = async function (this: Locator, key, options) {
+    await this.waitFor();
+    return press.call(this, key, options);
+  };
 }
