@@ -7,7 +7,6 @@ export const indexFile = "docs/README.md";
 export const projectFiles: ReadonlyMap<string, string> = new Map([
   ["ARCHITECTURE.md", "docs/architecture"],
   ["CHANGELOG.md", "docs/changelog"],
-  ["CHANGELOG-EARLIER.md", "docs/changelog/earlier"],
   ["CONTRIBUTING.md", "docs/contributing"],
   ["bench/README.md", "docs/benchmarks"],
   ["LICENSE", "docs/license"],

@@ -71,9 +71,9 @@ function findNodeExecutables(): readonly string[] {
   ];
 }
 
-test("the evenly package has the migration that the changelog runs on a logical replica", () => {
+test("the evenly package has the migration that the manual runs on a logical replica", () => {
   const [file = ""] =
-    /node_modules\/evenly\/\S+\.sql/.exec(readFileSync("CHANGELOG.md", "utf8")) ?? [];
+    /node_modules\/evenly\/\S+\.sql/.exec(readFileSync("docs/upgrading.md", "utf8")) ?? [];
   expect(readFileSync(path.join(directory, file), "utf8")).toBe(
     readFileSync(path.join("ledger/migrations", path.basename(file)), "utf8"),
   );

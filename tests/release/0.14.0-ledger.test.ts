@@ -1,6 +1,6 @@
-import { readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, onTestFinished, test } from "vitest";
 import { copyOfFixture, fixtureDump } from "./fixture-files.ts";
 import { compile, expectSuccess, installedPackages, runNode } from "./installed-packages.ts";
 import { linkEvenly } from "./ledger-commands.ts";
@@ -54,10 +54,4 @@ describe("a ledger of release 0.14.0 keeps its events, entries, retries and form
     evenly("migrate");
     check("check.mjs");
   });
-});
-
-test("the package has the migration that the changelog of 0.14.0 names for replicas", () => {
-  expect(readdirSync(path.join(installed.directoryOf("evenly"), "migrations"))).toContain(
-    "0018_2027-01-02_delivery_order.sql",
-  );
 });
