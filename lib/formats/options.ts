@@ -20,40 +20,31 @@ type NameOf<Options> = Options extends unknown ? keyof Options : never;
 /** Returns `true` for a valid value, and otherwise what it must be, such as "a string". */
 export type ValueCheck = (value: unknown) => true | string;
 
-/** A misspelled option or an invalid value. `path` is its key, such as `layout.scale`. */
+/** An unknown option or an invalid value. `path` is its key, such as `layout.scale`. */
 type OptionProblem = { readonly path: string; readonly message: string };
 
 type AnyTable = { readonly [name: string]: true | ValueCheck | AnyTable };
 
-/** Receives a warning. */
-type Warn = (message: string) => void;
-
 /**
- * Returns a problem if a value is invalid, or a key is a misspelling of an option that is not set. Any other unknown key
- * is reported to `warn`, once per process, so that callers can spread a larger object. `subject` starts the messages.
+ * Returns a problem if a key is unknown or a value is invalid. An ignored key could be the one that asks for a dry run,
+ * a rule or a filter. `subject` starts the messages.
  */
 export function checkOptions<Options>(
   subject: string,
   options: Options,
   table: NoInfer<OptionTable<Options>>,
-  warn: Warn = warnOnConsole,
 ): OptionProblem | undefined {
-  return checkObject(options, table as AnyTable, { subject, prefix: "", warn });
+  return checkObject(options, table as AnyTable, { subject, prefix: "" });
 }
 
-type Context = { readonly subject: string; readonly prefix: string; readonly warn: Warn };
+type Context = { readonly subject: string; readonly prefix: string };
 
 function checkObject(given: unknown, table: AnyTable, context: Context): OptionProblem | undefined {
   const options = (typeof given === "object" ? (given ?? {}) : {}) as Record<string, unknown>;
-  const unknownKeys = Object.keys(options).filter(
+  const unknownKey = Object.keys(options).find(
     (key) => !Object.hasOwn(table, key) && options[key] !== undefined,
   );
-  if (unknownKeys.length > 0) {
-    const absentNames = Object.keys(table).filter((name) => options[name] === undefined);
-    const problem = findMisspelling(unknownKeys, absentNames, context);
-    if (problem !== undefined) return problem;
-    warnOnce(unknownKeys, context);
-  }
+  if (unknownKey !== undefined) return describeUnknown(unknownKey, Object.keys(table), context);
   for (const name in table) {
     const entry = table[name] ?? true;
     if (entry === true) continue;
@@ -63,19 +54,22 @@ function checkObject(given: unknown, table: AnyTable, context: Context): OptionP
   return undefined;
 }
 
-function findMisspelling(
-  keys: readonly string[],
+/** A message does not list more names than this, as for the keys of a translation. */
+const listedNamesMax = 30;
+
+function describeUnknown(
+  key: string,
   names: readonly string[],
   { subject, prefix }: Context,
-): OptionProblem | undefined {
-  for (const key of keys) {
-    const name = names.find((candidate) => isMisspelling(key, candidate));
-    if (name === undefined) continue;
-    const path = prefix + key;
-    const message = `${subject}: unknown option ${quoteInput(path)}. Rename it to "${prefix}${name}", or remove it.`;
-    return { path, message };
-  }
-  return undefined;
+): OptionProblem {
+  const intended = names.find((name) => isMisspelling(key, name));
+  const list = names.length > listedNamesMax ? "" : ` The options are ${names.join(", ")}.`;
+  const advice =
+    intended === undefined
+      ? `Remove it.${list}`
+      : `Rename it to "${prefix}${intended}", or remove it.`;
+  const path = prefix + key;
+  return { path, message: `${subject}: unknown option ${quoteInput(path)}. ${advice}` };
 }
 
 function checkValue(
@@ -89,24 +83,4 @@ function checkValue(
   const expected = entry(value);
   if (expected === true) return undefined;
   return { path, message: `The option ${path} must be ${expected}.` };
-}
-
-const reportedKeys = new Set<string>();
-
-/** Keys can come from a service's requests. Beyond this many, they are forgotten, and their warnings repeat. */
-const reportedKeysMax = 1000;
-
-function warnOnce(keys: readonly string[], { subject, prefix, warn }: Context): void {
-  const toId = (key: string) => `${subject} ${prefix}${key}`;
-  const newKeys = keys.filter((key) => !reportedKeys.has(toId(key)));
-  if (newKeys.length === 0) return;
-  if (reportedKeys.size >= reportedKeysMax) reportedKeys.clear();
-  for (const key of newKeys) reportedKeys.add(toId(key));
-  const list = newKeys.map((key) => quoteInput(prefix + key)).join(", ");
-  warn(`${subject}: ignoring the unknown ${newKeys.length === 1 ? "option" : "options"} ${list}.`);
-}
-
-function warnOnConsole(message: string): void {
-  // biome-ignore lint/suspicious/noConsole: it works in a browser, and test runners show it beside the test.
-  console.warn(message);
 }

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import fs from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { createAstroProject } from "./astro-project.ts";
 import { createRefusalPage, findRefusal } from "./refusal-page.ts";
 
@@ -75,8 +75,6 @@ let log = "";
 
 beforeAll(async () => {
   await createAstroProject(project, files);
-  const packageFile = "node_modules/receipts/package.json";
-  write(packageFile, JSON.stringify({ ...JSON.parse(read(packageFile)), version: "0.9.7" }));
   const { status, stdout } = run(`git init -q; echo private.csv >>.gitignore; receipts init
     receipts add work --recorded --stderr -- sh work.sh
     receipts add hidden --recorded -- wc -l private.csv
@@ -105,8 +103,14 @@ test("the build warns about a title and separators once, and only where they are
   ]);
 });
 
-test("the build warns once that receipts is of another release", () => {
-  expect(log.match(/but receipts is release 0\.9\.7.*receipts-astro\.tgz/g)).toHaveLength(1);
+test("the build fails if receipts is of another release", () => {
+  const packageFile = "node_modules/receipts/package.json";
+  const original = read(packageFile);
+  onTestFinished(() => write(packageFile, original));
+  write(packageFile, JSON.stringify({ ...JSON.parse(original), version: "0.9.7" }));
+  const { status, stdout } = run(build);
+  expect(stdout).toMatch(/but receipts is release 0\.9\.7.*receipts-astro\.tgz/);
+  expect(status).toBe(1);
 });
 
 test("a run's page shows a malformed table as text, and links to a long one", () => {

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import type { AstroConfig } from "astro";
 import pg from "pg";
-import { afterAll, expect, onTestFinished, test, vi } from "vitest";
+import { afterAll, expect, onTestFinished, test } from "vitest";
 import { openProject, publishInto, refresh } from "../../engine/index.ts";
 import { root } from "../../engine/project.ts";
 import { loadProjectProvider } from "../../engine/runs/programs/provider.ts";
@@ -66,14 +66,12 @@ await client.query(`create table shop (account text primary key, balance bigint 
   insert into shop values ('ann', 5)`);
 await client.end();
 
-// biome-ignore lint/suspicious/noConsole: every warning goes where the tests look for it.
-const warn = (message: string) => console.warn(message);
-const onNotice = (message: string) => message.startsWith("Created") || warn(message);
+const ignore = () => undefined;
 
 async function openShop(keys: object = {}) {
   const table = { table: "shop", keyColumn: "account", balanceColumn: "balance" };
   const database = server.url();
-  const admitter = await openAdmitter({ sources, database, ...table, onNotice, ...keys });
+  const admitter = await openAdmitter({ sources, database, ...table, onNotice: ignore, ...keys });
   onTestFinished(admitter.close);
   return admitter;
 }
@@ -100,7 +98,8 @@ function loadConfig(config: string) {
 
 const json = JSON.stringify;
 const astroConfig = { base: "/", build: { format: "directory" } } as AstroConfig;
-const astro = (options: object) => resolveSettings(options, astroConfig, { root: "/", warn });
+const astro = (options: object) =>
+  resolveSettings(options, astroConfig, { root: "/", warn: ignore });
 const figure = (props: { readonly at?: string; readonly format?: Intl.NumberFormatOptions }) =>
   checkProps({ url: new URL("https://example.com/page"), props }, "Figure", {
     at: true,
@@ -148,7 +147,6 @@ const entryPoints: readonly (readonly [string, string, string, string, Call])[] 
   ["provided.programs", "modules", "program.module", "UnusableFileError", async (keys) => (await loadConfig(`export const provided = { programs: () => new Map([["a", { program: ${json(keys)} }]]) };`)).programs(new Set())],
   ["the Astro integration", "language", "languages", "Error", astro],
   ["the messages of the Astro integration", "good_means", "messages.en.goodMeans", "Error", (en) => astro({ messages: { en } })],
-  ["an Astro component", "At", "at", "Error", figure],
   ["the format of a figure", "maximumFractionDigit", "format.maximumFractionDigits", "Error", (format) => figure({ format })],
 ];
 
@@ -173,49 +171,24 @@ test.for(entryPoints)("%s rejects the key %s, and names %s", async ([, key, name
   );
 });
 
-/** Keys of configurations and database rows. Several are one letter away from an option. */
-const ordinaryKeys = "url host port name user role data code stage status model sale guest review";
-
-/** evenly's calls have this code. */
-const isLedgerCall = ([, , , code]: (typeof entryPoints)[number]) => code === "shape";
-
-test.for(entryPoints.filter(isLedgerCall))(
-  "%s rejects any other unknown key",
-  async ([, , , , call]) => {
-    expect(await findError(call, { colour: "value" })).toMatch(/^shape: .*unknown option "colour"/);
-  },
-);
-
-test.for(entryPoints.filter((each) => !isLedgerCall(each)))(
-  "%s ignores other unknown keys, with one warning",
-  async ([title, , , , call]) => {
-    const spy = vi.spyOn(console, "warn").mockImplementation(() => undefined);
-    onTestFinished(() => spy.mockRestore());
-    // A process reports a key only once, so each entry point has a key of its own.
-    const ownKey = `unknown_${title.replaceAll(/\W/g, "_")}`;
-    const keys = Object.fromEntries(
-      [...ordinaryKeys.split(" "), ownKey].map((key) => [key, "value"]),
-    );
-    expect(await findError(call, keys)).toBeUndefined();
-    await findError(call, keys);
-    expect(spy.mock.calls.flat().filter((message) => message.includes(ownKey))).toEqual([
-      expect.stringContaining("ignoring the unknown option"),
-    ]);
-  },
-);
-
-test("a misspelled key only gives a warning if the option is set too, and none if it has no value", async () => {
-  const spy = vi.spyOn(console, "warn").mockImplementation(() => undefined);
-  onTestFinished(() => spy.mockRestore());
-  const options = { lints: "warn", Lints: "error", stepMax: undefined } as const;
-  expect(await yichus.evaluate(program, "A", options)).toMatchObject({ ok: true });
-  expect(spy.mock.calls).toEqual([['yichus evaluate: ignoring the unknown option "Lints".']]);
+test.for(entryPoints)("%s rejects any other unknown key", async ([, , , code, call]) => {
+  expect(await findError(call, { colour: "value" })).toMatch(
+    new RegExp(`^${code}: .*unknown option ".*colour"`),
+  );
 });
 
-test("a configuration file in CommonJS gives no warning", async () => {
-  const spy = vi.spyOn(console, "warn").mockImplementation(() => undefined);
-  onTestFinished(() => spy.mockRestore());
+test("an Astro component rejects an unknown attribute, and lists its own", () => {
+  expect(() => figure({ filter: "2021" } as never)).toThrow(
+    '<Figure>: unknown attribute "filter". Available attributes: at, format',
+  );
+});
+
+test("a key without a value is not an option", async () => {
+  const options = { lints: "warn", stepMax: undefined } as const;
+  expect(await yichus.evaluate(program, "A", options)).toMatchObject({ ok: true });
+});
+
+test("a configuration file may be in CommonJS", async () => {
   writeFileSync(path.join(openEmptyProject(), "receipts.config.js"), "exports.provided = {};");
-  await loadProjectProvider();
-  expect(spy).not.toHaveBeenCalled();
+  await expect(loadProjectProvider()).resolves.toHaveProperty("programs");
 });

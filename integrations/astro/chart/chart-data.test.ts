@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { checkProps, checkPropsStrictly, oneOf } from "../context/props.ts";
+import { checkProps, oneOf } from "../context/props.ts";
 import { listColumns } from "../reading/table.ts";
 import { type ChartType, parseChartData } from "./chart-data.ts";
 import { drawChart } from "./draw-chart.ts";
@@ -197,9 +197,7 @@ test.for([
   [{ type: "area" }, "<Chart>: The option type must be one of bar"],
 ] as const)("a chart refuses the attributes %j", ([props, message]) => {
   const page = { url: new URL("file:///post"), props: props as { type?: string; where?: string } };
-  expect(() => checkPropsStrictly(page, "Chart", { where: true, type: oneOf(["bar"]) })).toThrow(
-    message,
-  );
+  expect(() => checkProps(page, "Chart", { where: true, type: oneOf(["bar"]) })).toThrow(message);
 });
 
 test("pairs keep the order of columns that are named by numbers", () => {

@@ -49,7 +49,7 @@ export function resolveSettings(
   },
 ): Settings {
   const { path = "receipts", languages, messages = {} } = options;
-  const problem = checkOptions("receipts()", options, createOptionTable(options), warn);
+  const problem = checkOptions("receipts()", options, createOptionTable(options));
   if (problem !== undefined) throw new Error(problem.message);
   const { componentsOnly, figureKind = "value", inputPages } = options;
   const resolvedLanguages = resolveLanguages(config.i18n, languages);

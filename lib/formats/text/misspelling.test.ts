@@ -19,7 +19,6 @@ test.each([
 test.each([
   ["another short word", "data:date role:rule stage:state status:state model:mode writer:write"],
   ["another first letter", "review:preview payout:layout sentry:entry code:mode rate:date"],
-  ["an ordinary word", "sale:scale stats:state reply:replay carrier:carried log:logs pid:paid"],
   ["two letters away", "account:amount number:member source:force locale:scale guests:guess"],
   ["one or two letters long", "id:at ta:at al:all t:to"],
   ["private", "_rule:rule"],

@@ -1,22 +1,13 @@
-// Decides whether a key is a misspelled name. A match is an error for the user, so this is stricter than the search
-// for a name to suggest.
+// Decides whether a key is a misspelled name, which an error message then gives as the fix.
 
 /** The length from which a name with one wrong or extra letter is rarely another word, as `data` is beside `date`. */
 const distinctiveLength = 6;
-
-/** Words that would otherwise count as a misspelled option, such as `sale` for `scale`. They are in the singular. */
-const ordinaryWords = new Set(
-  "bond carrier even log mod pad pid produce relay repay reply sale semver sep serve served stat struct tel tile".split(
-    " ",
-  ),
-);
 
 /** Returns whether `key` differs from `name` only in case, separators, a plural ending and one typo. */
 export function isMisspelling(key: string, name: string): boolean {
   const [typed, intended] = [foldCase(key), foldCase(name)];
   if (typed === intended) return true;
   const singular = toSingular(typed);
-  if (ordinaryWords.has(singular)) return false;
   return singular === toSingular(intended) || isTypo(typed, intended) || isTypo(singular, intended);
 }
 

@@ -9,9 +9,9 @@ test.for([
   ["a newer integration", '{"version": "99.0.0"}', "99.0.0"],
   ["the integration of its own release", JSON.stringify({ version: self.version }), undefined],
   ["an unreadable integration", "{", undefined],
-] as const)("accept succeeds beside %s, and names any other release", async ([, text, release]) => {
+] as const)("accept beside %s stops only for another release", async ([, text, release]) => {
   newRepository({ "node_modules/@receipts/astro/package.json": text });
   const { status, output } = await runReceipts(root, ["accept"]);
-  expect(status, output).toBe(0);
+  expect(status, output).toBe(release === undefined ? 0 : 2);
   expect(/@receipts\/astro is release (\S+),.*receipts-astro\.tgz/.exec(output)?.[1]).toBe(release);
 });
