@@ -10,10 +10,12 @@ import type {
   PayInput,
 } from "../input-types.ts";
 import { addExpense, addForgiveness, addPayment } from "../operations/add.ts";
+import { addPeople } from "../operations/add-people.ts";
 import { deleteEntry } from "../operations/delete.ts";
 import { editEntry } from "../operations/edit.ts";
+import { leave } from "../operations/leave.ts";
 import { getActiveMembers, readAllGroups } from "../operations/members/groups.ts";
-import { addPeople, leave, rename } from "../operations/people.ts";
+import { rename } from "../operations/rename.ts";
 import { undoCommandOrEntry } from "../operations/undo.ts";
 import type { ConfirmWriteOptions } from "./confirm-write.ts";
 import { confirmAndWrite } from "./confirm-write.ts";
