@@ -52,17 +52,18 @@ describe("{ name }", () => {
     },
   );
 
-  test("is recommended if an array's item is split, but not for a single string or an amount", async () => {
+  test("is required if an array's item has a comma, but not for a single string or an amount", async () => {
     const group = "Split";
-    const warning = [expect.stringContaining("{ name }")];
-    const created = await addPeople(ledger, { group, members: ["Ann, Bea", "Cy"] }, now());
-    expect(orThrow(created).warnings).toEqual(warning);
+    const refused = { ok: false, problem: { message: expect.stringContaining("{ name }") } };
+    const created = await addPeople(ledger, { group, members: ["Sam Lee, Jr.", "Cy"] }, now());
+    expect(created).toMatchObject(refused);
+    orThrow(await addPeople(ledger, { group, members: ["Ann", "Bea", "Cy"] }, now()));
     const rent = { group, title: "Rent", amount: "3000 EUR", paid: "Cy" };
     orThrow(await add(ledger, rent, now()));
-    for (const [list, warnings] of [
-      [["Ann,Bea"], warning],
-      ["Ann,Bea", []],
-      [["Ann", "Bea"], []],
+    for (const [list, expected] of [
+      [["Ann,Bea"], refused],
+      ["Ann,Bea", { ok: true }],
+      [["Ann", "Bea"], { ok: true }],
     ] as const) {
       const results = [
         await add(ledger, { ...rent, paid: list }, preview()),
@@ -70,7 +71,7 @@ describe("{ name }", () => {
         await edit(ledger, { group, entry: "Rent", for: list }, preview()),
         await settle(ledger, { group, by: list }, preview()),
       ];
-      for (const result of results) expect(orThrow(result).warnings).toEqual(warnings);
+      for (const result of results) expect(result).toMatchObject(expected);
     }
     const grouped = await add(ledger, { ...rent, for: ["Ann=1,000.50", "Bea"] }, preview());
     expect(orThrow(grouped).warnings).toEqual([]);

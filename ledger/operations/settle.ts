@@ -88,8 +88,10 @@ function resolvePayers(
   context: EntryContext,
 ): OperationResult<ReadonlySet<string> | undefined> {
   if (by === undefined) return success(undefined);
+  const people = splitPersonList(by, context);
+  if (!people.ok) return people;
   const ids = new Set<string>();
-  for (const person of splitPersonList(by, context)) {
+  for (const person of people.value) {
     const match = context.findMember(getPersonName(person));
     if (!match.ok) return match;
     ids.add(match.value.id);

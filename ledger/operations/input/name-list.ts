@@ -1,5 +1,7 @@
+import { success } from "@receipts/formats/result.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import type { WholeName } from "../../input-types.ts";
+import { apiFailure, type OperationResult } from "../base/result.ts";
 import type { NameMatching } from "./find-name.ts";
 
 /** The commas of Latin, Japanese and Chinese text, in their full-width and half-width forms. */
@@ -15,32 +17,25 @@ export type MemberMatcher = {
 /** One person or several, as the library takes them. */
 export type PersonList<Whole> = string | Whole | readonly (string | Whole)[];
 
-export type SplitContext = {
-  readonly matching?: NameMatching | undefined;
-  readonly warn?: ((warning: string) => void) | undefined;
-};
+export type SplitContext = { readonly matching?: NameMatching | undefined };
 
 /**
- * Splits the strings of a list, and keeps its objects. With exact names, it warns if an array's item is split, because
- * an application probably meant one person.
+ * Splits the strings of a list, and keeps its objects. With exact names, it rejects an array's item that would be
+ * split, because an application may have meant one person.
  */
 export function splitPersonList<Whole extends WholeName>(
   list: PersonList<Whole>,
-  { matching, warn }: SplitContext,
+  { matching }: SplitContext,
   split: (text: string) => readonly string[] = (text) => text.split(commaPattern),
-): readonly (string | Whole)[] {
-  if (typeof list === "string") return split(list);
-  if ("name" in list) return [list];
-  return list.flatMap<string | Whole>((item) => {
-    if (typeof item !== "string") return item;
-    const pieces = split(item);
-    if (pieces.length > 1 && matching?.rule === "exact") {
-      warn?.(
-        `${quoteInput(item)} was split into ${pieces.length} people: if it is one name, pass it as { name }`,
-      );
-    }
-    return pieces;
-  });
+): OperationResult<readonly (string | Whole)[]> {
+  if (typeof list === "string") return success(split(list));
+  if ("name" in list) return success([list]);
+  const ambiguous = list.find((item) => typeof item === "string" && split(item).length > 1);
+  if (typeof ambiguous === "string" && matching?.rule === "exact") {
+    const message = `${quoteInput(ambiguous)} may be one name or several: pass one name as { name }, and several as separate items`;
+    return apiFailure("ambiguous", message, ambiguous);
+  }
+  return success(list.flatMap<string | Whole>((it) => (typeof it === "string" ? split(it) : it)));
 }
 
 /** Returns the name of one item from `splitPersonList`. */
