@@ -2,7 +2,18 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { format } from "node:util";
-import { add, addPeople, balances, edit, migrate, open, orThrow, settle, why } from "evenly";
+import {
+  add,
+  addPeople,
+  balances,
+  edit,
+  migrate,
+  open,
+  orThrow,
+  record,
+  settle,
+  why,
+} from "evenly";
 import pg from "pg";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import type { PostgresServer } from "../scripts/servers/postgres.ts";
@@ -140,8 +151,15 @@ test("the outbox consumer recipe receives each event once, and nothing on a seco
   expect(await runRecipe(getRecipe("Outbox consumer"))).toBe("0 events\n");
 });
 
-test("the recipe for groups with the same name gives each customer a group of their own", async () => {
-  expect(await runRecipe(getRecipe("Groups with the same name"))).toBe(
-    "Added to Holiday: Bea.\n".repeat(2),
-  );
+test("groups with the same name stay separate if record creates them", async () => {
+  const ledger = orThrow(await open({ server: url }));
+  for (const owner of ["Ann", "Cy"]) {
+    const group = crypto.randomUUID();
+    const members = [{ id: crypto.randomUUID(), name: owner }];
+    orThrow(await record(ledger, { groups: [{ id: group, name: "Holiday", members }] }));
+    const now = { at: "2026-10-03T08:00:00.000Z", seed: group };
+    const added = orThrow(await addPeople(ledger, { group, members: ["Bea"] }, now));
+    expect(added.text).toBe("Added to Holiday: Bea.");
+  }
+  await ledger.close();
 });

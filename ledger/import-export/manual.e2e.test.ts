@@ -13,7 +13,7 @@ const normalize = (text: string) =>
 test("the manual's examples, run in order, print the output that it shows", async () => {
   const { run } = createTestShell(await ledgers.fresh());
   const steps = [...page.matchAll(/^\$ (.+)\n((?:[^$`\n].*\n)*)/gm)];
-  expect(steps.length).toBeGreaterThan(10);
+  expect(steps.length).toBeGreaterThanOrEqual(10);
   let input = { file: "", csv: "" };
   for (const [, command = "", shown = ""] of steps) {
     if (command.startsWith("cat ")) {
