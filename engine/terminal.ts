@@ -10,3 +10,8 @@ export function printLine(line: string): void {
 export function printError(line: string): void {
   terminal.printError(escapeWorkflowCommands(line));
 }
+
+/** Returns whether a person can read the output and answer. */
+export function isAtTerminal(): boolean {
+  return process.stdin.isTTY === true && process.stdout.isTTY === true;
+}

@@ -241,12 +241,6 @@ async function auditRerun(
   context: RerunContext,
   { log, allowPartial = false }: ExtendedAuditOptions,
 ): Promise<RunFindings> {
-  const skip = (reason: string): RunFindings => ({
-    ...noFindings,
-    notChecked: [
-      { gap: "rerun", run: run.id, sentence: `Whether ${run.id} reproduces: ${reason}.` },
-    ],
-  });
   if (run.recorded) {
     log(`recorded   ${run.id}`);
     // "Not checked" lists recorded runs in every audit.
@@ -262,19 +256,47 @@ async function auditRerun(
     return { ...noFindings, problems: [problem] };
   }
   const unpublished = findUnpublishedRequirement(run);
-  if (unpublished !== undefined) {
-    const reduced = withoutUnpublishedLibraries(run);
-    // Any failure or difference may be due to the missing libraries.
-    const result = reduced && (await rerunInScratch(reduced, context).catch(() => undefined));
-    if (result?.problems.length === 0) return reportRerun(run, result, log);
-    return skip((reduced && (await describePublishedTools(context.copy, run))) ?? unpublished);
-  }
+  if (unpublished !== undefined) return auditWithoutLibraries(run, unpublished, context, log);
   try {
     return reportRerun(run, await rerunInScratch(run, context), log);
   } catch (error) {
     if (!(error instanceof UnavailableError)) throw error;
-    return { ...skip(error.message.replace(/\.$/, "")), unavailable: 1 };
+    return { ...skip(run, error.message.replace(/\.$/, "")), unavailable: 1 };
   }
+}
+
+/** Tries a run that has an unpublished requirement. `unpublished` is the reason for skipping it. */
+async function auditWithoutLibraries(
+  run: Run,
+  unpublished: string,
+  context: RerunContext,
+  log: ExtendedAuditOptions["log"],
+): Promise<RunFindings> {
+  const reduced = withoutUnpublishedLibraries(run);
+  if (reduced === undefined) return skip(run, unpublished);
+  // Any failure may be due to the missing libraries.
+  const result = await rerunInScratch(reduced, context).catch(() => undefined);
+  if (result?.problems.length === 0) return reportRerun(run, result, log);
+  const skipped = skip(run, (await describePublishedTools(context.copy, run)) ?? unpublished);
+  if (!result?.isExecuted || result.hasStopped) return skipped;
+  const problems = result.problems.map((each) => toUnconfirmed(withToolChanges(each, run), run));
+  return { ...reportRerun(run, { ...result, problems }, log), notChecked: skipped.notChecked };
+}
+
+function skip({ id }: Run, reason: string): RunFindings {
+  const sentence = `Whether ${id} reproduces: ${reason}.`;
+  return { ...noFindings, notChecked: [{ gap: "rerun", run: id, sentence }] };
+}
+
+/** Another result without a run's libraries does not prove the published one wrong, but must not pass either. */
+function toUnconfirmed(problem: Problem, { id }: Run): Problem {
+  if (problem.kind !== "other result") return problem;
+  const advice =
+    "The rerun lacked the project's libraries, which may be the cause. To decide, build the site with them, and pass --against DIR instead of --rerun.";
+  return {
+    ...createProblem("could not check", problem.name, `${problem.sentence} ${advice}`),
+    run: id,
+  };
 }
 
 async function rerunInScratch(run: Run, { copy, scratch, programs, requirements }: RerunContext) {

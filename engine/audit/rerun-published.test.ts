@@ -66,7 +66,6 @@ test.for([
   [["repeatable", "unpublished-libraries"], "partly    1 of 2 runs", 0],
   [["unpublished-libraries"], "not done  0 of 1 run", 2],
   [["unused-libraries"], "passed    1 of 1 run", 0],
-  [["repeatable", "optional-libraries"], "partly    1 of 2 runs", 0],
   [["repeatable", "unpublished-program"], "partly    1 of 2 runs", 0],
   [["repeatable", "secret"], "partly    1 of 2 runs", 0],
   [["different", "missing-program"], "failed    0 of 2 runs", 1],
@@ -89,6 +88,19 @@ test.for([
     const { stdout } = await auditRuns(names, "--rerun", "--allow-partial", "--format", "json");
     expect(JSON.parse(stdout)).toMatchObject({ status: code, runs: 2, reran: 1 });
     expect(stdout).toContain("program no-such-program was not found on PATH");
+  },
+);
+
+test.for([[[]], [["--allow-partial"]]] as const)(
+  "another result of a run that lists libraries makes audit --rerun %j incomplete",
+  async ([flags]) => {
+    const { stdout, status } = await auditRuns(
+      ["repeatable", "optional-libraries"],
+      "--rerun",
+      ...flags,
+    );
+    expect(status, stdout).toBe(2);
+    expect(stdout).toMatch(/test\/optional-libraries rerun output differs .* pass --against DIR/);
   },
 );
 

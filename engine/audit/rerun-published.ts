@@ -32,6 +32,8 @@ export type PublishedRerun = {
   readonly problems: readonly Problem[];
   /** Whether an output was normalized, or matched without having the same bytes. */
   readonly isClose?: boolean;
+  /** Whether the command ended early with an error, so that it gave no result to compare. */
+  readonly hasStopped?: boolean;
 };
 
 /** Returns the reason why a reader may be unable to repeat a run whose inputs are published, if there is one. */
@@ -123,7 +125,9 @@ async function compareWithPublished(
     }),
   ];
   const differs = findChangedOutputs(expected, execution).some(({ file }) => published.has(file));
-  return { problems, isClose: differs || (run.normalize ?? []).length > 0 };
+  const hasStopped =
+    execution.exitCode !== 0 && (execution.exitCode !== run.exitCode || isCutShort);
+  return { problems, hasStopped, isClose: differs || (run.normalize ?? []).length > 0 };
 }
 
 function describeFailure(

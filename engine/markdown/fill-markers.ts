@@ -197,8 +197,7 @@ function readFile(marker: CommentPair, outputs: RunFiles | "unknown run"): ReadR
   if (bytes === undefined)
     return { ok: false, reason: `the run has no output ${marker.file}, and no such input` };
   if (bytes === "withheld") {
-    const advice =
-      "To publish it, pass its path in the project, or the name of a stream, to `receipts accept ID --publish`";
+    const advice = `To publish it, pass its path in the project, or the name of a stream, to \`receipts accept ${marker.id} --publish\``;
     return {
       ok: false,
       reason: `the output ${file} is withheld, so no page can show it. ${advice}`,

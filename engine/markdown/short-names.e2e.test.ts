@@ -45,6 +45,7 @@ test.for([
 test.for([
   ["two.txt /0", "Write one of: a/two.txt, b/two.txt"],
   ["pay.txt /0", "the output a/pay.txt is withheld"],
+  ["pay.txt /0", "`receipts accept sum --publish`"],
   ["ne.txt /0", "has no output ne.txt"],
 ] as const)("the marker %s is refused: %s", async ([target, message]) => {
   await prepare();

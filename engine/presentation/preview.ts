@@ -24,9 +24,14 @@ export function getUtf8Text(bytes: Uint8Array): string | undefined {
   return isText(bytes) ? getFileText(bytes) : undefined;
 }
 
-/** Decodes an output file as text for a preview. Bytes in an unknown encoding are shown as replacement characters. */
-export function getPreviewText({ name, bytes }: NamedBytes): string {
-  return tryRead(() => decodeResultText(name, bytes)) ?? new TextDecoder().decode(bytes);
+/** Decodes an output file for a preview. Returns undefined if its encoding is unknown. */
+export function decodePreview({ name, bytes }: NamedBytes): string | undefined {
+  return tryRead(() => decodeResultText(name, bytes));
+}
+
+/** Returns the text of an output file to search in, which is empty if its encoding is unknown. */
+export function getPreviewText(file: NamedBytes): string {
+  return decodePreview(file) ?? "";
 }
 
 /**

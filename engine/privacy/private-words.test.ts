@@ -28,10 +28,10 @@ test.for([
   ["mean-Salary.json", false],
   ["Plot-1.png", false],
 ] as const)("the name %s has private data: %s", ([name, expected]) => {
-  expect(createNameTest([staff], script)(name)).toBe(expected);
+  expect(createNameTest(staff, script)(name)).toBe(expected);
 });
 
 test.for(["Zelda,91337\n", "Zelda,eng\nYorick,ops\n", "Zelda\nR2\n"])(
   "the first line of %j is no header",
-  (text) => expect(createNameTest([text], "")("zelda.txt")).toBe(true),
+  (text) => expect(createNameTest(text, "")("zelda.txt")).toBe(true),
 );

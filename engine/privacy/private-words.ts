@@ -15,16 +15,17 @@ const plainLetters: Readonly<Record<string, string>> = {
   ı: "i",
 };
 
-/** Returns a test for the names with a word that one of the private `texts` has, and the `known` text does not. */
-export function createNameTest(texts: readonly string[], known: string): (name: string) => boolean {
-  const rows = texts.map(withoutHeader);
-  const [foldedRows, foldedKnown] = [rows.map(fold), fold(known)];
-  const isCopied = memoizeByName(
-    (word) => !known.includes(word) && rows.some((text) => text.includes(word)),
-  );
+/** Returns a test for the names with a word that the private `text` has, and the `known` text does not. */
+export function createNameTest(text: string, known: string): (name: string) => boolean {
+  const [rows, foldedKnown] = [withoutHeader(text), fold(known)];
+  // Folding a large text is slow, and most names have only known words.
+  let foldedRows: string | undefined;
+  const isCopied = memoizeByName((word) => !known.includes(word) && rows.includes(word));
   const isSlug = memoizeByName((word) => {
     const pattern = new RegExp(`(?<!\\p{L})${[...word].join("[ _.'’-]?")}(?!\\p{L})`, "u");
-    return !pattern.test(foldedKnown) && foldedRows.some((text) => pattern.test(text));
+    if (pattern.test(foldedKnown)) return false;
+    foldedRows ??= fold(rows);
+    return pattern.test(foldedRows);
   });
   return (name) => {
     const stem = name.replace(/\.\w+$/, "");

@@ -3,13 +3,13 @@ import path from "node:path";
 import { expect, test } from "vitest";
 import { manifestPath, root } from "../../project.ts";
 import { added, read, runNamed, write } from "../../runs/discovery/project.testing.ts";
-import { editScripts } from "../pipeline.testing.ts";
+import { editScripts, receipts } from "../pipeline.testing.ts";
 import { newPayroll, row } from "./payroll.testing.ts";
 
 /** Runs `accept` in a pseudo-terminal, in which the author types `input`. */
-function acceptAtTerminal(input: string) {
+function acceptAtTerminal(input: string, flags = "") {
   const { CI: _ci, GITHUB_ACTIONS: _actions, ...env } = process.env;
-  const command = `"${process.execPath}" "${path.join(import.meta.dirname, "../../main.ts")}" accept`;
+  const command = `"${process.execPath}" "${path.join(import.meta.dirname, "../../main.ts")}" accept ${flags}`;
   const options = { cwd: root, env, input, encoding: "utf8" } as const;
   return spawnSync("script", ["--quiet", "--return", "--command", command, "/dev/null"], options);
 }
@@ -44,4 +44,26 @@ test("the question shows the end of a long result, and is not asked about a read
   expect([status, stdout.match(/Publish all of it/g)?.length], stdout).toEqual([0, 1]);
   expect(stdout).toMatch(/characters not shown.*\ufffd\[2JAnnika/s);
   expect(runNamed("next").byproducts[0]?.publish, read(manifestPath)).toBeUndefined();
+});
+
+test("at a terminal, --publish is refused after each change of private data", async () => {
+  await newPayroll();
+  write("pay.csv", row.repeat(2));
+  await receipts("accept", 1);
+  const publish = () => acceptAtTerminal("", "count --publish count.txt");
+  for (const count of [3, 4]) {
+    write("pay.csv", row.repeat(count));
+    expect(publish()).toMatchObject({ status: 1, stdout: expect.stringContaining("Read the new") });
+  }
+  expect([publish().status, read("accepted/count/count.txt")]).toEqual([0, "4\n"]);
+});
+
+test("a scheduled job's --publish is not refused twice in a row", async () => {
+  await newPayroll();
+  write("pay.csv", row.repeat(2));
+  await receipts("accept", 1);
+  write("pay.csv", row.repeat(3));
+  expect(await receipts("accept count --publish count.txt", 1)).toContain("Read the new");
+  write("pay.csv", row.repeat(4));
+  await receipts("accept count --publish count.txt");
 });

@@ -332,6 +332,13 @@ test("an output that is named after a private row is refused by add and by accep
   expect(read(manifestPath)).not.toContain("Annika");
 });
 
+test("an output that is named after the last row of a large private file is refused", async () => {
+  await newPayroll();
+  write("pay.csv", `${"0,1\n".repeat(2 ** 22)}${row}`);
+  write("last.sh", 'echo 1 >"$(tail -n 1 pay.csv | cut -d, -f1).txt"');
+  expect(await receipts("add letters -- sh last.sh", 2)).toContain("after private data");
+});
+
 test.for([
   ["--secret-env", "tk_8c1f3e5a9b7d2046", "test -n x$TOKEN"],
   ["--secret-env", "4821", "test -n $TOKEN"],

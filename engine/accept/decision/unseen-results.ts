@@ -5,6 +5,7 @@ import { artifactsDirectory } from "../../project.ts";
 import { type LastExecutions, markAsNamed } from "../../runs/cache/run-cache.ts";
 import { type Execution, getOutputFiles } from "../../runs/execution/execution.ts";
 import { getContentDigest } from "../../runs/inputs/content.ts";
+import { isAtTerminal } from "../../terminal.ts";
 
 // `accept --publish` executes a run again, so it could publish another version than the one that its author has read.
 
@@ -32,9 +33,11 @@ export function checkUnseenResults(
     return inputs[name] !== (content && getContentDigest(content));
   });
   if (changed === undefined) return undefined;
+  // At a terminal, someone is there to read each new version.
+  const exempt = isAtTerminal() ? [] : named;
   const unseen = listRunOutputs(run).filter(({ path, file }) => {
     const [former, bytes] = [files[file], getOutputFiles(execution).get(file)];
-    if (!paths.includes(path) || !former || !bytes || named.includes(former)) return false;
+    if (!paths.includes(path) || !former || !bytes || exempt.includes(former)) return false;
     const published = listPublicOutputs(entry).find((it) => it.path === path)?.digest?.sha256;
     return new Set([former, sha256(bytes), published]).size === 3;
   });

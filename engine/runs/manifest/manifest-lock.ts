@@ -15,7 +15,12 @@ import { printError } from "../../terminal.ts";
 
 /** Runs an action that reads and rewrites the manifest, after any other such command in the project has ended. */
 export async function withManifestLock<Value>(action: () => Promise<Value>): Promise<Value> {
-  return holdLock(await acquireLock(getLockPrefix("lock")), action);
+  return holdLock(await acquireLock(getLockPrefix("lock"), `updates ${manifestPath}`), action);
+}
+
+/** Runs an action that checks a site and writes into it, after any other such action in the project has ended. */
+export async function withPublishLock<Value>(action: () => Promise<Value>): Promise<Value> {
+  return holdLock(await acquireLock(getLockPrefix("publishing"), "publishes a site"), action);
 }
 
 /** Runs an action that records a run, while no other process executes the project's runs. It needs the manifest lock. */
@@ -36,7 +41,7 @@ export async function withExecutionLock<Value>(action: () => Promise<Value>): Pr
   }
 }
 
-type LockKind = "lock" | "recording" | "executing";
+type LockKind = "lock" | "recording" | "executing" | "publishing";
 
 function createLock(kind: LockKind): string {
   const prefix = getLockPrefix(kind);
@@ -70,7 +75,7 @@ function getLockPrefix(kind: LockKind): string {
   return path.join(os.tmpdir(), `receipts-${kind}-${sha256(Buffer.from(resolveRealPath(root)))}-`);
 }
 
-async function acquireLock(prefix: string): Promise<string> {
+async function acquireLock(prefix: string, activity: string): Promise<string> {
   mkdirSync(path.dirname(prefix), { recursive: true });
   let hasReported = false;
   for (;;) {
@@ -81,7 +86,7 @@ async function acquireLock(prefix: string): Promise<string> {
       rmSync(own, { recursive: true, force: true });
     } else if (!hasReported) {
       printError(
-        `Waiting for another command that updates ${manifestPath}. If none is running, delete ${other}.`,
+        `Waiting for another command that ${activity}. If none is running, delete ${other}.`,
       );
       hasReported = true;
     }

@@ -95,6 +95,12 @@ test.for(legacyCases)("<%s %s> reads the encoding that it declares", ([name]) =>
   expect(document.querySelector(`#legacy-${name}`)?.textContent).toContain("田中");
 });
 
+test("a run's page offers a download of each output whose encoding is unknown", () => {
+  const html = fs.readFileSync(path.join(project, "dist/receipts/runs/pay/index.html"), "utf8");
+  expect(html).not.toContain("\ufffd");
+  expect(html.match(/Use the raw link to download it/g)).toHaveLength(2);
+});
+
 test("the audit compares each figure in its declared encoding", () => {
   expect(run("receipts", "audit", "dist")).not.toContain("could not be compared");
 });
