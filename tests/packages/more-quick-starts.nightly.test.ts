@@ -46,7 +46,7 @@ test("docs/receipts/markdown.md fills its markers from the quick start's run", a
   );
 });
 
-test("docs/receipts/recorded.md records a benchmark, a download and a private result with the packed package", async () => {
+test("docs/receipts/recorded.md records a benchmark and a download with the packed package", async () => {
   // The guide's commands block this process, so the server needs its own.
   const script = `const server = require("node:http").createServer((_, response) => response.end("day,rides\\n1,40\\n"));
     server.listen(0, "127.0.0.1", () => console.log(String(server.address().port)));`;
