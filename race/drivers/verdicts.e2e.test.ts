@@ -62,6 +62,23 @@ test.for([
   },
 );
 
+test.for([
+  ["serializable", `begin isolation level serializable; ${readSql} ${incrementSql(1)} commit;`],
+  ["repeatable read", `begin; set transaction isolation level repeatable read; ${readSql} commit;`],
+  [
+    "serializable",
+    `set session characteristics as transaction isolation level serializable; ${incrementSql(1)}`,
+  ],
+  [
+    "read committed and serializable",
+    `begin isolation level serializable; ${incrementSql(1)} commit; ${readSql}`,
+  ],
+  ["read committed", `begin; select 'isolation level serializable'; ${incrementSql(1)} commit;`],
+] as const)("the verdict is labeled %j for calls that send: %s", async ([label, ana]) => {
+  const [, , verdict = ""] = (await renderRace({ setup, ana })).split("\n");
+  expect(verdict.split("  ")[0]).toBe(label);
+});
+
 test("without a rule, a deadlock fails the race", async () => {
   const text = await renderRace(deadlockRace);
   expect(text).toContain("BROKEN in 8 of 12 interleavings");

@@ -3,6 +3,7 @@ import { analyzeFailure, type FailureAnalysis } from "../../result/diagnosis/ana
 import { diagnose } from "../../result/diagnosis/diagnose.ts";
 import { locateStatement, type StatementSources } from "../../result/diagnosis/sources.ts";
 import type { RaceResult } from "../../result/race-result.ts";
+import { formatUsedLevels } from "../../result/text/level-label.ts";
 import { findFirstFailure } from "../../result/verdict.ts";
 import { addForUpdate } from "../../sql/add-for-update.ts";
 import { distinguishStatements } from "../../sql/brief-statement.ts";
@@ -58,7 +59,8 @@ export async function suggestFixes(race: RaceResult, options: SuggestOptions): P
       print(renderCandidate(result, lock, options));
     }
   };
-  print(`\nCandidate fixes for the failure at ${level}, each raced with the same calls:\n`);
+  const usedLevels = formatUsedLevels(race, failure.pass);
+  print(`\nCandidate fixes for the failure at ${usedLevels}, each raced with the same calls:\n`);
   const indexAdvice = getIndexAdvice(diagnosis);
   if (indexAdvice !== undefined)
     print(`  ${"unique index".padEnd(labelWidth)}Unverified: ${indexAdvice}\n`);

@@ -6,6 +6,7 @@ import { analyzeFailure } from "../../result/diagnosis/analysis.ts";
 import { diagnose } from "../../result/diagnosis/diagnose.ts";
 import type { Diagnosis } from "../../result/diagnosis/types.ts";
 import type { RaceResult, ResultOutcome, ResultPass } from "../../result/race-result.ts";
+import { formatUsedLevels } from "../../result/text/level-label.ts";
 import { findFirstFailure } from "../../result/verdict.ts";
 import { toReadKey } from "../../sql/literals.ts";
 import { hideRaceTokens } from "./redact.ts";
@@ -51,7 +52,7 @@ export function listBugs(scan: ScanResult, isStrict: boolean): readonly Bug[] {
         {
           ...race,
           result,
-          level: failure.pass.level,
+          level: formatUsedLevels(result, failure.pass),
           outcome: failure.outcome,
           diagnosis,
           others: [],

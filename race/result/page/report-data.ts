@@ -5,6 +5,7 @@ import { analyzeFailure } from "../diagnosis/analysis.ts";
 import { diagnose } from "../diagnosis/diagnose.ts";
 import type { RaceResult, ResultPass } from "../race-result.ts";
 import { encodeResult } from "../stored-result.ts";
+import { formatUsedLevels } from "../text/level-label.ts";
 import { getRuleName } from "../text/text.ts";
 import { formatVerdict, getPassLabel } from "../text/verdict-text.ts";
 import { failsStrictly, findWorstFailure, hasError, judgePass } from "../verdict.ts";
@@ -20,8 +21,9 @@ export function buildRaceReport(race: RaceResult, isStrict: boolean): RaceReport
   const isStrictError = (end: RaceEnd) => isStrict && hasError(end);
   const passSummaries = allPasses.map((pass): ReportedPass => {
     const failingOutcome = findWorstFailure([pass], isStrict)?.outcome;
+    const usedLevels = formatUsedLevels(race, pass);
     return {
-      label: race.levels.includes(pass) ? pass.level : `${pass.level}, ${getPassLabel(pass)}`,
+      label: race.levels.includes(pass) ? usedLevels : `${usedLevels}, ${getPassLabel(pass)}`,
       badgeClass: getBadgeClass(pass, isStrict),
       verdictText: formatVerdict(race, pass, isStrict),
       failingInterleaving: failingOutcome?.clearest,
