@@ -69,10 +69,10 @@ test.each<[string, Files, string, string]>([
     "account;balance\nann;10\nbo;252\n",
   ],
   [
-    "a scale of 0 and semicolon-separated files",
-    filesWithAmbiguousDots,
+    "thousands whose decimal reading does not fit the scale",
+    { batch: "id;source;target;amount\nt1;ann;bo;2.500\n", state: "k;balance\nann;12.500\nbo;0\n" },
     "--scale 0",
-    "account;balance\nann;10000\nbo;2250\n",
+    "k;balance\nann;10000\nbo;2500\n",
   ],
   [
     "a decimal mark inferred from another row",
@@ -182,6 +182,8 @@ test.each<[Files, string, string]>([
     '"12.345" is ambiguous (12.345 or 12345)',
   ],
   [{ batch: toBatchCsv('a,ann,bo,"1,234"') }, "--scale 3", '"1,234" is ambiguous (1.234 or 1234)'],
+  [{ batch: toBatchCsv('a,ann,bo,"1,200"') }, "--scale 2", '"1,200" is ambiguous (1.2 or 1200)'],
+  [filesWithAmbiguousDots, "--scale 0", '"12.000" is ambiguous (12 or 12000)'],
   [{ batch: toBatchCsv("a,ann,bo,12.50") }, "", "for decimal amounts, pass --scale 2"],
   [{ batch: toBatchCsv("a,ann,bo,0.125") }, "--scale 2", "more decimal places than --scale 2"],
   [{ batch: toBatchCsv("a,ann,bo,1.23457E+11") }, "", "was rounded by a spreadsheet"],
