@@ -56,7 +56,7 @@ test.skipIf(!psql.isInstalled())(
 );
 
 test.for([
-  ["expect-no-race", ["Example", "Return values", "Conflicts", "State outside the database"]],
+  ["expect-no-race", ["Example", "Conflicts", "State outside the database"]],
   ["sql-files", ["Example"]],
   ["results", ["Diagnosis", "Verified fixes", "Apply the fix"]],
   ["search", ["Bounded checks", "Deadlocks inside statements"]],

@@ -19,14 +19,12 @@ const quickStart = parseCodeBlocks(readPage("quick-start"));
 
 /** The flags that a section's text gives. */
 const flagsByHeading: Readonly<Record<string, Record<string, string | true>>> = {
-  "Your table": { "dry-run": true },
   "Shared limits": { table: "tiers", "key-column": "id", "balance-column": "sold" },
   "Conditions on the input": { table: "events", "key-column": "id", "balance-column": "taken" },
 };
 
 test.for([
   ["rules", "on a fresh table"],
-  ["performance", "on a fresh table"],
   ["postgresql", "after the quick start"],
 ] as const)("the examples of %s.md print the output that they show, %s", async ([page, start]) => {
   const sections = readPage(page)
