@@ -8,7 +8,7 @@ import type { RuleCheck } from "./backend.ts";
 import type { SerialFinding } from "./compare-calls.ts";
 import { listDoubtfulTables } from "./hidden-differences.ts";
 import { roundingMs } from "./masked-times.ts";
-import type { KeyPatterns } from "./random-keys.ts";
+import type { KeyEvidence } from "./random-keys.ts";
 import { judgeRun, mayPass } from "./serial.ts";
 import type { Comparison } from "./serial-comparison.ts";
 import type { SerialOptions } from "./serial-options.ts";
@@ -26,7 +26,7 @@ type SerialCheck = SerialRunner & { readonly options: SerialOptions; baseline: B
 /** What the check of one isolation level has seen besides its findings. */
 type SerialObservations = {
   readonly erratic: Set<string>;
-  readonly keyPatterns: KeyPatterns;
+  readonly keyEvidence: KeyEvidence;
   /** The oids of the tables in which a masked value may hide a difference. */
   readonly doubtfulTables: Set<number>;
 };
@@ -44,7 +44,7 @@ export function createSerialCheck(
   return async (executed) => {
     // A warm-up, which is serial too, has shown its varying values by the first check.
     if (check === undefined) {
-      const runner = createSerialRunner(options, observations.erratic, observations.keyPatterns);
+      const runner = createSerialRunner(options, observations.erratic, observations.keyEvidence);
       check = { ...runner, options, baseline: runner.createBaseline() };
     }
     const finished = await check.finish(executed);
@@ -67,10 +67,10 @@ function judge(check: SerialCheck, run: FinishedRun, baseline: Baseline) {
 }
 
 function toComparison(
-  { options, masked, maskedReturns, erratic }: SerialCheck,
+  { options, masked, maskedReturns, erratic, keyEvidence }: SerialCheck,
   baseline: Baseline,
 ): Comparison {
-  return { ...options, masked, maskedReturns, erratic, baseline };
+  return { ...options, masked, maskedReturns, erratic, keyEvidence, baseline };
 }
 
 /**

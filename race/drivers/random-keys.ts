@@ -7,43 +7,58 @@ import { extendKeyPattern, isRandomKeyPattern } from "./key-patterns.ts";
 
 type InitialState = Pick<RaceDatabaseState, "schema" | "initial">;
 
-/** For each column that a run has written, the pattern of its new values. It is empty unless they are all new keys. */
-export type KeyPatterns = Map<string, string>;
+/** What the runs so far have shown about the columns that they wrote. Only several runs can show that keys are random. */
+export type KeyEvidence = {
+  /** For each column, the common pattern of the new keys that it has received. */
+  readonly patterns: Map<string, string>;
+  /** The columns that have also received a value that is no key. */
+  readonly nonKeyColumns: Set<string>;
+};
 
-/** Returns whether a value is a random primary key that one run has inserted. */
-export type RandomKeyTest = (value: string) => boolean;
+/** The text primary keys that one run has inserted, each with its column. */
+export type NewKeys = ReadonlyMap<string, string>;
 
 type ColumnValue = { readonly column: string; readonly value: string };
 
 const setupKeysBySnapshot = new WeakMap<TableSnapshot, ReadonlyMap<string, ReadonlySet<string>>>();
 
-/** Adds the values in the successive committed `states` of a run to `patterns`. */
+export function createKeyEvidence(): KeyEvidence {
+  return { patterns: new Map(), nonKeyColumns: new Set() };
+}
+
+/** Adds the values in the successive committed `states` of a run to the evidence, and returns the run's new keys. */
 export function recordKeys(
   states: readonly TableSnapshot[],
   dbState: InitialState,
-  patterns: KeyPatterns,
-): RandomKeyTest {
+  { patterns, nonKeyColumns }: KeyEvidence,
+): NewKeys {
   const { textKeys } = dbState.schema;
-  if (textKeys.size === 0) return () => false;
+  if (textKeys.size === 0) return new Map();
   const setupKeys = getSetupKeys(dbState);
   const written = listWrittenValues(states, dbState).filter(
     ({ column, value }) => !setupKeys.get(column)?.has(value),
   );
-  const keyColumns = new Map(
+  const newKeys = new Map(
     written.flatMap(({ column, value }) => (textKeys.has(column) ? [[value, column]] : [])),
   );
-  for (const { column, value } of written)
-    patterns.set(
-      column,
-      keyColumns.has(value) ? extendKeyPattern(patterns.get(column), value) : "",
-    );
-  // Later runs add to the pattern.
-  return (value) => isRandomKeyPattern(patterns.get(keyColumns.get(value) ?? "") ?? "");
+  for (const { column, value } of written) {
+    if (newKeys.has(value)) patterns.set(column, extendKeyPattern(patterns.get(column), value));
+    else nonKeyColumns.add(column);
+  }
+  return newKeys;
+}
+
+/** Returns those of a run's new keys that are random, by the evidence so far. Later runs can change the answer. */
+export function findRandomKeys(newKeys: NewKeys, evidence: KeyEvidence): ReadonlySet<string> {
+  const columns = new Set(listRandomKeyColumns(evidence));
+  return new Set([...newKeys].flatMap(([key, column]) => (columns.has(column) ? key : [])));
 }
 
 /** Lists the columns whose new values have all been random primary keys, whether or not a foreign key says so. */
-export function listRandomKeyColumns(patterns: KeyPatterns): readonly string[] {
-  return [...patterns].flatMap(([column, pattern]) => (isRandomKeyPattern(pattern) ? column : []));
+export function listRandomKeyColumns({ patterns, nonKeyColumns }: KeyEvidence): readonly string[] {
+  return [...patterns].flatMap(([column, pattern]) =>
+    !nonKeyColumns.has(column) && isRandomKeyPattern(pattern) ? column : [],
+  );
 }
 
 /** Returns the text keys of the setup's rows, for their own column and for each column that references it. */

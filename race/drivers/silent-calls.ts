@@ -4,13 +4,12 @@ import { formatParameter } from "../database/session.ts";
 import { newIdMarker } from "../result/embedded-ids.ts";
 import { type FactContext, type RowFact, toResponseFact } from "../result/facts.ts";
 import { readReturnedLeaves } from "../result/returned-leaves.ts";
+import type { RunWithRandomKeys } from "../result/returned-values.ts";
 import type { RaceDatabaseState } from "../scheduler/database-state.ts";
 import type { SentStatement } from "../scheduler/executed-step.ts";
 import { toPositionKey, type VaryingValues } from "../scheduler/varying.ts";
 import { replaceLiterals } from "../sql/literals.ts";
 import { getRowCount, hasChangedData, readCallWrites } from "./call-writes.ts";
-import type { RandomKeyTest } from "./random-keys.ts";
-import type { FinishedRun } from "./serial-runs.ts";
 
 const uuid = "[\\da-f]{8}(?:-[\\da-f]{4}){3}-[\\da-f]{12}";
 const time = "\\d{4}-\\d\\d-\\d\\d[ T][\\d:.]+|\\b1\\d{9}(?:\\d{3})?\\b";
@@ -23,7 +22,7 @@ const uuidOrTimePattern = new RegExp(`${uuid}|${time}`, "gi");
  */
 export function isShownByWrites(
   { rows }: RowFact,
-  { executed: { steps, ended }, isRandomKey }: FinishedRun,
+  { executed: { steps, ended }, randomKeys }: RunWithRandomKeys,
   call: number,
   dbState: RaceDatabaseState,
 ): boolean {
@@ -32,7 +31,7 @@ export function isShownByWrites(
     ({ text }, index) =>
       blanks.includes(String(rows[index]?.[1])) ||
       uuidLeafPattern.test(text) ||
-      isRandomKey(text.slice(1, -1)),
+      randomKeys.has(text.slice(1, -1)),
   );
   const kept = readCallWrites(steps, call, dbState)?.kept;
   if (!isSilent || kept === undefined) return false;
@@ -46,7 +45,7 @@ export function isShownByWrites(
  * A value that the call reads back counts too: no write shows it, and it may be a duplicate ticket number.
  */
 export function getWriteFacts(
-  { executed: { steps }, isRandomKey }: FinishedRun,
+  { executed: { steps }, randomKeys }: RunWithRandomKeys,
   call: number,
   dbState: RaceDatabaseState,
   context: FactContext,
@@ -54,7 +53,7 @@ export function getWriteFacts(
   const writes = readCallWrites(steps, call, dbState);
   if (writes === undefined) return undefined;
   return [...writes.kept, ...writes.readBacks].flatMap(({ statement, response }, index) => {
-    const rows = [listSentValues(statement, context.varying, isRandomKey)];
+    const rows = [listSentValues(statement, context.varying, randomKeys)];
     return [
       { text: JSON.stringify([["writes", call, index], rows]), ids: [], rows },
       toResponseFact([call, index], statement.text, response, context),
@@ -66,12 +65,12 @@ export function getWriteFacts(
 function listSentValues(
   { text, parameters }: SentStatement,
   { positions }: VaryingValues,
-  isRandomKey: RandomKeyTest,
+  randomKeys: ReadonlySet<string>,
 ) {
   const mask = (value: string, kind: "literal" | "parameter", index: number) =>
     positions.has(toPositionKey(text, kind, index))
       ? value
-          .replace(/[\w-]+/g, (word) => (isRandomKey(word) ? "?" : word))
+          .replace(/[\w-]+/g, (word) => (randomKeys.has(word) ? "?" : word))
           .replace(uuidOrTimePattern, "?")
       : value;
   return [
