@@ -10,11 +10,20 @@ import { recordExpr } from "./inference.ts";
 import { openExistential } from "./quantifiers.ts";
 import { checkAssignable } from "./report.ts";
 import { attempt, enterScope, leaveScope, newMeta } from "./solver.ts";
-import type { InferenceStep, TypeContinuation } from "./step.ts";
-import { checkThen, done, inferThen } from "./step.ts";
+import type { InferenceLoop, InferenceStep, TypeContinuation } from "./step.ts";
+import { done, loopThen } from "./step.ts";
 import { subsume } from "./subsume.ts";
 
+// A pattern can open an existential type, which must not escape its scope. The scrutinee's existentials belong to a
+// scope around the whole match, and those of a branch's pattern and guard to a scope around that branch.
+//
+// Each `elif` nests a match in a branch, so matches can nest deeper than JavaScript's stack. The branches therefore
+// yield their bodies to the trampoline. `inScope` cannot span that, so the scopes are entered and left explicitly.
+
 type Match = ExprOf<"match">;
+
+/** A match whose scope is open, with the type of its scrutinee. */
+type OpenMatch = { readonly match: Match; readonly scrutinee: Type };
 
 /** Infers the type of a match, which is the branch type to which all other branch types are assignable. */
 export function inferMatch(
@@ -25,55 +34,39 @@ export function inferMatch(
   const { solver } = inference;
   enterScope(solver);
   const scrutinee = inferScrutinee(inference, match);
-  return inferBranches(inference, { match, scrutinee, index: 0, widest: undefined }, (type) => {
+  return loopThen(inferBranches(inference, { match, scrutinee }), (type) => {
     leaveScope(solver);
     return continuation(recordExpr(inference, match, closeScope(solver, type)));
   });
 }
 
-type RemainingBranches = {
-  readonly match: Match;
-  readonly scrutinee: Type;
-  /** The index of the next branch to check. */
-  readonly index: number;
-  readonly widest: Type | undefined;
-};
-
-function inferBranches(
-  inference: InferenceState,
-  branches: RemainingBranches,
-  continuation: TypeContinuation,
-): InferenceStep {
+function* inferBranches(inference: InferenceState, { match, scrutinee }: OpenMatch): InferenceLoop {
   const { solver } = inference;
-  const { match, scrutinee, index, widest } = branches;
-  const branch = match.branches[index];
-  if (branch === undefined) return continuation(widest ?? newMeta(solver));
-  enterScope(solver);
-  enterBranch(inference, branch, scrutinee);
-  return inferThen(branch.body, (bodyType) => {
+  let widest: Type | undefined;
+  for (const [index, branch] of match.branches.entries()) {
+    enterScope(solver);
+    checkPatternAndGuard(inference, branch, scrutinee);
+    const bodyType = yield { expr: branch.body, expected: undefined };
     leaveScope(solver);
+    const type = closeScope(solver, bodyType);
     const reason: ExpectationReason = { from: "other-branch", origin: match.origin, index };
-    const wider = widen(inference, branch, closeScope(solver, bodyType), { type: widest, reason });
-    return inferBranches(inference, { ...branches, index: index + 1, widest: wider }, continuation);
-  });
+    widest = widest === undefined ? type : widen(inference, branch, type, { type: widest, reason });
+  }
+  return widest ?? newMeta(solver);
 }
 
-type WidestBranchType = { readonly type: Type | undefined; readonly reason: ExpectationReason };
-
+/** Returns the wider of a branch's type and that of the earlier branches. Reports a mismatch if neither is wider. */
 function widen(
   inference: InferenceState,
   branch: CoreBranch,
   type: Type,
-  widest: WidestBranchType,
+  earlier: ExpectedType,
 ): Type {
   const { solver } = inference;
-  const widestType = widest.type;
-  if (widestType === undefined) return type;
-  if (attempt(solver, () => subsume(solver, type, widestType)) === undefined) return widestType;
-  if (attempt(solver, () => subsume(solver, widestType, type)) === undefined) return type;
-  const expected: ExpectedType = { type: widestType, reason: widest.reason };
-  checkAssignable(inference, { actual: type, expected, region: branch.body.region });
-  return widestType;
+  if (attempt(solver, () => subsume(solver, type, earlier.type)) === undefined) return earlier.type;
+  if (attempt(solver, () => subsume(solver, earlier.type, type)) === undefined) return type;
+  checkAssignable(inference, { actual: type, expected: earlier, region: branch.body.region });
+  return earlier.type;
 }
 
 /**
@@ -96,28 +89,26 @@ export function checkMatch(
   recordExpr(inference, match, expected.type);
   enterScope(solver);
   const scrutinee = inferScrutinee(inference, match);
-  return checkBranches(inference, { match, scrutinee, index: 0, expected });
+  return loopThen(checkBranches(inference, { match, scrutinee }, expected), (type) => {
+    leaveScope(solver);
+    return done(type);
+  });
 }
 
-type BranchesToCheck = Pick<RemainingBranches, "match" | "scrutinee" | "index"> & {
-  readonly expected: ExpectedType;
-};
-
-function checkBranches(inference: InferenceState, branches: BranchesToCheck): InferenceStep {
+function* checkBranches(
+  inference: InferenceState,
+  { match, scrutinee }: OpenMatch,
+  expected: ExpectedType,
+): InferenceLoop {
   const { solver } = inference;
-  const { match, scrutinee, index, expected } = branches;
-  const branch = match.branches[index];
-  if (branch === undefined) {
+  for (const [index, branch] of match.branches.entries()) {
+    enterScope(solver);
+    checkPatternAndGuard(inference, branch, scrutinee);
+    const reason = getBranchReason(match.origin, index, expected.reason);
+    yield { expr: branch.body, expected: { type: expected.type, reason } };
     leaveScope(solver);
-    return done(expected.type);
   }
-  enterScope(solver);
-  enterBranch(inference, branch, scrutinee);
-  const reason = getBranchReason(match.origin, index, expected.reason);
-  return checkThen(branch.body, { type: expected.type, reason }, () => {
-    leaveScope(solver);
-    return checkBranches(inference, { ...branches, index: index + 1 });
-  });
+  return expected.type;
 }
 
 const originsWithSourceBranches: ReadonlySet<MatchOrigin> = new Set([
@@ -157,7 +148,11 @@ function inferScrutinee(inference: InferenceState, match: Match): Type {
   return openExistential(solver, inferSigma(inference, match.scrutinee));
 }
 
-function enterBranch(inference: InferenceState, branch: CoreBranch, scrutinee: Type): void {
+function checkPatternAndGuard(
+  inference: InferenceState,
+  branch: CoreBranch,
+  scrutinee: Type,
+): void {
   checkPattern(inference, branch.pattern, scrutinee);
   if (branch.guard !== undefined) checkGuard(inference, branch.guard);
 }

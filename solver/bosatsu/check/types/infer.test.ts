@@ -250,6 +250,16 @@ describe("existential types", () => {
       `${existentialDeclaration}f = s -> match s:\n  case Pack(v, show): (v, show)`,
       "forall a. Shown[a] -> exists b. (b, b -> a)",
     ],
+    // Each branch closes its own hidden type, so the branches agree.
+    [
+      "enum Two:\n  A[a](value: a)\n  B[b](value: b)\nf = t -> match t:\n  case A(v): v\n  case B(v): v",
+      "Two -> exists a. a",
+    ],
+    // The scrutinee's hidden type cannot escape into a type that the match is checked against.
+    [
+      "struct Box[a](get: a)\nx: exists a. Box[a] = Box(1)\ny = (xs -> [*xs])(match x:\n  case Box(v): [v])",
+      "HiddenTypeEscapes 4:17",
+    ],
     // Each match on an existential opens a distinct type, even for the same value.
     [
       `${existentialDeclaration}f = (s, t) -> match (s, t):\n  case (Pack(v, _), Pack(_, show)): show(v)`,
