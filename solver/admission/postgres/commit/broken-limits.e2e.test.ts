@@ -103,10 +103,13 @@ const [single, refund] = [cart("a", { adult: 6 }), cart("a", { adult: 1, child: 
 
 // biome-ignore format: one case per line.
 test.for<readonly [string, string, Case, Operation]>([
-  ["lowers its row's quota for later ones", "admitted", { sql: "quota", writes: endQuota }, single],
+  ["lowers its row's quota below its balance", "deferred", { sql: "quota", writes: endQuota }, single],
+  ["lowers its row's quota for later ones", "admitted", { sql: "quota", check: "before", writes: endQuota }, single],
+  ["lowers its row's quota to its balance", "admitted", { sql: "quota", writes: ["update tiers set quota = 6"] }, single],
   ["lowers a quota that is checked after", "deferred", { sql: "quota", check: "after", writes: endQuota }, single],
   ["lowers two quotas that are checked before", "admitted", { sql: "quota", check: "before", writes: endQuota }, tooLarge],
-  ["ends its own exemption", "admitted", { sql: "quota", except: { sql: "quota > 0" }, writes: endQuota }, tooLarge],
+  ["ends its own exemption", "deferred", { sql: "quota", except: { sql: "quota > 0" }, writes: endQuota }, single],
+  ["ends an exemption that is checked before", "admitted", { sql: "quota", check: "before", except: { sql: "quota > 0" }, writes: endQuota }, tooLarge],
   ["ends an exemption that is checked after", "deferred", { sql: "quota", check: "after", except: { sql: "quota > 0" }, writes: endQuota }, single],
   ["moves a seat within a full venue", "admitted", { sql: manualSql, setup: "update tiers set sold = 5" }, { id: "a", operation: "move", input: { source: "child" } }],
   ["breaks a limit and a constraint alike", "deferred", { sql: manualSql, setup: "alter table tiers add check (sold <= 10)" }, cart("a", { adult: 11 })],
@@ -132,7 +135,7 @@ const tierFlags = {
 };
 
 test.for([
-  ["admitted", "quota", endQuota],
+  ["deferred", "quota", endQuota],
   ["deferred", "(select seats from venues)", ["update venues set seats = 0"]],
 ] as const)(
   "without check, an operation that is %s for its writes names the field",

@@ -74,13 +74,11 @@ export function judgeLimits(
   const blocking: Comparison[] = [];
   for (const { bound, index, isAfter } of listRowBounds(target)) {
     const comparisons = compareRows(problem, { bound, index }, before, after);
-    // If several rows move towards a limit, its column could be a total that they share. With 3 seats left in
-    // a venue, a cart of 2 adult and 2 child seats fits the earlier bound of each tier, but oversells the venue.
-    const mayBeTotal = bound.check === undefined && comparisons.filter(isApproaching).length > 1;
     const broken = comparisons.filter((each) => !holdsAfter(each));
+    // Without `check`, a bound that has moved could be a used voucher, or a total that the operation has exceeded.
     const isEnforced =
       isAfter ||
-      (mayBeTotal && broken.some((each) => isApproaching(each) && each.before !== "exempt"));
+      (bound.check === undefined && broken.some(({ before, after }) => after !== before));
     const unexpected = bound.check === undefined && comparisons.every(fitsBefore) ? broken : [];
     warnings.push(...unexpected.map((each) => createWarning(each, isEnforced, target.table.scale)));
     if (!isEnforced) continue;
