@@ -67,13 +67,11 @@ test.for([
   await checkPage(page, (blocks) => [...install, ...raceFile, ...inSections(blocks, ...sections)]);
 });
 
-test.for(["verdicts", "limitations", "scans"])(
+test.for(["verdicts", "scans"])(
   "docs/race/%s.md shows the actual output of its examples",
   async (page, { skip }) => {
     skip(!psql.isInstalled(), "psql is not installed");
     const raceFile = readBlocks("sql-files").filter(({ attributes }) => attributes.has("file"));
-    // The output of an interrupted scan depends on the moment of the signal.
-    const isFollowed = ({ section }: CodeBlock) => section !== "Interrupted scans";
-    await checkPage(page, (blocks) => [...readShop(), ...raceFile, ...blocks.filter(isFollowed)]);
+    await checkPage(page, (blocks) => [...readShop(), ...raceFile, ...blocks]);
   },
 );

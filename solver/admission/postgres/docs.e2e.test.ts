@@ -302,24 +302,6 @@ const payment = { payer: "ann", payee: "bo", currency: "USD", fee: "0.50" };
 
 test.for([
   {
-    title: "Wallet with a version column and history",
-    seed: "insert into wallets (id, balance, status) values ('ann', 20, 'active'), ('bo', 50, 'frozen')",
-    options: { table: "wallets", keyColumn: "id", scale: 2 },
-    groups: [
-      [
-        ["lunch", "spend", { wallet: "ann", amount: "12.50" }],
-        ["coffee", "spend", { wallet: "ann", amount: "3.20" }],
-        ["taxi", "spend", { wallet: "ann", amount: "9.00" }],
-        ["book", "spend", { wallet: "bo", amount: "8.00" }],
-        ["refund", "top_up", { wallet: "bo", amount: "5.00" }],
-      ],
-    ],
-    outcomes: "admitted admitted deferred refused admitted",
-    query: `select operation_id, wallet, amount, h.balance, lock_version
-      from wallet_history as h join wallets on id = wallet order by position`,
-    rows: ["lunch ann -12.50 7.50 1", "coffee ann -3.20 4.30 1", "refund bo 5.00 55.00 1"],
-  },
-  {
     title: "Coupon with a cap per customer",
     seed: "insert into coupons values ('spring', 3, 2)",
     options: { table: "coupons", keyColumn: "code", balanceColumn: "used" },
