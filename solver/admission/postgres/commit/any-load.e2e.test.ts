@@ -101,7 +101,7 @@ describe("a service without writesPer", () => {
     "row_number() over (order by ordinal) from admitted",
   ])("that inserts %s is refused, until it has the field", async (rest) => {
     const writes = toWrites(rest);
-    await expect(admitThree("", { writes })).rejects.toThrow('depends on "ordinal"');
+    await expect(admitThree("", { writes })).rejects.toThrow('may depend on "ordinal"');
     expect(await admitThree("", { writes, writesPer: "operation" })).toMatchObject({ commits: 1 });
   });
 });

@@ -177,6 +177,8 @@ describe("the name input", () => {
     ["the table's own column", ownColumn, "input ->> 'level' = 'row'"],
     ["that column, beside admitted.input", ownColumn, "input ->> 'level' = 'row' and admitted.input ->> 'level' = 'given'"],
     ["a column in a subquery", otherColumn, "exists (select from orders where input ->> 'level' = 'row' and admitted.input ->> 'level' = 'given')"],
+    ["the table's column, with a key that is no field", ownColumn, "input ->> 'who' is null and admitted.input ->> 'level' = 'given'"],
+    ["a subquery's column, with a key that is no field", otherColumn, "not exists (select from orders where input ->> 'who' = admitted.input ->> 'source')"],
     ["the input, with amounts as in a write", "alter table accounts alter balance type numeric", `input = '{"source": "ann", "target": "bo", "amount": "1.00", "level": "given"}'`],
   ] as const)("refers to %s", async ([, change, sql]) => {
     const { submit } = await open(change, sql, change.includes("numeric") ? { scale: 2 } : {});
@@ -185,6 +187,17 @@ describe("the name input", () => {
 
   test.for([
     ["", "balance > (input ->> 'amount')::int", 'reads "balance"'],
+    [
+      otherColumn,
+      "exists (select from orders where input ->> 'who' = admitted.input ->> 'levle')",
+      'field "levle"',
+    ],
+    [
+      otherColumn,
+      "exists (select from orders where input ->> 'who' = '') or input ->> 'level' = ''",
+      "TABLE.input",
+    ],
+    ["", "admitted.operation <> 'withdraw'", "or remove the condition"],
     ["", "input ->> 'level' = levels", 'column "levels" does not exist'],
     ["alter table accounts add input text", "input ->> 'level' = ''", "write admitted.input"],
   ] as const)("after %j, is rejected in the condition %s", ([change, sql, message]) =>

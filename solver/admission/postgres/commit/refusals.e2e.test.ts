@@ -32,10 +32,7 @@ describe("without writesPer", () => {
       "insert into log select operation_id, count(*) from admitted group by 1 order by min(ordinal)",
       2,
     ],
-    [
-      "insert into log select a.operation_id, 0 from admitted a join accounts using (account) group by a.operation_id, ordinal",
-      2,
-    ],
+    ["insert into log select operation_id, 0 from admitted group by operation_id, ordinal", 2],
     ["insert into log select distinct operation_id, 0 from admitted", 2],
   ] as const)("the command runs %s", async ([write, rowCount]) => {
     const db = await createWith(log);
@@ -47,6 +44,9 @@ describe("without writesPer", () => {
     "insert into log select 'total', sum(delta) from admitted",
     "insert into log values ('run', 1)",
     "update log set n = n + 1",
+    "insert into log select operation_id, max(balance) from admitted join accounts using (account) group by operation_id",
+    "insert into log select a.operation_id, count(*) from admitted a, admitted b group by a.operation_id",
+    "insert into log select distinct on (account) operation_id, 0 from admitted",
     "insert into log select account, sum(delta) from admitted group by account",
     "insert into log select 'total', count(*) from (select from admitted group by operation_id) as each",
     "insert into log select array(select operation_id from admitted group by 1), 0",
@@ -58,6 +58,39 @@ describe("without writesPer", () => {
     const db = await createWith(log);
     expect(await admit(db, { writes: [write] })).toMatch(/\/writes\/0 .*"writesPer": "operation"/);
     expect(await admit(db, { writes: [write], writesPer: "batch" })).toBe("admitted");
+  });
+
+  const grouped =
+    "insert into log select operation_id, count(*) from admitted group by operation_id";
+  const sorted = `${grouped} order by min(ordinal)`;
+  const addTrigger = (event: string, body: string) => `${log}; create table audit (n int);
+    create function run() returns trigger language plpgsql as $$ begin ${body}; return new; end $$;
+    create trigger run ${event} execute function run()`;
+  const audit = "insert into audit values (1)";
+  const numbered = `${log}; alter table log add position serial`;
+
+  // biome-ignore format: one case per line.
+  test.for([
+    ["has a trigger", addTrigger("after insert on log", audit), grouped, "writesPer"],
+    ["is read by a trigger on the balances", addTrigger("after update on accounts", "perform from log"), grouped, "writesPer"],
+    ["numbers rows in no order", numbered, grouped, "writesPer"],
+    ["numbers rows in reverse order", numbered, `${sorted} desc`, "writesPer"],
+    ["numbers rows in the order of the operations", numbered, sorted, "admitted"],
+  ] as const)("the command judges a grouped insert whose table %s", async ([, setup, write, outcome]) => {
+    expect(await admit(await createWith(setup), { writes: [write] })).toContain(outcome);
+  });
+
+  test("a grouped insert leaves the command's triggers on the balances with the net change", async () => {
+    const db = await createWith(addTrigger("after update on accounts for each row", audit));
+    expect(await admit(db, { writes: [grouped] })).toBe("admitted");
+    expect(await db.sql("table audit")).toHaveLength(3);
+  });
+
+  test("a service refuses a write that groups by ordinal beside a trigger on the balances", async () => {
+    const db = await createWith(addTrigger("before update on accounts for each row", "null"));
+    await expect(db.open({ sources: [createRulesFile({ writes: [sorted] })] })).rejects.toThrow(
+      'choose "operation", and set batchMax: 1',
+    );
   });
 
   test.for([1, 3])(
@@ -124,6 +157,20 @@ describe("a column that looks like a version column", () => {
 test("a condition may name an unknown field in a comment", async () => {
   const sql = "input ->> 'amount' <> '' /* was: input ->> 'sum' */";
   expect(await admit(await createDatabase(), { conditions: { cap: { sql } } })).toBe("admitted");
+});
+
+test("a trigger's change to a balance is refused until it moves to a table that yichus does not write", async () => {
+  const createTrigger = (table: string) =>
+    `create trigger post after insert on ${table} for each row when (new.kind = 'manual') execute function post()`;
+  const db =
+    await createWith(`create table entries (kind text); create table corrections (kind text);
+    create function post() returns trigger language plpgsql as $$ begin
+      insert into entries values ('posted'); update accounts set balance = balance + 1; return new; end $$;
+    ${createTrigger("entries")}`);
+  const rules = { writesPer: "batch", writes: ["insert into entries select 'paid' from admitted"] };
+  expect(await admit(db, rules)).toContain("a trigger on a table that yichus does not write");
+  await db.sql(`drop trigger post on entries; ${createTrigger("corrections")}`);
+  expect(await admit(db, rules)).toBe("admitted");
 });
 
 test("a write may change another balance under rules without limits", async () => {

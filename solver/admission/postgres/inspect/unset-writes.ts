@@ -1,13 +1,18 @@
-// Without `writesPer`, the writes run for each operation. These tests find the writes whose author may mean something else.
+// Finds the writes whose result depends on `writesPer`, which rules without that field must not leave to a guess.
 
 import { AdmissionError } from "../error.ts";
-import { isLegSource } from "./plain-insert.ts";
-import { isGrouping, listNodes, type PlanNode } from "./query-plan.ts";
+import type { PlanNode } from "./query-plan.ts";
+import type { WriteIsolation } from "./write-isolation.ts";
 
 type Write = { readonly label: string; readonly sql: string; readonly plan: PlanNode | undefined };
 
-/** Matches `order by ordinal`, `group by operation_id, a.ordinal` and `order by min(ordinal)`. */
-const sortPattern =
+type Schedule = WriteIsolation & { readonly hasBalanceTriggers: boolean };
+
+/** Matches `order by ordinal` and `order by account desc, a.ordinal`. */
+const sortPattern = /\border\s+by\s+(?:[\w."]+(?:\s+(?:asc|desc))?\s*,\s*)*(?:\w+\.)?ordinal\b/gi;
+
+/** Also matches `group by operation_id, a.ordinal` and `order by min(ordinal)`. */
+const sortOrGroupPattern =
   /\b(?:order|group)\s+by\s+(?:[\w."]+(?:\s+(?:asc|desc))?\s*,\s*)*(?:(?:min|max)\s*\(\s*)?(?:\w+\.)?ordinal\b/gi;
 
 /** Matches `select *`, `a.*`, `table admitted` and `admitted as a (place)`, which use columns without their names. */
@@ -17,50 +22,36 @@ const allColumnsPattern =
 /** Matches, in a verbose plan, a whole row as a value, as in `to_jsonb(a)`. */
 const wholeRowPattern = /ROW\(+\w+\.leg ->> 0\)|\.\*[,)]/;
 
-/** Matches `operation_id` in a verbose plan, as in `(legs.leg ->> 1)`. */
-const operationIdPattern = /^\(*\w+\.(?:leg ->> 1|operation_id)\)*$/;
-
-/** Throws an `AdmissionError` if one of the writes, none of which is a plain history insert, needs `writesPer`. */
-export function checkUnsetWrites(writes: readonly Write[], isService: boolean): void {
-  for (const { label, sql, plan } of writes) {
-    if (!isService && !(plan && groupsByOperation(plan))) {
+/** Throws an `AdmissionError` if one of the writes needs `writesPer`. */
+export function checkUnsetWrites(
+  writes: readonly Write[],
+  { isBatchable, isGroupable, hasBalanceTriggers }: Schedule,
+  isService: boolean,
+): void {
+  // A service that groups by `ordinal` may rely on a transaction for each operation, which these triggers would notice.
+  const harmlessUses = isService && hasBalanceTriggers ? sortPattern : sortOrGroupPattern;
+  for (const [index, write] of writes.entries()) {
+    if (isBatchable[index]) continue;
+    if (!isService && !isGroupable[index]) {
       throw new AdmissionError(
         "setup",
-        `The result of ${label} may depend on how often it runs. Add "writesPer": "operation" to the rules to run the writes for each operation, or "writesPer": "batch" to run them once for the batch.`,
+        `The result of ${write.label} may depend on how often it runs. Add "writesPer": "operation" to the rules to run the writes for each operation, or "writesPer": "batch" to run them once for the batch. To keep the result of yichus 0.17, choose "batch", unless a write is right only for one operation at a time, as "set n = n + 1" is.`,
       );
     }
-    if (readsOrdinal(sql, plan)) {
+    if (readsOrdinal(write, harmlessUses)) {
+      const setting = isService ? '"operation", and set batchMax: 1' : '"batch"';
       throw new AdmissionError(
         "setup",
-        `The result of ${label} depends on "ordinal". Add "writesPer": "operation" to the rules, with which it is always 1, or "writesPer": "batch", with which it counts the operations of a batch.`,
+        `The result of ${write.label} may depend on "ordinal". Add "writesPer": "operation" to the rules, with which it is always 1, or "writesPer": "batch", with which it counts the operations of a batch. To keep the result of yichus 0.17, choose ${setting}.`,
       );
     }
   }
 }
 
-/** Returns whether a statement groups the legs by `operation_id`, and combines those of several operations nowhere. */
-function groupsByOperation(plan: PlanNode): boolean {
-  const readsLegs = (node: PlanNode) =>
-    listNodes(node).some((each) => isLegSource(each) || each["CTE Name"] !== undefined);
-  const nodes = listNodes(plan).filter(readsLegs);
-  const groupings = nodes.filter(isGrouping);
-  const mayCombine = (node: PlanNode) =>
-    ["WindowAgg", "Limit", "SetOp"].includes(node["Node Type"]) ||
-    node["Subplan Name"]?.startsWith("CTE ") === false;
-  // A `Unique` node compares all of its output.
-  const listKeys = (node: PlanNode) =>
-    (node["Node Type"] === "Unique" ? node.Output : node["Group Key"]) ?? [];
-  return (
-    groupings.length > 0 &&
-    groupings.every((node) => listKeys(node).some((key) => operationIdPattern.test(key))) &&
-    !nodes.some(mayCombine)
-  );
-}
-
-/** Returns whether a statement reads `ordinal` other than to sort or to group. */
-function readsOrdinal(sql: string, plan: PlanNode | undefined): boolean {
+/** Returns whether a statement reads `ordinal` other than in the `harmlessUses`. */
+function readsOrdinal({ sql, plan }: Write, harmlessUses: RegExp): boolean {
   const isRanked = /\b(?:row_number|rank|dense_rank)\s*\(/i.test(sql);
-  if (/\bordinal\b/i.test(isRanked ? sql : sql.replaceAll(sortPattern, ""))) return true;
+  if (/\bordinal\b/i.test(isRanked ? sql : sql.replaceAll(harmlessUses, ""))) return true;
   const planText = JSON.stringify(plan ?? "");
   return (
     planText.includes("->> 0)") && (allColumnsPattern.test(sql) || wholeRowPattern.test(planText))

@@ -8,6 +8,8 @@ import type { Changes, Writer } from "./changes.ts";
 export type WriteIsolation = {
   /** For each statement, whether one run for the batch provably leaves the same data as one for each operation. */
   readonly isBatchable: readonly boolean[];
+  /** The same for a statement that groups by `operation_id`, unless it reads `ordinal`. */
+  readonly isGroupable: readonly boolean[];
   /** Whether the statements could tell a batch's net change of the balances from the change by each operation. */
   readonly observesBalances: boolean;
   /** Whether a trigger or a constraint may wait for the commit. */
@@ -16,7 +18,9 @@ export type WriteIsolation = {
   readonly isOpaque: boolean;
 };
 
-type InspectedWrite = Reach & Writer & { readonly isPlainInsert: boolean };
+type InspectedWrite = Reach &
+  Writer &
+  Readonly<Record<"isPlainInsert" | "isGroupedInsert" | "sortsByOrdinal", boolean>>;
 
 type RelationFacts = {
   readonly oid: string;
@@ -78,19 +82,26 @@ export async function findWriteIsolation(
       neighbors.every((oid) => !touched.includes(oid)) &&
       own.every(({ hasInsertTrigger }) => !hasInsertTrigger) &&
       !mentions(write.sql, "nextval") &&
+      (write.isPlainInsert || write.sortsByOrdinal || sequences.length === 0) &&
       sequences.every((name) => !otherSequences.includes(name) && !mentions(code, name)) &&
       (await traceCode(session, text)).functions.length === 0
     );
   };
 
   const isBatchable: boolean[] = [];
-  for (const write of writes)
-    isBatchable.push(write.isPlainInsert && !isOpaque && !sharesState && (await isIsolated(write)));
+  const isGroupable: boolean[] = [];
+  for (const write of writes) {
+    const isInsert = write.isPlainInsert || write.isGroupedInsert;
+    const isUnobserved = isInsert && !isOpaque && !sharesState && (await isIsolated(write));
+    isBatchable.push(isUnobserved && write.isPlainInsert);
+    isGroupable.push(isUnobserved && write.isGroupedInsert);
+  }
   const balanceTables = listFamily(ownTables);
   const reached = [...queried, ...writes.flatMap(({ relations }) => relations)];
   const written = listFamily(changes.writers.flatMap((each) => each.written)).map(({ oid }) => oid);
   return {
     isBatchable,
+    isGroupable,
     isOpaque,
     observesBalances:
       isOpaque ||

@@ -61,6 +61,20 @@ async function parseExpression(
   throw new AdmissionError("setup", [message, ...listHints(table, check)].join(" "));
 }
 
+/** Returns whether `input` without a prefix means the operation's input anywhere in a valid condition, instead of a column. */
+export async function readsBareInput(
+  session: QuerySession,
+  table: CheckedTable,
+  sql: string,
+): Promise<boolean> {
+  if (hasColumn(table, "input")) return false;
+  // The name is ambiguous unless a table of a subquery has it.
+  const shadowed = `select (${sql}\n) from (select null as input, null as input) as yichus_input`;
+  const condition = enclose({ sql: shadowed, reads: admittedNames }, table);
+  const query = `select from ${table.sql} as a where (${condition} is true)`;
+  return (await findProblem(session, query)) !== undefined;
+}
+
 function listHints(table: CheckedTable, { sql, isCondition }: Check): readonly string[] {
   const hints: string[] = [];
   if (admittedNames.some((name) => mentions(sql, name)) && !isCondition)
