@@ -63,13 +63,21 @@ function describeUnknown(
   { subject, prefix }: Context,
 ): OptionProblem {
   const intended = names.find((name) => isMisspelling(key, name));
-  const list = names.length > listedNamesMax ? "" : ` The options are ${names.join(", ")}.`;
   const advice =
     intended === undefined
-      ? `Remove it.${list}`
+      ? formatAlternatives(names)
       : `Rename it to "${prefix}${intended}", or remove it.`;
   const path = prefix + key;
   return { path, message: `${subject}: unknown option ${quoteInput(path)}. ${advice}` };
+}
+
+/** The key may stand for an option with quite another name, so that removing it would lose a setting. */
+function formatAlternatives(names: readonly string[]): string {
+  if (names.length === 0) return "Remove it.";
+  if (names.length === 1) return `Use the option ${names[0]} instead, or remove it.`;
+  const options =
+    names.length > listedNamesMax ? "documented options" : `options ${names.join(", ")}`;
+  return `Use one of the ${options} instead, or remove it.`;
 }
 
 function checkValue(
