@@ -7,7 +7,19 @@ const getPrintedWarnings = memoizeByBytes(() => new Set<string>());
  * fix.
  */
 export function failBuild(usage: string | undefined, message: string): never {
-  throw new Error(`${usage ?? "a page of the site"}: ${message}`);
+  throw preventHint(new Error(`${usage ?? "a page of the site"}: ${message}`));
+}
+
+/**
+ * Astro overwrites the `hint` of any error that mentions "window" or "document", as in `windows-1252`, with advice about
+ * browser APIs. This makes the error ignore that assignment.
+ */
+export function preventHint(error: Error): Error {
+  return Object.defineProperty(error, "hint", {
+    get: () => undefined,
+    set: () => undefined,
+    configurable: true,
+  });
 }
 
 /** Prints a warning about a component, if there is one. */
