@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { removeAnnouncements } from "./announcements.ts";
-import { splitCellOutputs } from "./cell-outputs.ts";
+import { checkPrintedText, splitCellOutputs } from "./cell-outputs.ts";
 
 const file = "cell-output-1.csv";
 const lines = [
@@ -63,4 +63,11 @@ test.for([
 test("a reader sees neither the announcements nor the statements that print them", () => {
   expect(removeAnnouncements("\n[[cell 1]]\n\n[[value 2]]\n7\n\n[[end of 2]]\n")).toBe("7\n");
   expect(removeAnnouncements('console.log("\\n[[cell 1]]");\nrun();\n')).toBe("run();\n");
+});
+
+test("a block that prints Windows-1252 is told to print UTF-8, and a byte order mark is enough", () => {
+  expect(checkPrintedText("block", Buffer.from("Café", "latin1"))).toMatch(
+    /^the block's output is not UTF-8 text\. Print UTF-8/,
+  );
+  expect(checkPrintedText("block", Buffer.from("\ufeffCafé", "utf16le"))).toBeUndefined();
 });

@@ -1,4 +1,5 @@
 import { failure, type Result, success } from "@receipts/formats/result.ts";
+import { decodeText } from "@receipts/formats/text/decode-text.ts";
 import { type Announcement, findAnnouncements } from "./announcements.ts";
 import type { LineRange } from "./listing.ts";
 
@@ -33,6 +34,28 @@ export function splitCellOutputs(
     if (first >= 0) cells.at(-1)?.push({ lines: [at + 2 + first, at + 2 + last] });
   }
   return success(cells);
+}
+
+/** Describes an output that is not text. Unlike a component, a cell or block cannot declare an encoding. */
+export function checkPrintedText(subject: "cell" | "block", bytes: Uint8Array): string | undefined {
+  if (decodeText(bytes).ok) return undefined;
+  return `the ${subject}'s output is not UTF-8 text. Print UTF-8, for example through \`iconv -f windows-1252 -t utf-8\``;
+}
+
+/** Finds the first cell whose part of a notebook's standard output is not text. */
+export function findUndecodableCell(stdout: Uint8Array): CellProblem | undefined {
+  const message = checkPrintedText("cell", stdout);
+  if (message === undefined) return undefined;
+  // With one character for each byte, an offset in the text is also one in the output.
+  const lines = new TextDecoder("latin1").decode(stdout).split("\n");
+  let end = 0;
+  const at = lines.findIndex(({ length }) => {
+    const start = end;
+    end += length + 1;
+    // The previous line break is included, so that no line starts with a byte order mark.
+    return !decodeText(stdout.subarray(Math.max(start - 1, 0), end)).ok;
+  });
+  return { cell: findCellOfLine(lines, at) ?? 1, message };
 }
 
 /** Returns the number of the cell that printed a line, given by its index. */
