@@ -12,7 +12,7 @@ test.for(["set encoding, such as windows-1252", "documents.csv does not exist"])
   "Astro adds no hint about browser APIs to the failure: %s",
   async (message) => {
     expect(collectErrorMetadata(new Error(message)).hint).toContain("Browser APIs");
-    const error = await Promise.resolve()
+    const error: { message: string; hint?: string } = await Promise.resolve()
       .then(() => failBuild("a.mdx:1", message))
       .catch(collectErrorMetadata);
     expect([error.message, error.hint]).toEqual([`a.mdx:1: ${message}`, undefined]);
