@@ -36,6 +36,7 @@ import { renderEngineSchemas } from "./schemas.ts";
 import { listSiteFiles } from "./site-files.ts";
 import { listUnservedFiles } from "./unserved-files.ts";
 import { checkWithheldCopies } from "./withheld-copies.ts";
+import { checkWithheldLinks } from "./withheld-links.ts";
 
 /** The part of a rerun that is published. */
 type PublishedResults = Pick<RerunResult, "executions" | "unavailable" | "after">;
@@ -107,6 +108,7 @@ export async function publish(
     ] as const,
   ]);
   for (const warning of checkWithheldCopies(top, directory, rerun, reproducible)) warn(warning);
+  checkWithheldLinks(top, rerun.after.runs, [...files.keys()]);
   if (copyPath !== "") checkSiteLink(top);
   replacePublished(directory, files);
   if (copyPath !== "") writeSiteLink(top, copyPath);

@@ -75,11 +75,27 @@ test.for([
   expect(runNamed("count").products).toMatchObject([{ publish: "content" }]);
 });
 
-test("an unchanged public result needs no new consent, and a new output beside it is withheld", async () => {
+test("an unchanged public result needs no new consent, and a new output beside it needs a decision", async () => {
   await newPayroll();
   editScripts({ count: "wc -l <pay.csv >count.txt; cp pay.csv rows.txt" });
-  expect(await receipts("accept")).toContain("--publish rows.txt");
+  const output = await receipts("accept", 1);
+  expect(output).toMatch(/accept count --publish rows.txt\n.*accept count --withhold rows.txt$/m);
+  await receipts("accept count --withhold rows.txt");
+  await receipts("accept");
   expect(await isPublic(row)).toBe(false);
+});
+
+test("a refusal offers to publish a .env file only if git tracks it", async () => {
+  await newPipeline({ show: "echo 1" });
+  editScripts({ show: ". ./params.env; echo $N" });
+  write("params.env", "N=2\n");
+  expect(await receipts("accept", 1)).not.toContain("--publish params.env");
+  commit();
+  const output = await receipts("accept", 1);
+  await follow(output.slice(output.indexOf("If the data is public")));
+  write("params.env", "N=3\n");
+  await receipts("accept");
+  expect(readResult("show")).toBe("3");
 });
 
 test("--publish in add is no consent, because accept executes the command again", async () => {
@@ -228,6 +244,22 @@ test("a page and accept name the withheld output that is to be published", async
   expect(output).not.toMatch(/\(withheld\)|unchanged/);
 });
 
+test.for([
+  ["index.md", "![](a.svg)", 2],
+  ["index.html", '<img alt="" src="/blog/a.svg">', 2],
+  ["index.md", "`![](a.svg)` ![](https://example.org/a.svg)", 0],
+] as const)(
+  "if a.svg is withheld, publishing %s with %s exits with %i",
+  async ([page, text, code]) => {
+    await newPayroll();
+    await added("chart", "cp pay.csv a.svg");
+    await receipts("accept");
+    write(`site/${page}`, text);
+    const output = await receipts("publish site", code);
+    expect(output.includes("accept chart --publish a.svg")).toBe(code !== 0);
+  },
+);
+
 test("publish does not advise an accept that needs a missing private input", async () => {
   newRepository({ ".gitignore": "/*.csv\n", "pay.csv": row });
   await added("rows", "cp pay.csv rows.csv; wc -l <pay.csv >count.csv");
@@ -295,7 +327,7 @@ test.for(["open", "open/*.csv"])(
     await receipts("accept");
     expect(readResult("sum")).toBe("1 3");
     write("open/c.csv", "4\n");
-    await receipts("accept", 1);
+    expect(await receipts("accept", 1)).toContain("--publish open/c.csv");
     await receipts(`accept --publish ${pattern}`);
     expect(readResult("sum")).toBe("1 3 4");
   },
@@ -305,7 +337,7 @@ test("a pattern publishes neither a .env file nor an output that was left withhe
   await newPayroll();
   editScripts({ count: "wc -l <pay.csv >count.txt; cat pay.csv a.env >rows.txt" });
   write("a.env", "A=1\n");
-  await receipts("accept");
+  await receipts("accept --withhold rows.txt");
   write("pay.csv", `${row}${row}`);
   await receipts("accept --publish *.txt --publish *.env");
   expect(read("accepted/count/count.txt")).toBe("2\n");

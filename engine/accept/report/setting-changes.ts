@@ -1,16 +1,26 @@
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { listRunOutputs } from "../../paths/outputs.ts";
+import { formatFileArgument } from "../../privacy/accept-command.ts";
 import { nameOutput } from "../../privacy/notices.ts";
+import { isTrackedEnvFile } from "../../privacy/private-files.ts";
+import { root } from "../../project.ts";
 import type { Decision } from "../decision/decide.ts";
 
 /** Returns a line that names the files that have become public, and one for those that have become withheld. */
-export function formatSettingChanges({ accepted }: Decision): readonly string[] {
+export function formatSettingChanges({ accepted, choices }: Decision): readonly string[] {
   const [before, after] = [findMarks(accepted.before.runs), findMarks(accepted.after.runs)];
   return (["public", "withheld"] as const).flatMap((state) => {
     const names = [...after].flatMap(([name, now]) =>
       now === state && (before.get(name) ?? now) !== now ? name : [],
     );
-    return names.length === 0 ? [] : `Now ${state}: ${names.join(", ")}`;
+    if (names.length === 0) return [];
+    const advice = (state === "withheld" ? names : [])
+      .filter((name) => !choices.withhold.includes(name) && isTrackedEnvFile(name, root))
+      .map(
+        (name) =>
+          `If ${name} has no secret, publish it: npx --no -- receipts accept --publish ${formatFileArgument(name)}`,
+      );
+    return [`Now ${state}: ${names.join(", ")}`, ...advice];
   });
 }
 

@@ -45,6 +45,13 @@ test.for([
   await receipts("rerun --all");
 });
 
+test("accept executes a run that is named, and otherwise counts it as cached", async () => {
+  await newProject();
+  await receipts("accept");
+  expect(await receipts("accept")).toContain("3 runs; 3 cached");
+  expect(await listExecuted("accept other")).toEqual(["other"]);
+});
+
 test("accept --all skips no run", async () => {
   await newProject();
   await receipts("accept");

@@ -191,8 +191,31 @@ test("a secret has no digest, and accept drops that of an earlier release", asyn
     { name: "PIN", inherit: true, digest: { sha256: getDigest("4821") } } as const,
   ];
   await editRuns((run) => withSeal({ ...run, environment }, run.recorded ?? {}));
+  rmSync(inRoot(artifactsDirectory, ".secrets"), { recursive: true });
   vi.stubEnv("PIN", "1234");
-  await receipts("rerun");
+  await receipts("rerun", 1);
+  vi.stubEnv("PIN", "4821");
   await receipts("accept");
   expect(read(manifestPath)).toBe(manifest);
+  vi.stubEnv("PIN", "1234");
+  await receipts("rerun", 1);
 });
+
+test.for(["recorded", "converted"])(
+  "a new secret fails a %s run only on the machine that knows the former one",
+  async (kind) => {
+    newRepository({ ".gitignore": "pay.csv\n", "pay.csv": "1\n" }, { PIN: "4821" });
+    const options = { "secret-env": ["PIN"], recorded: kind === "recorded" };
+    await added("door", 'test -n "$PIN" && cat pay.csv', options);
+    await receipts("accept");
+    if (kind === "converted") await receipts("accept door --as recorded");
+    vi.stubEnv("PIN", "1234");
+    for (const command of ["rerun", "status", "publish ../site"])
+      expect(await receipts(command, 1)).toContain("$PIN differs from the accepted value");
+    await receipts("accept door --record");
+    await receipts("rerun");
+    vi.stubEnv("PIN", "5678");
+    rmSync(inRoot(artifactsDirectory, ".secrets"), { recursive: true });
+    await receipts("rerun");
+  },
+);
