@@ -1,7 +1,9 @@
+import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { sha256 } from "../../bytes.ts";
 import { runReceipts } from "../../command-line.testing.ts";
 import { commit, newRepository } from "../../git/repository.testing.ts";
-import { root } from "../../project.ts";
+import { inRoot, root } from "../../project.ts";
 import { read, shareProject, write } from "../discovery/project.testing.ts";
 import { findProgram } from "../programs/program.ts";
 import { emptyProvider } from "../programs/provider.ts";
@@ -66,6 +68,28 @@ test("a run whose script or accepted output was edited gets no advice to retire 
     write("tax.mjs", code.replace("(rate)", edit));
     expect(await receipts("rerun", 1)).not.toContain("--as");
   }
+});
+
+test("a notebook whose accepted output cannot be shown either gets no advice to retire it", async () => {
+  await createRun("notebook");
+  // The same number of bytes, of which one is not UTF-8.
+  const file = inRoot("accepted/tax/stdout.txt");
+  const accepted = readFileSync(file);
+  const latin1 = Buffer.from(accepted.toString().replace("19", "é9"), "latin1");
+  writeFileSync(file, latin1);
+  write(
+    "deploy-manifest.json",
+    read("deploy-manifest.json").replace(sha256(accepted), sha256(latin1)),
+  );
+  installLibrary(
+    "2.0.0",
+    `const { log } = console;
+    console.log = (value) => value === 19 ? process.stdout.write(Buffer.of(0xe9, 0x39, 10)) : log(value);
+    export const rate = 19;`,
+  );
+  const output = await receipts("rerun", 1);
+  expect(output).toContain("not UTF-8");
+  expect(output).not.toContain("--as");
 });
 
 test("a run whose program the project provides gets no advice to retire it", async () => {

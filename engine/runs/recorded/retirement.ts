@@ -1,5 +1,5 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { findChangedInputs, isUnaccepted } from "../comparison/compare.ts";
+import { findChangedInputs, findChangedOutputs, isUnaccepted } from "../comparison/compare.ts";
 import type { RunResult } from "../comparison/compare-run.ts";
 import type { Finding, FindingCode } from "../comparison/finding.ts";
 import { hasAssumedInputs } from "../inputs/assumed-inputs.ts";
@@ -23,6 +23,9 @@ export function isRetirable(entry: Run, { comparison, execution }: RunResult): b
   const { findings } = comparison;
   if (execution === undefined || !findings.some(({ code }) => symptoms.has(code))) return false;
   if (isUnaccepted(entry) || entry.browser || hasAssumedInputs(entry)) return false;
+  const isUnshowable = findings.some(({ code }) => code === "unshowable-output");
+  // No page could show the accepted result either.
+  if (isUnshowable && findChangedOutputs(entry, execution).length === 0) return false;
   const converted = withUpgradableInputs(entry);
   const mayComeFromUpgrade = (finding: Finding) =>
     finding.part === "material"
