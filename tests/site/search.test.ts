@@ -135,7 +135,7 @@ describe.each([
 test("search omits transcripts, and ranks changelog entries below every manual and article", () => {
   const sections: SearchSection[] = JSON.parse(readSiteFile("en/search.json").toString());
   expect(sections.filter(({ text }) => text.includes("How to get evenly"))).toEqual([]);
-  const pages = createSearch(sections)("separator").sections.map(({ address }) => address);
+  const pages = createSearch(sections)("encoding").sections.map(({ address }) => address);
   const first = pages.findIndex((address) => /^docs\/changelog\/.*#/.test(address));
   expect(first).toBeGreaterThan(0);
   const rest = pages.slice(first);
