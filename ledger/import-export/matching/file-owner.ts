@@ -21,6 +21,8 @@ export type Ownership = {
   /** The entries whose rows the file has unchanged. */
   readonly repeated: Entries;
   readonly own: Entries;
+  /** The entries that have left the sheet, and still count. */
+  readonly kept: Entries;
   /** The entries for which another file has a row. */
   readonly foreign: Entries;
   /** The earlier imports that the file replaces. */
@@ -38,7 +40,9 @@ export function findDeclaredFiles(
   const sheets = files.filter((each) => each.isDeclared && hasName(each, sheetName));
   if (replaces === undefined) return success(sheets);
   const hasEntry = (each: ImportedFile) =>
-    getFileEntries(each).some(({ thread }) => thread.some(({ number }) => number === replaces));
+    [...getFileEntries(each), ...each.kept].some(({ thread }) =>
+      thread.some(({ number }) => number === replaces),
+    );
   // Once the sheet has the entry, the same command must not take over a further import.
   if (sheets.some(hasEntry)) return success(sheets);
   const taken = files.findLast((each) => !each.isDeclared && hasEntry(each));
@@ -78,7 +82,8 @@ export function findOwnership(
   for (const each of versions.flatMap(getFileEntries))
     if (name !== undefined || !needsRow(each)) own.add(each);
   const foreign = new Set(hasEntryIds(file) ? [] : others.flatMap(({ listed }) => [...listed]));
-  return { files, repeated, own, foreign, versions, takesFrom, others };
+  const kept = new Set(declared.flatMap((it) => it.kept).filter((it) => !own.has(it)));
+  return { files, repeated, own, kept, foreign, versions, takesFrom, others };
 }
 
 export function overlaps({ listed }: ImportedFile, entries: Entries): boolean {

@@ -44,7 +44,7 @@ describe("importing a row that changed since the last import", () => {
 
   test.each([
     ["u", 0, "600.00"],
-    ["add", 0, "1,200.00"],
+    ["add", 1, "1,200.00"],
     ["", 1, "600.00"],
     ["no", 1, "600.00"],
   ])(

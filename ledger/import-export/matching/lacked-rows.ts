@@ -1,4 +1,4 @@
-import { getFirstDay, getSortedDays, hasEntryIds } from "../parsed-export.ts";
+import { getSortedDays, hasEntryIds } from "../parsed-export.ts";
 import type { Ownership } from "./file-owner.ts";
 import { getFileEntries, hasName, type ImportedFile, needsRow } from "./imported-files.ts";
 import type { Matching, Takeover, Unresolved } from "./row-resolution.ts";
@@ -8,7 +8,10 @@ import { getFileDay, type StoredEntry } from "./stored-entries.ts";
  * Finds the import whose rows the file repeats only in part. Its other rows were deleted or changed, or else the two
  * are separate files, and only the user can tell.
  */
-export function findLackedRows(matching: Matching, ownership: Ownership): Unresolved | undefined {
+export function findLackedRows(
+  matching: Matching,
+  ownership: Ownership,
+): Extract<Unresolved, { readonly code: "lacked_rows" }> | undefined {
   const { file, stored, sheetName, dropMissing } = matching;
   const { files, versions, own, repeated } = ownership;
   const lacks = (entry: StoredEntry) => entry.isImported && needsRow(entry) && !repeated.has(entry);
@@ -18,15 +21,21 @@ export function findLackedRows(matching: Matching, ownership: Ownership): Unreso
   }
   const lastFiles = new Map(files.flatMap((it) => [...it.listed].map((entry) => [entry, it])));
   const sources = new Set([...repeated].map((entry) => lastFiles.get(entry)));
+  const days = getSortedDays(file);
+  const [startDay = "", lastDay = ""] = [days[0], days.at(-1)];
+  // An app's export has all of its group's rows within its dates, so `--drop-missing` may be meant for any of them.
+  const coversDates = dropMissing && file.sheet === undefined && sheetName === undefined;
+  const isCovered = (it: StoredEntry) => getFileDay(it) >= startDay && getFileDay(it) <= lastDay;
   const isRelated = (it: ImportedFile) =>
-    sources.has(it) || (own.size === 0 && hasName(it, sheetName));
+    sources.has(it) ||
+    (own.size === 0 && hasName(it, sheetName)) ||
+    (coversDates && !it.isDeclared && [...it.listed].filter(lacks).some(isCovered));
   const others = files.filter((it) => !versions.includes(it));
   // Two named sheets are known to be separate.
   const sheets = others.filter(({ isDeclared }) => isDeclared && sheetName !== undefined);
   const inSheets = new Set(sheets.flatMap(({ listed }) => [...listed]));
   // A plain sheet without a name may drop its oldest rows, as the last 90 days of an account do.
-  const firstDay = file.sheet !== undefined && sheetName === undefined ? getFirstDay(file) : "";
-  const lastDay = getSortedDays(file).at(-1) ?? "";
+  const firstDay = file.sheet !== undefined && sheetName === undefined ? startDay : "";
   const isCutShort = (it: ImportedFile) => {
     const endsLater = [...it.listed].every((each) => getFileDay(each) < lastDay);
     const mayRoll = !it.isDeclared && (endsLater || !dropMissing);
@@ -42,7 +51,8 @@ export function findLackedRows(matching: Matching, ownership: Ownership): Unreso
     .at(-1);
   if (earlier === undefined) return undefined;
   const takeover = findTakeover(matching, files, earlier);
-  return { code: "lacked_rows", earlier, takeover, entries: getFileEntries(earlier).filter(lacks) };
+  const entries = getFileEntries(earlier).filter(lacks);
+  return { code: "lacked_rows", earlier, takeover, entries, repeatsRows: sources.has(earlier) };
 }
 
 /** Returns the options with which the file becomes the new version of `earlier` or, without that, a sheet. */

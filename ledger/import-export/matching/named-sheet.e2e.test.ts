@@ -42,7 +42,7 @@ describe("an import with --sheet", () => {
   // biome-ignore format: one case per line
   test.each<[string, Step[], Step, number, string]>([
     ["keeps deleted rows with --keep-missing", [named], ["b.csv --sheet January --keep-missing", [rent]], 397, "(still counted)"],
-    ["does not reverse a row that was kept", [named, [`${named[0]} --keep-missing`, [rent]]], [`${named[0]} ${drop}`, [rent]], 397, "1 already imported"],
+    ["keeps the row that --replaces names", [unnamed], ["b.csv --sheet bills --replaces 1 --keep-missing", [phone]], 397, "takes over"],
     ["keeps the entry of a changed row that is added as well", [named], [`${named[0]} --changed add`, [rent, phone, food, "01-27,Water,44,Bea"]], 375, "1 new entry"],
     ["reverses a first row although the sheet ends later", [named], [`a.csv --sheet january ${drop}`, [phone, food, water, soap]], -55, "Rent, 900.00 EUR (reversed)"],
     ["leaves the sheet that it was copied from", [named], [`a.csv --sheet february ${drop}`, [rent, phone, soap]], 395, 'also in the sheet "january", and counted once: 2 rows'],

@@ -183,8 +183,8 @@ describe("a file with fractional yen that only resembles an earlier one", () => 
   test.each([
     ["within", "--changed add", "02"],
     ["after", "--changed add", "20"],
-    ["within", "--changed add --drop-missing", "02"],
-    ["after", "--changed add --drop-missing", "20"],
+    ["within", "--changed add --keep-missing", "02"],
+    ["after", "--changed add --keep-missing", "20"],
   ])("writes nothing again, with a rounding entry %s its dates and %s", async (_, flags, day) => {
     const { run } = await createFlat();
     const command = "import a.csv --own --group Flat";
