@@ -10,9 +10,13 @@ export function createLocalDigests(directory: string) {
   const write = (key: string, digest: string): void => {
     if (read(key) === digest) return;
     const base = inRoot(artifactsDirectory, directory);
+    const files = new Map([
+      [".gitignore", Buffer.from("*\n")],
+      [getName(key), Buffer.from(digest)],
+    ]);
     changeFiles(
       { base, record: `${base}/.owned-digests`, mayRestore: () => true },
-      { write: new Map([[getName(key), Buffer.from(digest)]]) },
+      { write: files },
     );
   };
   return { read, write };

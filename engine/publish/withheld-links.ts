@@ -37,7 +37,7 @@ export function checkWithheldLinks(
     const [found] = listLinkedNames(path.join(top, page)).flatMap((it) => missing.get(it) ?? []);
     if (found === undefined) continue;
     throw new UnusableFileError(
-      `${formatPath(top, page)}: it links to the withheld ${found.output.path}, which the site lacks. Nothing was published. Remove the link, or publish the output and build the site again: ${formatPublishCommand(found.run, [found.output])}`,
+      `${formatPath(top, page)}: it links to the withheld ${found.output.path}, which the site lacks. Nothing was published. If the link leads to another site, write its full URL. Otherwise, remove it, or publish the output and build the site again: ${formatPublishCommand(found.run, [found.output])}`,
     );
   }
 }
@@ -47,7 +47,7 @@ function listLinkedNames(file: string): readonly string[] {
   const isMarkdown = file.endsWith(".md");
   if (!isMarkdown && !/\.html?$/.test(file)) return [];
   if (!statSync(file, { throwIfNoEntry: false })?.isFile()) return [];
-  const source = readFileSync(file, "utf8");
+  const source = readFileSync(file, "utf8").replaceAll(/<!--.*?-->/gs, "");
   const text = isMarkdown ? source.replaceAll(/(`+)[^`].*?\1/gs, "") : source;
   return [...text.matchAll(htmlLink), ...(isMarkdown ? text.matchAll(markdownLink) : [])]
     .map(([, target = ""]) => target)

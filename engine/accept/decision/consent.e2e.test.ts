@@ -247,6 +247,7 @@ test("a page and accept name the withheld output that is to be published", async
 test.for([
   ["index.md", "![](a.svg)", 2],
   ["index.html", '<img alt="" src="/blog/a.svg">', 2],
+  ["index.html", '<!-- <img alt="" src="a.svg"> -->', 0],
   ["index.md", "`![](a.svg)` ![](https://example.org/a.svg)", 0],
 ] as const)(
   "if a.svg is withheld, publishing %s with %s exits with %i",
