@@ -29,7 +29,7 @@ export function findLackedRows(
   const isRelated = (it: ImportedFile) =>
     sources.has(it) ||
     (own.size === 0 && hasName(it, sheetName)) ||
-    (coversDates && !it.isDeclared && [...it.listed].filter(lacks).some(isCovered));
+    (coversDates && !it.isDeclared && !it.isSheet && [...it.listed].filter(lacks).some(isCovered));
   const others = files.filter((it) => !versions.includes(it));
   // Two named sheets are known to be separate.
   const sheets = others.filter(({ isDeclared }) => isDeclared && sheetName !== undefined);

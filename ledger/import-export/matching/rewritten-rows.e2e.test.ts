@@ -93,6 +93,44 @@ describe("balances that differ from a file's totals", () => {
   });
 });
 
+describe("an export beside a separate file within its dates", () => {
+  const bus = "10-09,Bus,General,8.00,EUR,4.00,-4.00";
+  const soap = sheet("10-04,Soap,€12,Bea");
+
+  // biome-ignore format: one case per line
+  test.each([
+    ["a plain sheet", soap, "", ""],
+    ["a plain sheet, with --drop-missing", soap, "", drop],
+    ["a plain sheet with a row of the same date and cost", sheet("10-06,Soap,€20,Ann", "10-07,Wine,€32,Bea"), "", ""],
+    ["a named plain sheet", soap, "--sheet a", ""],
+    ["a named export", app("10-04,Soap,General,12.00,EUR,-6.00,6.00"), "--sheet a", ""],
+  ])("is accepted, also after it has gained a row: %s", async (_, other, otherFlags, flags) => {
+    const { importCsv, balances } = await createFlat(other, otherFlags);
+    for (const csv of [app(tickets, pizza, total(5)), app(tickets, pizza, bus, total(9))])
+      expect(await importCsv(csv, flags)).toMatchObject({ status: 0 });
+    expect(await balances()).toContain("Ann 3.00 EUR");
+  });
+});
+
+describe("monthly exports with totals and only the rent", () => {
+  const month = (number: number) =>
+    app(`${number}-01,Rent,General,900.00,EUR,450.00,-450.00`, total(450));
+
+  test.each([
+    [update, 450],
+    ["--changed add", 900],
+  ])("get through with the printed command that has %s", async (flag, ann) => {
+    const { follow, balances } = await createFlat(month(10));
+    expect(await follow(toLine(""), flag, { csv: month(11) })).toMatchObject({ status: 0 });
+    expect(await balances()).toContain(`Ann ${ann}.00 EUR`);
+  });
+
+  test("are separate if the first has a name", async () => {
+    const { importCsv } = await createFlat(month(10), "--sheet a");
+    expect(await importCsv(month(11))).toMatchObject({ status: 0 });
+  });
+});
+
 test.each([
   [keep, sheet(rent, dinner), 435],
   ["--changed add", sheet(rent, dinner, "10-14,Taxi,€16,Bea"), 427],
