@@ -74,7 +74,8 @@ describe("a batch whose writes change a limit or a condition", () => {
     ["a condition fails after a write", { ...unused, writes }, "", "refused"],
     ["a condition fails after a trigger", unused, triggerSql, "refused"],
     ["a limit rises too far", { ...atLeast("2 * spent"), writes }, "", "deferred"],
-    ["a limit rises, but not too far", { ...atLeast("spent"), writes }, "", "admitted"],
+    ["its own write raises a limit too far", { ...atLeast("spent"), writes }, "", "deferred"],
+    ["a limit rises, but not too far", { ...atLeast("spent / 2"), writes }, "", "admitted"],
   ])("decides as one by one if %s", async (_, rules, setup, verdict) => {
     const db = await createDatabase(`${holdsSql}; ${setup}`);
     const admitter = await db.open({ sources: [createRulesFile(rules)] });
