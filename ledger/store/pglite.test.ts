@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { includesNightly } from "../../tests/support/nightly.ts";
 import { storeConformance } from "../testing/store.conformance.ts";
-import { type Database, ENGINE_VERSION } from "./database.ts";
+import type { Database } from "./database.ts";
 import { openPglite } from "./pglite.ts";
 
 storeConformance("PGlite in memory", () => openPglite(), { isBrief: !includesNightly });
@@ -17,13 +17,6 @@ describe("openPglite", () => {
       grant select on t to ledger_app`);
   });
   afterAll(() => engine.close());
-
-  test("the server's major version equals ENGINE_VERSION", async () => {
-    const [row] = await engine.transaction("owner", (session) =>
-      session.query("show server_version"),
-    );
-    expect(row?.["server_version"]).toMatch(new RegExp(`^${ENGINE_VERSION}\\.`));
-  });
 
   test("a prepared query returns a column that was added after it was prepared", async () => {
     expect(await read()).toEqual([{ a: 1 }]);

@@ -8,9 +8,7 @@ import { inRoot } from "../common/paths.ts";
 export function getEmptyClusterTar(): Promise<Buffer> {
   return cacheEmptyCluster(async () => {
     const program = inRoot("scripts", "programs", "print-empty-cluster.ts");
-    // NODE_OPTIONS carries the TypeScript loader, where Node needs one.
-    const env = { TZ: "UTC", NODE_OPTIONS: process.env["NODE_OPTIONS"] };
-    const options = { env, encoding: "buffer", maxBuffer: 2 ** 26 } as const;
+    const options = { env: { TZ: "UTC" }, encoding: "buffer", maxBuffer: 2 ** 26 } as const;
     const args = ["--liftoff-only", program];
     return (await promisify(execFile)(process.execPath, args, options)).stdout;
   });

@@ -2,17 +2,19 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
+import * as evenly from "../../index.ts";
 import {
   createGroup,
   expectIntact,
   run,
   useLocalLedgers,
 } from "../../testing/local-ledgers.testing.ts";
-import { essentialEntries } from "./layout.ts";
+import { essentialEntries, readVersion } from "./layout.ts";
 import { openPgliteDirectory } from "./open-directory.ts";
 
-const { original, optionalEntries, newDirectory, copyLedger } = await useLocalLedgers();
+const current = await useLocalLedgers();
+const { original, newDirectory, copyLedger } = current;
 
 /** Digests the names and contents of a directory's entries, except the lock file. */
 function digestDirectory(directory: string): string {
@@ -65,15 +67,6 @@ test.each(essentialEntries)("a ledger without %s is refused and left unchanged",
   expect(digestDirectory(directory)).toBe(before);
 });
 
-// `open-directory.nightly.test.ts` removes the other entries one at a time.
-test("a ledger that has only its essential entries opens whole", async () => {
-  const directory = copyLedger();
-  expect(optionalEntries).toContain("pg_logical");
-  for (const name of optionalEntries) rmSync(join(directory, name), { recursive: true });
-  expect((await run("migrate", directory)).status).toBe(0);
-  await expectIntact(directory);
-});
-
 test("a ledger is not created over a file that has the name of one of its entries", async () => {
   const names = readdirSync(original).filter((name) => name !== "evenly.lock");
   expect(names).toContain("PG_VERSION");
@@ -92,13 +85,6 @@ test("a ledger is created beside unrelated files", async () => {
   writeFileSync(join(directory, "notes.txt"), "mine");
   expect((await run(createGroup, directory)).status).toBe(0);
   expect(readFileSync(join(directory, "notes.txt"), "utf8")).toBe("mine");
-});
-
-test("a copy without empty directories opens, and accepts writes", async () => {
-  const directory = copyLedger();
-  execFileSync("find", [directory, "-type", "d", "-empty", "-delete"]);
-  expect((await run("group add Flat Cy --yes", directory)).status).toBe(0);
-  await expectIntact(directory);
 });
 
 test.each([
@@ -121,29 +107,91 @@ test("a backup that is restored over an unfinished creation is kept", async () =
   await expectIntact(directory);
 });
 
-test("a commit flushes the log before it returns, and closing flushes the tables", () => {
-  const trace = join(newDirectory(), "trace");
-  const script = `
+test("a ledger is created and opened through a symbolic link to its directory", async () => {
+  const directory = newDirectory();
+  const link = `${directory}-link`;
+  symlinkSync(directory, link);
+  expect(await run(createGroup, link)).toMatchObject({ status: 0, err: "" });
+  expect(await run("add Tea 9 EUR --paid Ann --yes", `${link}/`)).toMatchObject({ status: 0 });
+  await expectIntact(directory);
+});
+
+describe.each([
+  ["19", current],
+  ["18", await useLocalLedgers("18")],
+])("a directory of PostgreSQL %s", (version, { optionalEntries, copyLedger }) => {
+  test("keeps its version, and is locked while it is open", async () => {
+    const folder = copyLedger();
+    const ledger = evenly.orThrow(await evenly.open({ folder }));
+    const second = await run("balances", folder).finally(ledger.close);
+    expect(second).toMatchObject({
+      status: 2,
+      err: expect.stringContaining("is in use by process"),
+    });
+    expect((await run("migrate", folder)).status).toBe(0);
+    await expectIntact(folder);
+    expect(readVersion(folder)).toBe(version);
+  });
+
+  test("is opened without loading another engine", () => {
+    const script = `
+    const packages = new Set();
+    (await import("node:module")).registerHooks({
+      load: (url, context, next) => (packages.add(/pglite-\\d+/.exec(url)?.[0]), next(url, context)),
+    });
+    await evenly.orThrow(await evenly.open({ folder })).close();
+    console.log([...packages].join(""));`;
+    const output = execFileSync(process.execPath, toNodeArguments(copyLedger(), script));
+    expect(String(output).trim()).toBe(version === "18" ? "pglite-18" : "");
+  });
+
+  test("moves to PostgreSQL 19 through a backup", async () => {
+    const [file, target] = [join(newDirectory(), "backup"), newDirectory()];
+    expect((await run(`backup ${file}`, copyLedger())).status).toBe(0);
+    expect((await run(`restore ${file}`, target)).status).toBe(0);
+    await expectIntact(target);
+    expect(readVersion(target)).toBe("19");
+  });
+
+  // `open-directory.nightly.test.ts` removes the other entries one at a time.
+  test("a ledger that has only its essential entries opens whole", async () => {
+    const directory = copyLedger();
+    expect(optionalEntries).toContain("pg_logical");
+    for (const name of optionalEntries) rmSync(join(directory, name), { recursive: true });
+    expect((await run("migrate", directory)).status).toBe(0);
+    await expectIntact(directory);
+  });
+
+  test("a copy without empty directories opens, and accepts writes", async () => {
+    const directory = copyLedger();
+    execFileSync("find", [directory, "-type", "d", "-empty", "-delete"]);
+    expect((await run("group add Flat Cy --yes", directory)).status).toBe(0);
+    await expectIntact(directory);
+  });
+
+  test("a commit flushes the log before it returns, and closing flushes the tables", () => {
+    const trace = join(newDirectory(), "trace");
+    const script = `
     const ledger = evenly.orThrow(await evenly.open({ folder }));
     fs.mkdirSync(folder + "/boundary-1");
     const tea = { title: "Tea", amount: "9 EUR", paid: "Ann" };
     evenly.orThrow(await evenly.add(ledger, tea, { at: "2026-10-03T09:00:00.000Z", seed: "tea" }));
     fs.mkdirSync(folder + "/boundary-2");
     await ledger.close();`;
-  const node = [process.execPath, ...toNodeArguments(copyLedger(), script)];
-  execFileSync("strace", ["-y", "-o", trace, "-e", "trace=fsync,/^mkdir", ...node]);
-  const [, duringCall, duringClose] = readFileSync(trace, "utf8").split("boundary-");
-  expect(duringCall).toMatch(/fsync\(.*\/pg_wal\//);
-  expect(duringClose).toMatch(/fsync\(.*\/base\/.*fsync\(.*\/pg_control/s);
-});
+    const node = [process.execPath, ...toNodeArguments(copyLedger(), script)];
+    execFileSync("strace", ["-y", "-o", trace, "-e", "trace=fsync,/^mkdir", ...node]);
+    const [, duringCall, duringClose] = readFileSync(trace, "utf8").split("boundary-");
+    expect(duringCall).toMatch(/fsync\(.*\/pg_wal\//);
+    expect(duringClose).toMatch(/fsync\(.*\/base\/.*fsync\(.*\/pg_control/s);
+  });
 
-test.each([
-  ["fsyncSync", "EIO"],
-  ["writeSync", "ENOSPC"],
-])(
-  "a commit whose %s fails with %s returns a problem, and a retry after reopening records it once",
-  (name, code) => {
-    const script = `
+  test.each([
+    ["fsyncSync", "EIO"],
+    ["writeSync", "ENOSPC"],
+  ])(
+    "a commit whose %s fails with %s returns a problem, and a retry after reopening records it once",
+    (name, code) => {
+      const script = `
     const { syncBuiltinESMExports } = await import("node:module");
     const replace = (call) => { fs.${name} = call; syncBuiltinESMExports(); };
     const soap = { title: "Soap", amount: "9 EUR", paid: "Ann" };
@@ -163,26 +211,18 @@ test.each([
     const { journals, findings } = evenly.orThrow(await evenly.verify(reopened));
     await reopened.close();
     console.log(JSON.stringify([failed.problem?.code, later.problem?.code, journals, findings]));`;
-    const output = execFileSync(process.execPath, toNodeArguments(copyLedger(), script), {
-      encoding: "utf8",
-    });
-    expect(JSON.parse(output)).toEqual(["database", "database", 2, []]);
-  },
-);
-
-test("one transaction can lock 14,000 groups, as in a cluster from initdb", async () => {
-  const database = await openPgliteDirectory(copyLedger());
-  const written = database.transaction("owner", (session) =>
-    session.script("select lock_group(gen_random_uuid()) from generate_series(1, 14000)"),
+      const output = execFileSync(process.execPath, toNodeArguments(copyLedger(), script), {
+        encoding: "utf8",
+      });
+      expect(JSON.parse(output)).toEqual(["database", "database", 2, []]);
+    },
   );
-  await expect(written.finally(database.close)).resolves.toBeUndefined();
-});
 
-test("a ledger is created and opened through a symbolic link to its directory", async () => {
-  const directory = newDirectory();
-  const link = `${directory}-link`;
-  symlinkSync(directory, link);
-  expect(await run(createGroup, link)).toMatchObject({ status: 0, err: "" });
-  expect(await run("add Tea 9 EUR --paid Ann --yes", `${link}/`)).toMatchObject({ status: 0 });
-  await expectIntact(directory);
+  test("one transaction can lock 14,000 groups, as in a cluster from initdb", async () => {
+    const database = await openPgliteDirectory(copyLedger());
+    const written = database.transaction("owner", (session) =>
+      session.script("select lock_group(gen_random_uuid()) from generate_series(1, 14000)"),
+    );
+    await expect(written.finally(database.close)).resolves.toBeUndefined();
+  });
 });
