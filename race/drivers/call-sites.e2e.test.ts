@@ -6,7 +6,7 @@ import { expectNoRace, raceDatabase } from "../expect-no-race.ts";
 import type { RaceOptions } from "../front-ends/functions/types.ts";
 import { createStatementSources } from "../result/diagnosis/sources.ts";
 import { readCommentLocation } from "../sql/comment-location.ts";
-import { findApplicationFrame, withCallSites, withTracedThenables } from "./call-sites.ts";
+import { findApplicationFrame, withCallSites } from "./call-sites.ts";
 import { createLazyQuery } from "./lazy-query.testing.ts";
 
 const schema = "create table t (n int); insert into t values (0)";
@@ -48,7 +48,7 @@ test("with the application's own pool, a diagnosis has the same lines, and pg is
   expect(getMethods()).toEqual(methods);
 });
 
-test("a lazy query has the line that awaits it, and no line if a function returns it", async () => {
+test("a lazy query has the line that awaits it, also if a function returns it", async () => {
   const returnQuery = async () => {
     await Promise.resolve();
     return createLazyQuery("select c");
@@ -57,14 +57,14 @@ test("a lazy query has the line that awaits it, and no line if a function return
     const query = createLazyQuery("select a");
     await query; // awaited
     await Promise.all([createLazyQuery("select b")]); // combined
-    await returnQuery();
-    await Promise.resolve().then(() => createLazyQuery("select d"));
+    await returnQuery(); // returned
+    await Promise.resolve().then(() => createLazyQuery("select d")); // chained
   };
   const sources = createStatementSources();
-  await withTracedThenables(async () => withCallSites({ call }, sources)["call"]?.(undefined));
+  await withCallSites({ call }, sources)["call"]?.(undefined);
   const statement = { call: "call", step: 1, parameters: [], occurrence: 0, response: undefined };
   expect([..."abcd"].map((name) => sources.find({ ...statement, text: `select ${name}` }))).toEqual(
-    [locate("awaited"), locate("combined"), undefined, undefined],
+    ["awaited", "combined", "returned", "chained"].map(locate),
   );
 });
 
