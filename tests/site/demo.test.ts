@@ -278,9 +278,13 @@ describe("the admission workbench", () => {
     expect(await waitForStatus("edited")).toContain("only the input digests differ");
   });
 
-  test("the Spec and Handlers tabs open at their first definition", async () => {
+  test("the Spec and Handlers tabs open at their first definition, also if they were left before they were drawn", async () => {
     await openDemo();
     await button("editor").press("Enter");
+    await editorContent().waitFor();
+    await workbench().evaluate((host) => {
+      for (const tab of host.querySelectorAll<HTMLElement>("[role=tab]:not([hidden])")) tab.click();
+    });
     const readTopLine = () =>
       workbench()
         .locator(".cm-scroller")
