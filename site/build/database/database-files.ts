@@ -125,8 +125,7 @@ function readEngineFile(name: string): Promise<Buffer> {
 async function runNode(args: readonly string[], input: Buffer = Buffer.of()): Promise<Buffer> {
   const childProcess = promisify(execFile)(process.execPath, args, {
     encoding: "buffer",
-    // NODE_OPTIONS specifies the TypeScript loader on Node versions that need one.
-    env: { TZ: "UTC", NODE_OPTIONS: process.env["NODE_OPTIONS"] },
+    env: { TZ: "UTC" },
     maxBuffer: 64 * 1024 * 1024,
   });
   childProcess.child.stdin?.end(input);
