@@ -45,6 +45,7 @@ const yichusLines = [
   "admit rules.json --batch b.csv --database d --table t --abort-on-failure",
   "race --setup s --serve s --scan c --save races --ignore-table audit",
   "race --setup s --serve s --scan c --adapter django --port 8000",
+  "admit rules.json --batch b.csv --state s.csv --encoding windows-1252",
 ];
 
 const [storageFlags, outputFlags] = ["--database d --data f", "--format json --result r"];
@@ -101,6 +102,7 @@ const evenlyLines = [
   "backup -",
   "restore -",
   "import table.csv --group Flat --sheet Lisbon --date 2026-05-01",
+  "import table.csv --group Flat --sheet May --expense Total --keep-missing --replaces 1",
 ];
 
 const digest = "0".repeat(64);

@@ -170,6 +170,14 @@ export const storedProjects: readonly StoredProject[] = [
     ],
   },
   { release: "0.16.0", commands: ["rerun --all", "accept"] },
+  {
+    release: "0.18.0",
+    commands: ["rerun --all", "accept --all"],
+    secrets: ["p12@example.com", "p39@example.com"],
+    isPartial: true,
+    report: { figures: 1 },
+    forgeries: [["figure", "index.html", ">10<", ">11<"]],
+  },
 ];
 
 /** Lists the files that have one of a release's secrets. */
