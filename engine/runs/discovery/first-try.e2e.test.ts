@@ -81,26 +81,22 @@ print(table.sales.sum())
     },
   );
 
-if (includesNightly)
-  test.skipIf(isUntraced)(
-    "a TypeScript script runs through tsx and imports a package",
-    async () => {
-      const packages = path.resolve(import.meta.dirname, "../../../node_modules");
-      newProject({
-        "package.json": '{ "type": "module" }',
-        "limit.ts": "export const limit: number = 2;\n",
-        "main.ts": `import { diffChars } from "diff";
+test.skipIf(isUntraced)("a TypeScript script runs through tsx and imports a package", async () => {
+  const packages = path.resolve(import.meta.dirname, "../../../node_modules");
+  newProject({
+    "package.json": '{ "type": "module" }',
+    "limit.ts": "export const limit: number = 2;\n",
+    "main.ts": `import { diffChars } from "diff";
 import { limit } from "./limit.ts";
 console.log(diffChars("cat", "cut").length * limit);
 `,
-      });
-      symlinkSync(packages, inRoot("node_modules"));
-      const run = await added("demo/tsx", ["node_modules/.bin/tsx", "main.ts"]);
-      expect(listNames(run.materials)).toEqual(["limit.ts", "main.ts", "package.json"]);
-      expect(run.dependencies).toEqual(["node_modules"]);
-      expect(read(".receipts/artifacts/demo/tsx/stdout.txt")).toBe("8\n");
-    },
-  );
+  });
+  symlinkSync(packages, inRoot("node_modules"));
+  const run = await added("demo/tsx", ["node_modules/.bin/tsx", "main.ts"]);
+  expect(listNames(run.materials)).toEqual(["limit.ts", "main.ts", "package.json"]);
+  expect(run.dependencies).toEqual(["node_modules"]);
+  expect(read(".receipts/artifacts/demo/tsx/stdout.txt")).toBe("8\n");
+});
 
 test.skipIf(isUntraced)("a Node that is installed in node_modules is no library", () => {
   newProject({ "main.mjs": "console.log(6 * 7);\n", "node_modules/node/package.json": "{}" });
