@@ -147,4 +147,4 @@ describe.skipIf(!hasFirefox)("in Firefox", () => {
   });
 });
 
-describe.skipIf(!hasFirefox)("in Firefox", () => testWidgetState(openFirefox));
+describe.skipIf(!hasFirefox)("the state of widgets in Firefox", () => testWidgetState(openFirefox));
