@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { sha256 } from "@receipts/formats/text/sync-digest.ts";
 import { expect, test } from "vitest";
 import { publishInto, refresh } from "../index.ts";
@@ -32,3 +33,23 @@ test.for([
     expect(await audit(await placeOf("dist"))).toMatchObject({ figures: 1, problems: [] });
   },
 );
+
+test.for([
+  ["big5-hkscs", "\\263\\257\\235\\357", "陳嘅"],
+  ["windows-949", "\\214\\143\\276\\347", "똠양"],
+  // Up to 0.18.0, a page could declare another encoding for UTF-8.
+  ["windows-1252", "M\\303\\274", "MÃ¼"],
+] as const)("audit.mjs reads an output in its declared %s", async ([encoding, escapes, value]) => {
+  newProject({});
+  await added("a/b", `printf '${escapes}\\n'`);
+  await acceptAll();
+  const declaration = `with encoding=${encoding}`;
+  write(
+    "dist/index.html",
+    `<!-- receipts a/b stdout.txt /0 ${declaration} -->${value}<!-- /receipts -->`,
+  );
+  await publishInto("dist", await refresh({}), { startedOn: new Date() });
+  expect(execFileSync(process.execPath, ["dist/audit.mjs", "dist"], { encoding: "utf8" })).toMatch(
+    /\b1 (?:marked )?figure/,
+  );
+});

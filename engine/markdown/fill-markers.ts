@@ -1,6 +1,6 @@
 import { isReadAsCsv } from "../results/csv.ts";
 import { describeDoubtfulRows } from "../results/csv-warnings.ts";
-import { convertToUtf8 } from "../results/declared-encoding.ts";
+import { convertForPage } from "../results/declared-encoding.ts";
 import { describeLongRow, describeLongRowAt } from "../results/long-rows.ts";
 import { getTableDialect, hasRecordsAt, readResultTable } from "../results/result-table.ts";
 import { decodeTerminalText, UnreadableResultError } from "../results/result-text.ts";
@@ -205,7 +205,7 @@ function readFile(marker: CommentPair, outputs: RunFiles | "unknown run"): ReadR
   }
   if ("reason" in bytes) return { ok: false, ...bytes };
   try {
-    const converted = convertToUtf8(file, bytes, marker);
+    const converted = convertForPage(file, bytes, marker);
     const csv = marker.table ? getTableDialect(file, converted, marker) : marker.csv;
     return selectCheckedContent({ ...marker, file, csv }, converted);
   } catch (error) {

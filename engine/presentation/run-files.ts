@@ -1,6 +1,6 @@
 import { discardsStderr, type Run } from "@receipts/formats/engine/manifest.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
-import { convertToUtf8, type DeclaredEncoding } from "../results/declared-encoding.ts";
+import { convertForPage, type DeclaredEncoding } from "../results/declared-encoding.ts";
 import { findNamedInputs, findNamedOutputs, findNamedStream } from "../results/file-names.ts";
 import { failBuild } from "./fail-build.ts";
 import { isJson, isTable, isText } from "./media.ts";
@@ -50,7 +50,7 @@ export function applyEncoding(
   usage: string | undefined,
 ): RunFile {
   try {
-    return { ...file, encoding, bytes: convertToUtf8(file.name, file.bytes, { encoding }) };
+    return { ...file, encoding, bytes: convertForPage(file.name, file.bytes, { encoding }) };
   } catch (error) {
     return failBuild(usage, getErrorMessage(error));
   }

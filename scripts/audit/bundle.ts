@@ -33,6 +33,17 @@ const keepComments: Plugin = {
   },
 };
 
+/** Keeps the decoder's tables on one line. esbuild would print each of their 20,000 values on its own. */
+const compactJson: Plugin = {
+  name: "compact-json",
+  setup(bundler) {
+    bundler.onLoad({ filter: /\.json$/ }, async ({ path }) => {
+      const json = JSON.stringify(JSON.parse(await readFile(path, "utf8")));
+      return { contents: `module.exports = JSON.parse(${JSON.stringify(json)});` };
+    });
+  },
+};
+
 /** Returns the text of `audit.mjs`: one unminified module, with its comments. */
 export async function bundleAuditor(): Promise<string> {
   const { outputFiles } = await build({
@@ -45,8 +56,10 @@ export async function bundleAuditor(): Promise<string> {
     external: ["node:*"],
     target: "es2022",
     legalComments: "inline",
-    plugins: [keepComments],
+    plugins: [keepComments, compactJson],
   });
   const code = outputFiles.map(({ text }) => text).join("");
-  return `${banner}\n${code.replaceAll(/^\/\*!/gm, "/**").replaceAll(/^( *)\/\/!/gm, "$1//")}`;
+  const commented = code.replaceAll(/^\/\*!/gm, "/**").replaceAll(/^( *)\/\/!/gm, "$1//");
+  const licence = await readFile(inRoot("node_modules", "@exodus", "bytes", "LICENSE"), "utf8");
+  return `${banner}\n${commented}\n/* The text decoder is @exodus/bytes.\n\n${licence}*/\n`;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { decodeText } from "./decode-text.ts";
+import { decodeText, decodeWithFlag } from "./decode-text.ts";
 
 const text = 'Name,Cost\n"Åsa – 田中",7.20\n';
 const utf16 = (content: string) => Buffer.from(content, "utf16le");
@@ -21,6 +21,8 @@ test.each([
   ["Jiří", "windows-1250", "4a69f8ed"],
   ["Привет", "windows-1251", "cff0e8e2e5f2"],
   ["田中", "shift_jis", "93639286"],
+  ["陳嘅", "big5-hkscs", "b3af9def"],
+  ["똠양꿍", "windows-949", "8c63bee7b2e1"],
 ])("decodeText reads %s only if %s is named", (word, encoding, hex) => {
   const bytes = Buffer.concat([Buffer.from("a,b\r\n"), Buffer.from(hex, "hex")]);
   expect(decodeText(bytes)).toEqual({
@@ -40,4 +42,19 @@ test.each([
     ok: false,
     error: expect.stringMatching(error),
   });
+});
+
+test.each([
+  ["UTF-8 under windows-1252", Buffer.from("München"), "windows-1252", undefined],
+  ["UTF-8 under shift_jis", Buffer.from("€5"), "shift_jis", undefined],
+  ["UTF-8 under its own name", Buffer.from("München"), "utf8", "München"],
+  ["UTF-8 with a byte order mark", Buffer.from("\ufeffMünchen"), "windows-1252", "München"],
+  ["ASCII", Buffer.from("Munich"), "shift_jis", "Munich"],
+  ["the named encoding", Buffer.from("München", "latin1"), "windows-1252", "München"],
+])("decodeWithFlag refuses only mislabeled UTF-8: %s", (_name, bytes, encoding, value) => {
+  expect(decodeWithFlag(bytes, encoding)).toEqual(
+    value === undefined
+      ? { ok: false, error: expect.stringContaining(`UTF-8, but --encoding names ${encoding}`) }
+      : { ok: true, value },
+  );
 });
