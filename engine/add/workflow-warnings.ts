@@ -3,9 +3,10 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { formatRecordingStep, isPsqlNotebook } from "../paths/block-scripts.ts";
 import type { Execution } from "../runs/execution/execution.ts";
 import { isVirtualenv } from "../runs/inputs/dependencies.ts";
+import { needsServer } from "../runs/programs/postgres-server.ts";
 import { hasWord, listInvokedTools } from "./invoked-tools.ts";
 import { readGeneratedWorkflows, readPagesWorkflow, regenerationAdvice } from "./pages-workflow.ts";
-import { withoutPostgresStep } from "./postgres-workflow.ts";
+import { formatPostgresWarnings, withoutPostgresStep } from "./postgres-workflow.ts";
 import { isStandardTool } from "./standard-tools.ts";
 
 const postgresProgram = /^(?:psql|postgres|initdb|pgbench|pg_(?:dump|isready|restore))$/;
@@ -17,6 +18,7 @@ export function formatWorkflowWarnings(run: Run, execution: Execution): readonly
   return [
     ...formatVirtualenvs(run, workflow),
     ...formatTools(run, listInvokedTools(run, execution)),
+    ...(needsServer(run) ? formatPostgresWarnings([run]) : []),
   ];
 }
 
@@ -35,7 +37,8 @@ function formatVirtualenvs({ dependencies = [] }: Run, workflow: string): readon
 /** A workflow is taken to install each tool that it names outside its comments. */
 function formatTools(run: Run, tools: readonly string[]): readonly string[] {
   // `formatPostgresWarnings` covers the installation that has these programs.
-  const comesWithServer = (name: string) => isPsqlNotebook(run) && postgresProgram.test(name);
+  const comesWithServer = (name: string) =>
+    (isPsqlNotebook(run) || needsServer(run)) && postgresProgram.test(name);
   const special = tools.filter((name) => !isStandardTool(name) && !comesWithServer(name));
   const lacking = readGeneratedWorkflows().flatMap(({ file, text }) => {
     const code = withoutPostgresStep(text).replaceAll(/(?<!\S)#.*/g, "");

@@ -58,7 +58,9 @@ test("a psql post only warns until accept, which records the major version for t
     directory: "newer",
     tools: [{ name: "psql", version: "99" }],
   };
-  expect(formatPostgresWarnings([run, newer]).join()).toMatch(/psql 99 on PATH.*accept lamps$/);
+  expect(formatPostgresWarnings([run, newer]).join()).toMatch(
+    /PostgreSQL 99 on PATH.*accept lamps$/,
+  );
   for (const [step, warnings] of [
     [`run: apt-get install postgresql-${version}`, 0],
     ["run: apt-get install postgresql-14", 1],

@@ -149,6 +149,11 @@ const psqlRun = (version: string) => ({
 test.for([
   ["several notebooks", [psqlRun("98"), psqlRun("101"), psqlRun("99")], "101"],
   ["a newer recorded notebook", [psqlRun("98"), { ...psqlRun("99"), recorded: {} }], "98"],
+  [
+    "a race",
+    [{ command: ["yichus", "race"], tools: [{ name: "PostgreSQL", version: "97" }] }],
+    "97",
+  ],
   ["only a command that uses psql", [{ ...psqlRun("98"), command: ["psql"] }], undefined],
 ] as const)("the workflows choose the PostgreSQL version for %s", async ([, runs, major]) => {
   newProject({ "a.md": "", "bin/sudo": '#!/bin/sh\necho "$@"\n', "path.txt": "" });

@@ -12,7 +12,7 @@ import {
 } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
-import { basename, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { findInstallation } from "@receipts/postgres/installations.ts";
@@ -154,22 +154,35 @@ test("on macOS, the error about the sandbox does not advise installing bubblewra
   await expect(failure).rejects.toThrow(/database\. Check that .* pass --no-sandbox/);
 });
 
-test.skipIf(!canSandbox())(
-  "where root is the only user of the bubblewrap sandbox, a race exits with 2 and says what to do",
-  () => {
+test.skipIf(!canSandbox()).for([
+  ["is decided", [], 0, /^$/],
+  [
+    "without unshare exits with 2 and says what to do",
+    ["--setenv", "PATH", "/nonexistent"],
+    2,
+    /Run the command as a user other than root\./,
+  ],
+] as const)(
+  "where root is the only user of the bubblewrap sandbox, a race %s",
+  ([, options, expected, error]) => {
     const cwd = createProject();
     const file = fileURLToPath(new URL("../files/cases/lock-timeout.sql", import.meta.url));
     const onlyRoot = ["--dev-bind", "/", "/", "--unshare-user", "--uid", "0", "--gid", "0"];
     const { status, stderr } = spawnSync(
       "bwrap",
-      [...onlyRoot, process.execPath, mainPath, "race", file],
+      [...onlyRoot, ...options, process.execPath, mainPath, "race", file],
       {
-        env: { NODE_COMPILE_CACHE: join(root, "cache"), ...process.env, TMPDIR: join(cwd, "tmp") },
+        env: {
+          NODE_COMPILE_CACHE: join(root, "cache"),
+          ...process.env,
+          TMPDIR: join(cwd, "tmp"),
+          POSTGRES_BINDIR: dirname(findInstallation()?.initdb ?? ""),
+        },
         encoding: "utf8",
       },
     );
-    expect(stderr).toContain("Run the command as a user other than root.");
-    expect({ status, left: readdirSync(join(cwd, "tmp")) }).toEqual({ status: 2, left: [] });
+    expect(stderr).toMatch(error);
+    expect({ status, left: readdirSync(join(cwd, "tmp")) }).toEqual({ status: expected, left: [] });
   },
 );
 
