@@ -4,7 +4,7 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { joinWithAnd } from "@receipts/formats/text/join-with-and.ts";
 import { quoteArgument } from "@receipts/formats/text/quote-argument.ts";
 import {
-  formatInstallCommands,
+  formatAuditInstallCommands,
   getArchiveName,
   listNamedTools,
 } from "../presentation/tool-archives.ts";
@@ -25,9 +25,7 @@ export async function describePublishedTools(
   const tools = named.filter((name) => sums.includes(getArchiveName(name)));
   if (tools.length === 0) return undefined;
   const files = tools.map(getArchiveName);
-  const install = formatInstallCommands(files, (file) => quoteArgument(getUrl(copy, file)));
-  // The sandbox hides the directory in which the audit starts.
-  const commands = ['cd "$(mktemp -d)"', ...install, "cd -"];
+  const commands = formatAuditInstallCommands(files, (file) => quoteArgument(getUrl(copy, file)));
   const names = joinWithAnd(tools);
   const cause = tools.every((name) => getInstalledVersion(name) !== undefined)
     ? `it did not give the published result with this machine's ${names}. It may need other libraries, or the published`

@@ -1,7 +1,7 @@
 import { hash } from "node:crypto";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { expect, test } from "vitest";
-import { listUsedTools } from "./tool-archives.ts";
+import { listPublishedArchives, listUsedTools } from "./tool-archives.ts";
 
 const run: Run = {
   id: "a",
@@ -55,4 +55,20 @@ test.for<[string, Partial<Run>, Record<string, string | undefined>, string]>([
   expect(
     tools.map(({ name, version, archive }) => `${name} ${version} ${archive?.file}`).join(),
   ).toBe(expected);
+});
+
+test.for([
+  ["file:../y.tgz", "tools/receipts.tgz,tools/yichus.tgz"],
+  ["github:owner/receipts", "tools/yichus.tgz"],
+] as const)("a project that has receipts from %s publishes %s", ([source, expected]) => {
+  const files = new Map(
+    Object.entries({
+      ...project,
+      "web/package.json": `{"dependencies": {"yichus": "file:../y.tgz", "receipts": "${source}"}}`,
+      "web/node_modules/receipts/package.json": '{"version": "0.19.0"}',
+    }),
+  );
+  const read = (name: string) => (files.has(name) ? Buffer.from(files.get(name) ?? "") : undefined);
+  const archives = listPublishedArchives([run, run], "/project", read, "/project/web");
+  expect(archives.map(({ file }) => file).join()).toBe(expected);
 });

@@ -1,17 +1,20 @@
 import { hash } from "node:crypto";
-import { posix } from "node:path";
+import { posix, relative } from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { publishedTools } from "@receipts/formats/site/published-tools.ts";
 import { memoizeByBytes } from "./memoize.ts";
 import type { ReadBytes } from "./results.ts";
+
+/** The archive of a package. `file` is its name in a published copy. */
+type ToolArchive = { readonly file: string; readonly bytes: Uint8Array };
 
 /** A program that a run uses, and that readers cannot get from a registry. */
 export type UsedTool = {
   readonly name: string;
   /** The installed version, or else the one with which the result was accepted. */
   readonly version: string | undefined;
-  /** The archive that it was installed from, if the project still has it. `file` is its name in a published copy. */
-  readonly archive: { readonly file: string; readonly bytes: Uint8Array } | undefined;
+  /** The archive that it was installed from, if the project still has it. */
+  readonly archive: ToolArchive | undefined;
 };
 
 const parseJson = memoizeByBytes((bytes): unknown => {
@@ -26,41 +29,9 @@ const getIntegrity = memoizeByBytes((bytes) => `sha512-${hash("sha512", bytes, "
 
 /** Lists the published tools that a run's entry names. `read` takes a path from the project's root. */
 export function listUsedTools(run: Run, read: ReadBytes): readonly UsedTool[] {
-  const { command, tools = [], dependencies = [] } = run;
-  const readField = (file: string, ...keys: readonly string[]) => {
-    const bytes = read(file);
-    const value = keys.reduce((parent, key) => Object(parent)[key], bytes && parseJson(bytes));
-    return typeof value === "string" ? value : undefined;
-  };
-  const directories = dependencies
-    .filter((name) => posix.basename(name) === "node_modules" && !name.startsWith("~"))
-    .map(posix.dirname);
-  const findInstalled = (name: string, directory: string): UsedTool | undefined => {
-    const version = readField(`${directory}/node_modules/${name}/package.json`, "version");
-    if (version === undefined) return undefined;
-    const source = ["dependencies", "devDependencies"]
-      .map((key) => readField(`${directory}/package.json`, key, name))
-      .find(Boolean);
-    // Yarn writes a path without `file:`.
-    const path = /^(?:file:|(?=\.{1,2}\/))([^/].*\.tgz)$/.exec(source ?? "")?.[1];
-    const bytes = path === undefined ? undefined : read(posix.join(directory, path));
-    // The archive may have been replaced since npm installed it.
-    const installed = readField(
-      `${directory}/node_modules/.package-lock.json`,
-      "packages",
-      `node_modules/${name}`,
-      "integrity",
-    );
-    const isInstalled =
-      bytes !== undefined && getIntegrity(bytes) === (installed ?? getIntegrity(bytes));
-    return {
-      name,
-      version,
-      archive: isInstalled ? { file: getArchiveName(name), bytes } : undefined,
-    };
-  };
+  const { command, tools = [] } = run;
   return listNamedTools(run).flatMap((name): readonly UsedTool[] => {
-    const installed = directories.map((directory) => findInstalled(name, directory)).find(Boolean);
+    const installed = findInstalled(name, listPackageDirectories(run), read);
     if (installed !== undefined) return [installed];
     const tool = tools.find((each) => each.name === name);
     if (tool === undefined && command[0] !== name) return [];
@@ -68,6 +39,24 @@ export function listUsedTools(run: Run, read: ReadBytes): readonly UsedTool[] {
       { name, version: tool?.version === "any" ? undefined : tool?.version, archive: undefined },
     ];
   });
+}
+
+/** Lists the archives that a copy publishes: that of `receipts`, if the project has it, and those of its runs' tools. */
+export function listPublishedArchives(
+  runs: readonly Run[],
+  root: string,
+  read: ReadBytes,
+  siteDirectory = process.cwd(),
+): readonly ToolArchive[] {
+  // A site in a subdirectory of the project has its own packages.
+  const site = relative(root, siteDirectory);
+  const directories = [".", ...(site.startsWith("..") ? [] : [site || "."])];
+  const tools = [
+    findInstalled("receipts", directories, read),
+    ...runs.flatMap((run) => listUsedTools(run, read)),
+  ];
+  const archives = tools.flatMap((tool) => tool?.archive ?? []);
+  return [...new Map(archives.map((archive) => [archive.file, archive])).values()];
 }
 
 /** Lists the published tools that occur in a run's command or among its tools. */
@@ -94,4 +83,52 @@ export function formatInstallCommands(
     `npm install --global --prefix tools ${files.map((file) => `./${file}`).join(" ")}`,
     'export PATH="$PWD/tools/bin:$PATH"',
   ];
+}
+
+/** Returns the same commands for an audit, whose sandbox hides the directory in which it starts. */
+export function formatAuditInstallCommands(
+  ...args: Parameters<typeof formatInstallCommands>
+): readonly string[] {
+  return ['cd "$(mktemp -d)"', ...formatInstallCommands(...args), "cd -"];
+}
+
+function listPackageDirectories({ dependencies = [] }: Run): readonly string[] {
+  return dependencies
+    .filter((name) => posix.basename(name) === "node_modules" && !name.startsWith("~"))
+    .map(posix.dirname);
+}
+
+/** Finds a package in the first of the directories that has installed it. */
+function findInstalled(
+  name: string,
+  directories: readonly string[],
+  read: ReadBytes,
+): UsedTool | undefined {
+  const readField = (file: string, ...keys: readonly string[]) => {
+    const bytes = read(file);
+    const value = keys.reduce((parent, key) => Object(parent)[key], bytes && parseJson(bytes));
+    return typeof value === "string" ? value : undefined;
+  };
+  for (const directory of directories) {
+    const version = readField(`${directory}/node_modules/${name}/package.json`, "version");
+    if (version === undefined) continue;
+    const source = ["dependencies", "devDependencies"]
+      .map((key) => readField(`${directory}/package.json`, key, name))
+      .find(Boolean);
+    // Yarn writes a path without `file:`.
+    const path = /^(?:file:|(?=\.{1,2}\/))([^/].*\.tgz)$/.exec(source ?? "")?.[1];
+    const bytes = path === undefined ? undefined : read(posix.join(directory, path));
+    // The archive may have been replaced since npm installed it.
+    const installed = readField(
+      `${directory}/node_modules/.package-lock.json`,
+      "packages",
+      `node_modules/${name}`,
+      "integrity",
+    );
+    const isInstalled =
+      bytes !== undefined && getIntegrity(bytes) === (installed ?? getIntegrity(bytes));
+    const archive = isInstalled ? { file: getArchiveName(name), bytes } : undefined;
+    return { name, version, archive };
+  }
+  return undefined;
 }

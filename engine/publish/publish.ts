@@ -16,7 +16,7 @@ import { finishPublishing, publishRecord, replacePublished } from "../ownership/
 import { checkSiteLink, writeSiteLink } from "../ownership/site-link.ts";
 import { listWithheldNames } from "../paths/outputs.ts";
 import { createFileReader } from "../presentation/project-reader.ts";
-import { listUsedTools } from "../presentation/tool-archives.ts";
+import { listPublishedArchives } from "../presentation/tool-archives.ts";
 import { toPublicManifest } from "../privacy/withheld-inputs.ts";
 import { root } from "../project.ts";
 import { type Execution, getOutputFiles, type RunOutputs } from "../runs/execution/execution.ts";
@@ -196,14 +196,9 @@ async function collectReproducibleFiles({
   // A page loads it by this name: not every host knows that .mjs is JavaScript.
   files.set("audit.js", getFile(files, "audit.mjs"));
   for (const [name, text] of renderEngineSchemas(after)) files.set(name, Buffer.from(text));
-  const read = createFileReader(root);
+  for (const { file, bytes } of listPublishedArchives(after.runs, root, createFileReader(root)))
+    files.set(file, Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
   for (const run of after.runs) {
-    for (const { archive } of listUsedTools(run, read))
-      if (archive !== undefined)
-        files.set(
-          archive.file,
-          Buffer.from(archive.bytes.buffer, archive.bytes.byteOffset, archive.bytes.length),
-        );
     const outputs = executions.get(run.id) ?? unavailable.get(run.id);
     if (outputs !== undefined) addRunFiles(files, run, outputs);
   }

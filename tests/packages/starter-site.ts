@@ -138,6 +138,7 @@ export async function followAuditPage(
     .replace(/^npm ci$/m, () => install);
   const output = await runScript(reviewer, script, {
     REPOSITORY: repository,
+    TMPDIR: host.scratch,
     TZ: "Pacific/Chatham",
     NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(slowTokenizerClock)}`,
   });
