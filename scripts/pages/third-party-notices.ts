@@ -54,7 +54,7 @@ export function thirdPartyNotices(): AstroIntegration {
         const postgres = await readFile(inRoot("scripts/pages/postgresql.LICENSE.txt"), "utf8");
         const parts = [
           introduction,
-          renderThirdPartyNotice([...bundledModules, ...rerun.inputs, ...fonts]),
+          renderThirdPartyNotice([...bundledModules, ...rerun.inputs.runtime, ...fonts]),
           `PostgreSQL, as part of @electric-sql/pglite\n\n${postgres}`,
         ];
         await writeFile(new URL("THIRD-PARTY.txt", dir), parts.join("\n"));

@@ -1,10 +1,12 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { getPackageFileName } from "@receipts/formats/site/downloads.ts";
 import { parseHTML } from "linkedom";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { serveSite } from "../site/support/static-server.ts";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { openBrowser } from "../site/support/browser.ts";
+import { type SiteServer, serveSite } from "../site/support/static-server.ts";
 import { listCommandBlocks } from "../support/page-commands.ts";
 import { followGuide } from "./follow-guide.ts";
 import { getPackage } from "./packed.ts";
@@ -32,7 +34,15 @@ test("the post shows the verdicts and the ledger, without an id", () => {
   const html =
     parseHTML(readFileSync(postFile, "utf8")).document.querySelector("article")?.innerHTML ?? "";
   const text = html.replaceAll(/\s*(?:<[^>]*>\s*)+/g, " ");
-  for (const part of ["o3 Saturday 2 deferred", "Ann 158.1", "Posters", "No findings"])
+  for (const part of [
+    "Friday has 3 seats left",
+    "o3 Saturday 2 deferred",
+    "Violated: not oversold.",
+    "balance is 158.1",
+    "Ann 158.1",
+    "Posters",
+    "No findings",
+  ])
     expect(text).toContain(part);
   expect(text).not.toMatch(/[\da-f]{8}-[\da-f]{4}-/);
 });
@@ -63,25 +73,148 @@ test("a reviewer repeats the admission with the commands on its page", async () 
   );
 });
 
-test("a reviewer's audit repeats every run after the commands that it prints", async () => {
-  const reviewer = mkdtempSync(path.join(scratch, "auditor-"));
-  const audit = `"${site}/node_modules/.bin/receipts" audit "${site}/dist" --rerun`;
-  // npm puts this repository's own yichus and evenly on PATH.
+test("a reviewer repeats every run with the commands on the audit page, without a clone", async () => {
+  const { origin, close } = await serveSite(path.join(site, "dist"), "/");
+  onTestFinished(close);
+  const page = readFileSync(path.join(site, "dist/receipts/audit/index.html"), "utf8");
+  const [, install, audit] = listCommandBlocks(page);
+  // npm puts this repository's own programs on PATH.
   const PATH = userEnvironment.PATH.split(":")
     .filter((it) => !it.endsWith("/.bin"))
     .join(":");
-  const report = await runScript(reviewer, `${audit} || true`, { PATH });
-  const commands = Array.from(report.matchAll(/Run `(.*?)`/g), ([, command]) => command);
-  expect(commands, report).toHaveLength(2);
-  const repeated = await runScript(reviewer, [...commands, audit].join("\n"), { PATH });
-  expect(repeated).toMatch(/reruns +passed/);
+  const reviewer = mkdtempSync(path.join(scratch, "auditor-"));
+  const environment = { PATH, SITE: origin, TMPDIR: scratch };
+  expect(await runScript(reviewer, `${install}\n${audit}`, environment)).toMatch(
+    /reruns +passed +6 of 7 runs reproduced \(1 recorded\)/,
+  );
 });
 
-test("a view of a run without its document fails the build with the post's line", async () => {
+test("the page of the race names PostgreSQL", () => {
+  const page = readFileSync(path.join(site, "dist/receipts/runs/last-seat/index.html"), "utf8");
+  expect(page).toMatch(/PostgreSQL \(accepted with \d+\)/);
+});
+
+describe("in a browser, under a policy without inline scripts or styles", () => {
+  let server: SiteServer;
+  let browser: Browser;
+
+  beforeAll(async () => {
+    const served = path.join(scratch, "served");
+    cpSync(path.join(site, "dist"), served, { recursive: true });
+    writeFileSync(
+      `${served}/_headers`,
+      "/posts/*\n  Content-Security-Policy: default-src 'self'\n",
+    );
+    [server, browser] = await Promise.all([serveSite(served, "/"), openBrowser()]);
+  });
+  afterAll(() => Promise.all([browser?.close(), server?.close()]));
+
+  async function open(options: Parameters<Browser["newPage"]>[0] = {}) {
+    const page = await browser.newPage(options);
+    onTestFinished(() => page.close());
+    const errors: string[] = [];
+    page.on("console", (message) => message.type() === "error" && errors.push(message.text()));
+    page.on("pageerror", (error) => errors.push(String(error)));
+    await page.goto(`${server.origin}/posts/theatre/`);
+    return { page, errors };
+  }
+
+  const readText = async (page: Page, selector: string) =>
+    (await page.innerText(selector)).replaceAll(/\s+/g, " ");
+
+  test("after the first run, the views follow each edit, and the published ones stay intact", async () => {
+    const { page, errors } = await open();
+    const published = await page.innerHTML(".receipts-published");
+    const orders = await page.inputValue("textarea");
+    const edit = async (text: string, state: string) => {
+      await page.fill("textarea", text);
+      await page.waitForSelector(`receipts-rerun[data-state=${state}]`);
+      return readText(page, "receipts-rerun");
+    };
+    await page.getByRole("button", { name: "Run in your browser" }).press("Enter");
+    await page.waitForSelector("receipts-rerun[data-state=same]");
+
+    const own = await edit(orders.replace("o3,Saturday,2", "<i>o3,Saturday,1"), "edited");
+    expect(own).toContain("<i>o3 Saturday 1 admitted");
+    expect(own.match(/own result/g)).toHaveLength(1);
+    expect(await page.isVisible(".receipts-published")).toBe(false);
+    expect(await page.locator(".receipts-own :is(a, i)").count()).toBe(0);
+    expect(await page.innerHTML(".receipts-own")).not.toContain("data-receipt");
+
+    expect(await edit(`${orders}o5,Friday,many`, "failed")).toMatch(/"many".*own result.*<i>o3/);
+    expect(await page.locator("receipts-rerun[data-stale]").count()).toBe(1);
+
+    const rows = Array.from({ length: 497 }, (_, index) => `n${index},Friday,1`).join("\n");
+    expect(await edit(orders + rows, "edited")).toMatch(/more than 500 .* write round/);
+
+    await page.getByRole("button", { name: "Reset" }).press("Enter");
+    expect(await readText(page, "receipts-rerun")).toContain("o3 Saturday 2 deferred");
+    expect(await page.isVisible(".receipts-own")).toBe(false);
+    expect(await page.innerHTML(".receipts-published")).toBe(published);
+    expect(errors).toEqual([]);
+  });
+
+  test("a reader plays the race to a verdict, which the board states once", async () => {
+    const { page, errors } = await open();
+    const board = page.locator("receipts-race");
+    expect((await board.innerText()).match(/Violated/g)).toHaveLength(1);
+    await board.getByRole("button", { name: "Your turn" }).press("Enter");
+    for (const lane of [0, 0, 0, 1, 1, 1])
+      await board.locator(`button[data-does="go ${lane}"]`).press("Enter");
+    expect(await readText(page, "receipts-race .says")).toMatch(/^Holds: not oversold/);
+    await board.getByLabel("serializable").check();
+    expect(await readText(page, "receipts-race .fact")).toMatch(/^None of the/);
+    expect(errors).toEqual([]);
+  });
+
+  test("a race whose result the host has changed is not played", async () => {
+    const { page } = await open();
+    const result = readFileSync(path.join(site, "accepted/last-seat/race.json"), "utf8");
+    await page.route("**/race.json", (route) => route.fulfill({ body: `${result} ` }));
+    await page.getByRole("button", { name: "Your turn" }).press("Enter");
+    await page.getByText("race.json could not be loaded").waitFor();
+    expect(await page.locator("receipts-race .your-turn").count()).toBe(1);
+  });
+
+  test("without JavaScript, the post has the published views and a finished board", async () => {
+    const { page } = await open({ javaScriptEnabled: false });
+    expect(await readText(page, "article")).toMatch(/o3 Saturday 2 deferred.*Violated/);
+    expect(await page.locator(":is(button, textarea):visible").count()).toBe(0);
+  });
+});
+
+test("the build refuses what a reader could not play, and names the line of a view without its document", async () => {
+  const cases = [
+    ['<Rerun run="last-seat" />', "use <Race>"],
+    ['<Rerun run="costs/ledger" />', "its command is not"],
+    ['<Rerun run="last-seat"><Verdicts run="tickets" /></Rerun>', 'shows the run "tickets"'],
+    ['<Rerun run="tickets"><Race run="last-seat" /></Rerun>', "Move other views outside"],
+    ['<Race run="last-seat" level="snapshot" />', 'no level "snapshot"'],
+    ['<Figure run="costs/ledger" file="book.json" at="/groups/0/balances/0/minor" />', "scale: -2"],
+  ] as const;
+  // An uncaught error would end the build, so each case would need its own.
+  writeFileSync(
+    path.join(site, "src/attempt.astro"),
+    `---
+await Astro.slots.render("default").catch((error) => console.log("case", Astro.props.n, error.message));
+---`,
+  );
+  writeFileSync(
+    path.join(site, "src/pages/attempts.astro"),
+    `---
+import { Figure, Rerun } from "@receipts/astro/components";
+import { Race, Verdicts } from "@receipts/astro/yichus";
+import Attempt from "../attempt.astro";
+---
+${cases.map(([markup], n) => `<Attempt n="${n}">${markup}</Attempt>`).join("\n")}`,
+  );
   const body =
     'import { Verdicts } from "@receipts/astro/yichus";\n\n<Verdicts run="costs/ledger" />';
   writePost(site, "wrong.mdx", "date: 2026-01-01", body);
-  expect(await runScript(site, "npm run build -- --outDir failed 2>&1 || true")).toContain(
+  const log = await runScript(site, "npm run build -- --outDir failed 2>&1 || true");
+  for (const [n, [, message]] of cases.entries())
+    expect(log.split(`case ${n} `)[1]?.split("\n")[0], log).toContain(message);
+  expect(log).toContain(
     'src/posts/wrong.mdx:8: <Verdicts run="costs/ledger">: the run "costs/ledger" publishes no yichus.admission document',
   );
 });

@@ -2,9 +2,9 @@ import { spawnSync } from "node:child_process";
 import fs from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import type { Job, Outcome } from "@receipts/formats/site/browser-job.ts";
 import { afterAll, expect, test } from "vitest";
 import { bundleRerun } from "./bundle.ts";
-import type { Job, Outcome } from "./job.ts";
 import { findProblem } from "./prove.ts";
 
 // Node is the oracle: each script is executed there first, and the proof compares the runtime with that outcome.

@@ -1,9 +1,9 @@
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
+import type { Job } from "@receipts/formats/site/browser-job.ts";
 import { expect, test } from "vitest";
 import { bundleRerun } from "./bundle.ts";
-import type { Job } from "./job.ts";
 import { findProblem } from "./prove.ts";
 
 test("the proof accepts a script only if it prints the published output", async () => {

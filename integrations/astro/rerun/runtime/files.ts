@@ -1,6 +1,6 @@
+import type { Job } from "@receipts/formats/site/browser-job.ts";
 import { Buffer } from "buffer/index.js";
 import * as path from "pathe";
-import type { Job } from "../job.ts";
 import type { Schedule } from "./tasks.ts";
 
 /** A script that writes more, to its files and streams together, fails. */

@@ -1,6 +1,6 @@
+import type { Job, JobResult } from "@receipts/formats/site/browser-job.ts";
 import { Buffer } from "buffer/index.js";
 import * as path from "pathe";
-import type { Job, JobResult } from "../job.ts";
 import { createConsole } from "./console.ts";
 import { createDisk, createFs, createReadline, toFileUrl, toPath } from "./files.ts";
 import { fixLocale } from "./locale.ts";
