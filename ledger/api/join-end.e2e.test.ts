@@ -1,4 +1,5 @@
-import { expect, test } from "vitest";
+import pg from "pg";
+import { expect, onTestFinished, test, vi } from "vitest";
 import * as evenly from "../index.ts";
 import {
   connect,
@@ -17,8 +18,8 @@ const group = "Flat";
 test("after the abort, an earlier call finishes, and later ones return `closed` and send nothing", async () => {
   const { client, ledger } = await setUp();
   const request = new AbortController();
-  const joined = await join(client, { signal: request.signal });
   await client.query("begin");
+  const joined = await join(client, { signal: request.signal });
   const earlier = [add(joined, tea, now()), add(joined, { ...tea, title: "Queued" }, now())];
   request.abort();
   await client.query("commit; begin");
@@ -50,8 +51,8 @@ test("a consume that is aborted in its handler returns `closed`, and saves only 
   for (const title of ["One", "Two"]) orThrow(await add(ledger, { ...tea, title }, now()));
   const options = { consumer: "mail", size: 1 };
   const request = new AbortController();
-  const joined = await join(client, { signal: request.signal });
   await client.query("begin");
+  const joined = await join(client, { signal: request.signal });
   // Another transaction of the server, such as ANALYZE, can hold the events back for a moment.
   const consumeUntilAbort = () =>
     consume(joined, options, async ([event]) => {
@@ -69,7 +70,6 @@ test.for([
   "commit, begin",
   "rollback, begin",
   "commit and chain",
-  "rollback and chain",
   "rollback; begin",
   "select 1 / 0, commit, begin",
 ])(
@@ -90,21 +90,70 @@ test.for([
   },
 );
 
-test("a joined ledger outlives a rollback to a savepoint", async () => {
+test.for([
+  "rollback and /* retry */ chain",
+  "rollback; reset all; begin",
+  "abort; select 1; begin",
+])(
+  "after `%s`, whose replies are those of a savepoint, a late call returns `closed`",
+  async (sql) => {
+    const { client, ledger } = await setUp();
+    await client.query("begin");
+    const joined = await join(client);
+    await client.query(sql);
+    expect(getCode(await add(joined, tea, now()))).toBe("closed");
+    expect(await client.query("commit")).toMatchObject({ command: "COMMIT" });
+    expect(orThrow(await evenly.entries(ledger, { group }))).toEqual([]);
+  },
+);
+
+test("a joined ledger outlives savepoints, even an earlier one, and new settings", async () => {
   const { client, ledger } = await setUp();
-  await client.query("begin");
+  await client.query("begin; savepoint before");
   const joined = await join(client);
   await client.query("savepoint step");
   await expect(client.query("select 1 / 0")).rejects.toThrow("division");
-  await client.query("rollback to savepoint step");
-  orThrow(await add(joined, tea, now()));
+  for (const sql of [
+    "rollback to step",
+    "rollback to before",
+    "reset all; set timezone = 'Japan'",
+  ]) {
+    await client.query(sql);
+    orThrow(await add(joined, tea, now()));
+  }
   await client.query("commit");
-  expect(orThrow(await evenly.entries(ledger, { group }))).toHaveLength(1);
+  expect(orThrow(await evenly.entries(ledger, { group }))).toHaveLength(2);
+});
+
+test("behind a pipelined commit and begin, join belongs to the new transaction", async () => {
+  const { url } = await setUp();
+  const client = new pg.Client({ connectionString: url, pipeline: true });
+  await client.connect();
+  onTestFinished(() => client.end());
+  await client.query("begin");
+  const [early, , , late] = await Promise.all([
+    join(client),
+    client.query("commit"),
+    client.query("begin"),
+    join(client),
+  ]);
+  expect(getCode(await add(early, tea, now()))).toBe("closed");
+  expect(getCode(await add(late, tea, now()))).toBe("ok");
+});
+
+test("join refuses the pipeline of pg-native before it sends a query", async () => {
+  const query = vi.fn();
+  const client = { query, connectionParameters: {}, native: {}, pipeline: true };
+  await expect(join(client)).rejects.toThrow("pg-native with `pipeline: true`");
+  expect(query).not.toHaveBeenCalled();
 });
 
 test.for([
-  ["commit", "ok", []],
-  ["rollback", "closed", ["One", "Two"]],
+  ["commit; begin", "ok", []],
+  ["savepoint step; rollback to step; commit and chain", "ok", []],
+  ["rollback; begin", "closed", ["One", "Two"]],
+  ["rollback and chain; commit; begin", "closed", ["One", "Two"]],
+  ["commit; begin; savepoint step; rollback; reset all; begin", "closed", ["One", "Two"]],
 ] as const)(
   "a consume whose handler ends the transaction with %s returns %s",
   async ([end, code, remaining]) => {
@@ -114,9 +163,7 @@ test.for([
     await client.query("begin");
     const joined = await join(client);
     expect(
-      getCode(
-        await consume(joined, options, async () => void (await client.query(`${end}; begin`))),
-      ),
+      getCode(await consume(joined, options, async () => void (await client.query(end)))),
     ).toBe(code);
     expect(getCode(await consume(joined, options, async () => undefined))).toBe("closed");
     await client.query("commit");
