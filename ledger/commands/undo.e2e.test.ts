@@ -1,5 +1,7 @@
+import { encodeEvents } from "@receipts/formats/ledger/events.ts";
 import { describe, expect, test } from "vitest";
 import { undoCommandOrEntry } from "../operations/undo.ts";
+import { eventsFile, expense, id } from "../testing/event-fixtures.ts";
 import { useSharedLedgers } from "../testing/shared-ledgers.testing.ts";
 import { createTestShell } from "../testing/shell.ts";
 
@@ -38,6 +40,25 @@ describe("undo", () => {
       status: 2,
       err: "evenly: Flat has nothing left to undo\n",
     });
+    expect(await balances()).toEqual([]);
+  });
+
+  test("reverses one whole apply, across its transactions and timestamps", async () => {
+    const { write, run, balances } = createTestShell(await ledgers.fresh());
+    const apply = (count: number) => {
+      const events = Array.from({ length: count }, (_, index) => ({
+        ...expense({ event: id(`e${index}`), expense: id(`f${index}`), minor: 300n }),
+        at: new Date(Date.UTC(2026, 9, 3, 1, index)).toISOString(),
+      }));
+      return run("apply a.csv --data flat", { csv: encodeEvents(eventsFile(...events)) });
+    };
+    await apply(2);
+    const before = await balances();
+    expect(await apply(262)).toMatchObject({ status: 0 });
+    expect(await balances()).toContain("Ann 524.00 EUR");
+    await write("undo");
+    expect(await balances()).toEqual(before);
+    await write("undo");
     expect(await balances()).toEqual([]);
   });
 
