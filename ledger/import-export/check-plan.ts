@@ -1,6 +1,7 @@
 import { checkNewNames, isVisible } from "../operations/input/visible-text.ts";
 import { checkNewGroupName } from "../operations/members/groups.ts";
 import type { WriteContext } from "../operations/write/record-entry.ts";
+import type { EntryContent } from "./entry-content.ts";
 import type { ImportProblem } from "./import-problem.ts";
 import type { ImportPlan } from "./plan-import.ts";
 import { findMarkedRows } from "./sheets/marked-rows.ts";
@@ -31,5 +32,27 @@ export async function checkPlan(
   if (untitled.length > 0)
     return { code: "rows", rows: untitled.map(({ row }) => ({ row, code: "title" })) };
   const isWritten = (row: number) => written.has(row) && !expenseRows.includes(row);
-  return findMarkedRows([...(file.notes ?? []), ...notes], isWritten);
+  return findMarkedRows([...(file.notes ?? []), ...notes], isWritten) ?? findLateRows(split, plan);
+}
+
+/** Finds the new and corrected rows that a member would share from before they joined, without being named. */
+function findLateRows({ lateArrivals }: MatchedFile, plan: ImportPlan): ImportProblem | undefined {
+  const getArrivals = (row: number) => lateArrivals?.get(row) ?? [];
+  const involves = ({ nets }: EntryContent, member: string) =>
+    nets.some((net) => net.member === member);
+  const late = [
+    ...plan.addedRows.map((row) => ({ row, arrival: getArrivals(row)[0] })),
+    // A correction usually keeps the entry's sharers.
+    ...plan.corrected.map(({ row, before, after }) => ({
+      row,
+      arrival: getArrivals(row).find(
+        ({ member }) => involves(after, member) && !involves(before, member),
+      ),
+    })),
+  ]
+    .filter(({ arrival }) => arrival !== undefined)
+    .sort((one, other) => one.row - other.row);
+  const arrival = late[0]?.arrival?.text;
+  if (arrival === undefined) return undefined;
+  return { code: "late_member", arrival, rows: late.map(({ row }) => row) };
 }

@@ -12,6 +12,7 @@ import { getText } from "../store/row.ts";
 import { readAllRows } from "./backups.testing.ts";
 import { runEvenlyWith } from "./evenly.ts";
 import { findReplacingCommand } from "./printed-commands.ts";
+import { upgradeCommand, upgradeSheet } from "./upgrade-steps.ts";
 
 const releases = "tests/release/fixtures";
 export const fixtureDirectories = readdirSync(releases)
@@ -113,11 +114,6 @@ export function readSteps(fixtures: string): readonly string[] {
   return existsSync(file) ? readFileSync(file, "utf8").trimEnd().split("\n") : [];
 }
 
-/** Splits a recorded command. One step of release 0.3.0 abbreviates a name. */
-function toArguments(command: string, group: string): readonly string[] {
-  return command.split(" ").map((word) => (group === "Club" && word === "Ann" ? "Ann Rao" : word));
-}
-
 function isDump(file: string): boolean {
   return file.endsWith(".sql");
 }
@@ -129,7 +125,7 @@ async function openLedger(location: LocationFlags, fixtures: string) {
   const flags = Object.entries(location).flatMap(([name, value]) => [`--${name}`, `${value}`]);
   const files = readdirSync(fixtures)
     .filter((name) => name.endsWith(".csv"))
-    .map((name) => ({ name, text: readFileSync(join(fixtures, name), "utf8") }));
+    .map((name) => ({ name, text: upgradeSheet(readFileSync(join(fixtures, name), "utf8")) }));
   const open = async () => ({ ...database, close: async () => undefined });
   const run = (...args: readonly string[]) => runEvenlyWith({ open, files }, [...args, ...flags]);
   const evenly = async (...args: readonly string[]) => {
@@ -174,7 +170,9 @@ async function followSteps({ database, run }: OpenLedger, fixtures: string): Pro
     if (cells.length === 2) cells.unshift("Flat");
     const [group = "", command = "", expected = ""] = cells;
     const before = await readAllRows(database);
-    const first = await run(...toArguments(command, group), "--group", group, ...flags);
+    const after = expected.split(", ").filter(Boolean);
+    const args = upgradeCommand(command, { group, balances: after });
+    const first = await run(...args, "--group", group, ...flags);
     const advice = findReplacingCommand(first.err);
     const { status, err } = advice === undefined ? first : await run(...advice);
     expect(status, `${step}: ${err}`).toBe(0);
@@ -189,8 +187,6 @@ async function followSteps({ database, run }: OpenLedger, fixtures: string): Pro
         [group],
       ),
     );
-    expect(balances.map((row) => getText(row, "balance")).sort(), step).toEqual(
-      expected.split(", ").filter(Boolean).sort(),
-    );
+    expect(balances.map((row) => getText(row, "balance")).sort(), step).toEqual(after.toSorted());
   }
 }

@@ -57,6 +57,12 @@ test.each<[string, Files, string, string]>([
     "account,balance\nann,4964.01\nbo,35.99\n",
   ],
   [
+    "a dash for no cents, and one after decimals",
+    { batch: toBatchCsv("a,ann,bo,9.-"), state: "account,balance\nann,20.000\nbo,0\ncy,1.250-\n" },
+    "--scale 3 --decimal-mark .",
+    "account,balance\nann,11.000\nbo,9.000\ncy,-1.250\n",
+  ],
+  [
     "a comma as the declared decimal mark",
     filesWithAmbiguousDots,
     "--decimal-mark ,",
@@ -168,6 +174,8 @@ test.each<[Files, string, string]>([
     "",
     'state: row 2: column "balance": "12.000" is ambiguous (12 or 12000); pass --decimal-mark',
   ],
+  [{ batch: toBatchCsv('a,ann,bo,"¥30,000-"') }, "", "write -30000 or 30000"],
+  [{ state: "account,balance\nann,200-\n" }, "", "write -200 or 200"],
   [{ batch: toBatchCsv("a,ann,bo,$12", "b,ann,bo,50¢") }, "--scale 2", '"50¢" is not a number'],
   [
     { batch: toBatchCsv("a,ann,bo,$12", "b,ann,bo,5", "c,ann,bo,€5") },

@@ -1,6 +1,9 @@
 import { execFileSync } from "node:child_process";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import path from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { findReplacingCommand } from "../../ledger/testing/printed-commands.ts";
+import { upgradeCommand, upgradeSheet } from "../../ledger/testing/upgrade-steps.ts";
 import { fixtureLines, fixtureText, listReleasesWith } from "./fixture-files.ts";
 import { installedPackages, runNode } from "./installed-packages.ts";
 import { expectStoredReports, importEvenly, linkEvenly } from "./ledger-commands.ts";
@@ -104,6 +107,7 @@ describe.for(storedLedgers)("$file of release $release", (stored) => {
     expect(report.deep).not.toHaveProperty("mismatchedJournals");
 
     evenly("migrate");
+    upgradeSheets(ledger.directory);
     const location = "url" in ledger ? { server: ledger.url } : { folder: ledger.folder };
     const steps = stored.later ? readSteps(release, stored.later) : [getPayment(stored)];
     for (const { group, args, balances, journals } of steps) {
@@ -142,6 +146,13 @@ test.for(listReleasesWith("ledger/calls.mjs"))(
   },
 );
 
+function upgradeSheets(directory: string): void {
+  for (const name of readdirSync(directory).filter((each) => each === "sheet-2.csv")) {
+    const file = path.join(directory, name);
+    writeFileSync(file, upgradeSheet(readFileSync(file, "utf8")));
+  }
+}
+
 /** Runs a command or, if an import is refused, the command that it prints. */
 function runWithAdvice(args: readonly string[], ledger: { directory: string; url?: string }): void {
   const flags = ledger.url === undefined ? ["--data", "folder"] : ["--database", ledger.url];
@@ -158,14 +169,11 @@ function readSteps(release: string, { group, flags = [], journals }: LaterSteps)
   expect(journals).toHaveProperty([lines.length]);
   return lines.map((line, index) => {
     const cells = line.split("|").map((cell) => cell.trim());
-    const [command = "", balances = ""] = cells.slice(-2);
+    const [command = "", after = ""] = cells.slice(-2);
+    const step = { group: group ?? cells[0] ?? "", balances: after.split(", ").filter(Boolean) };
     return {
-      group: group ?? cells[0] ?? "",
-      // One step of release 0.3.0 abbreviates a name.
-      args: [...command.split(" "), ...flags].map((word) =>
-        cells[0] === "Club" && word === "Ann" ? "Ann Rao" : word,
-      ),
-      balances: balances.split(", ").filter(Boolean),
+      ...step,
+      args: [...upgradeCommand(command, step), ...flags],
       journals: journals[index + 1],
     };
   });

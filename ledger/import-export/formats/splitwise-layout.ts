@@ -1,10 +1,10 @@
 import { failure, type Result, success } from "@receipts/formats/result.ts";
 import type { ParsedTable, TableProblem } from "@receipts/formats/tables/find-table.ts";
 import { findTable } from "@receipts/formats/tables/find-table.ts";
-import { normalizeDate } from "@receipts/formats/tables/normalize-date.ts";
 import { normalizeNumber } from "@receipts/formats/tables/normalize-number.ts";
 import { getCurrencyExponent } from "../../money/currency.ts";
 import { unescapeFormula } from "../csv.ts";
+import { isDateInAnyOrder } from "../date-order.ts";
 import { normalizeLabel } from "../normalize-label.ts";
 import { entryIdHeader, payersHeader } from "./evenly-table.ts";
 import type { SplitwiseColumn } from "./splitwise-labels.ts";
@@ -121,8 +121,8 @@ function isPositionalHeader(cells: readonly string[], next: readonly string[]): 
   const [day = "", , , , currency = "", ...amounts] = next;
   return (
     cells.length > splitwiseColumns.length + 1 &&
-    normalizeDate(cells[0] ?? "", "day") === undefined &&
-    normalizeDate(day, "month") !== undefined &&
+    !isDateInAnyOrder(cells[0] ?? "") &&
+    isDateInAnyOrder(day) &&
     getCurrencyExponent(currency) !== undefined &&
     amounts.length > 1 &&
     amounts.every((amount) => normalizeNumber(amount, ".") !== undefined)

@@ -301,7 +301,7 @@ test("--dry-run writes no event and no file", async () => {
 test("--dry-run prints each member's balance before and after, in each currency", async () => {
   const { importRows, write } = await createFlat(named);
   await write("group add Flat Cy");
-  const rows = [rent, "01-20,Tea,900 JPY,Bea"];
+  const rows = [rent, "12-01,Tea,900 JPY,Bea"];
   expect((await importRows([`${named[0]} ${drop} --dry-run`, rows])).out).toContain(`
 balances before and after the import:
   Ann   397.00 EUR ->  450.00 EUR

@@ -55,7 +55,7 @@ test("a row without sharers is recognized beside an older entry that differs onl
 test("a correction prints the shares that it recorded, including the odd cent", async () => {
   const { importRows, write, run } = await createFlat();
   await write("group add Flat Cy");
-  const paidBy = (payer: string) => [..."123456789"].map((day) => `10-0${day},Food,71.15,${payer}`);
+  const paidBy = (payer: string) => [..."123456789"].map((day) => `12-0${day},Food,71.15,${payer}`);
   await importRows(paidBy("Cy"), "--sheet a");
   const { out } = await importRows(paidBy("Ann"), update);
   const table = await run("export --to table --group Flat");

@@ -125,9 +125,9 @@ describe("monthly exports with totals and only the rent", () => {
     expect(await balances()).toContain(`Ann ${ann}.00 EUR`);
   });
 
-  test("are separate if the first has a name", async () => {
+  test("are separate if each has a name", async () => {
     const { importCsv } = await createFlat(month(10), "--sheet a");
-    expect(await importCsv(month(11))).toMatchObject({ status: 0 });
+    expect(await importCsv(month(11), "--sheet b")).toMatchObject({ status: 0 });
   });
 });
 
@@ -143,4 +143,33 @@ test.each([
   await write("delete 3");
   expect(await importCsv(csv, flags)).toMatchObject({ status: 0 });
   expect(await balances()).toContain(`Ann ${ann}.00 EUR`);
+});
+
+describe("a redated row in a file without --sheet", () => {
+  const older = ["09-05,Lamp,€30,Ann", "09-20,Paint,€45,Ann", "10-02,Rug,€60,Ann"];
+  const shared = ["10-21,Soap,€6,Ann", "10-28,Wine,€12,Ann"];
+  const later = ["11-09,Kettle,€24,Ann", "11-30,Bulbs,€9,Ann"];
+
+  test("is asked about if a rolling file repeats any earlier row", async () => {
+    const { importCsv } = await createFlat(sheet(...older, "10-19,Plumber,€120,Ann", ...shared));
+    expect(await importCsv(sheet(...shared, "10-22,Plumber,€120,Ann", ...later))).toMatchObject({
+      status: 2,
+      err: expect.stringContaining("2026-10-19 Plumber"),
+    });
+  });
+
+  test("is not assumed if the expense recurs", async () => {
+    const coffees = ["10-18,Coffee,€3,Ann", "10-19,Coffee,€3,Ann"];
+    const { importCsv } = await createFlat(sheet(...older, ...coffees, ...shared));
+    expect(await importCsv(sheet(...shared, "10-22,Coffee,€3,Ann", ...later))).toMatchObject({
+      status: 0,
+      out: expect.stringContaining("3 new entries"),
+    });
+  });
+
+  test("is asked about if it is the only row of an export that had a sheet name", async () => {
+    const { importCsv } = await createFlat(app(tickets, total(15)), "--sheet app");
+    const redated = app(tickets.replace("10-03", "10-20"), total(15));
+    expect(await importCsv(redated)).toMatchObject({ status: 2 });
+  });
 });

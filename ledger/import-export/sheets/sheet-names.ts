@@ -42,7 +42,7 @@ function toSearchText(name: string): string {
 }
 
 /** Returns a text in lower case and without accents, with a space around each word: " zoe s gift ". */
-function toWords(text: string): string {
+export function toWords(text: string): string {
   const plain = toPlainText(text);
   return ` ${plain.replaceAll(unspacedPattern, " $& ")} `.replaceAll(/[^\p{L}\p{M}\p{N}]+/gu, " ");
 }

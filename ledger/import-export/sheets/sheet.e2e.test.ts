@@ -98,10 +98,9 @@ describe("importing a plain sheet", () => {
     expect(err).toContain('split equally among the payers: "Ann", "Bea".');
     expect(err).toContain("run `evenly undo --group Flat` now");
     expect(await balances()).toEqual(["Ann 598.75 EUR", "Bea -598.75 EUR"]);
-    await write("undo", "group add Flat Cal");
-    expect((await run(command, { csv: sheet })).err).toContain(
-      "Cal was added to Flat on 2026-12-01",
-    );
+    expect(err).toContain("`evenly group add NEW_GROUP NAMES`");
+    await write("undo", "group add Home Ann Bea Cal");
+    await run(command.replace("Flat", "Home"), { csv: sheet });
     expect(await balances()).toEqual(amongThree);
   });
 

@@ -59,7 +59,7 @@ function getCandidateDates(normalized: string, today: string | undefined): Candi
     return [addDays(today, offset)];
   }
   // The general date parser would read a bare number as a spreadsheet's serial date.
-  if (/^\d+(?:[.,]0+)?$/.test(normalized)) return [];
+  if (/^\d{1,7}(?:[.,]0+)?$/.test(normalized)) return [];
   if (/^\d{1,2}(?:[-/]\d{1,2}|\.\d{1,2}\.?|月\d{1,2}日)$/.test(normalized)) {
     return today === undefined ? [] : completeYear(normalized, today);
   }
@@ -91,6 +91,8 @@ function addDays(day: string, count: number): string {
 }
 
 function parseInBothOrders(normalized: string): CandidateDates {
+  const usual = normalizeDate(normalized);
+  if (usual !== undefined) return [usual];
   return [normalizeDate(normalized, "day"), normalizeDate(normalized, "month")];
 }
 

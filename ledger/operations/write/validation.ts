@@ -7,7 +7,6 @@ import type { OperationResult } from "../base/result.ts";
 import { apiFailure } from "../base/result.ts";
 import { checkForgivenAmount } from "../input/write-off.ts";
 import type { GroupMember, GroupWithMembers } from "../members/groups.ts";
-import type { MembershipGap } from "../members/membership.ts";
 import type { PlannedEntries } from "./plan-entries.ts";
 
 /** The journals of one write, with the group's balances after it. */
@@ -88,20 +87,6 @@ export function getFormerMemberWarnings(
     return [
       `${formerMember.name} left ${group.name} on ${formerMember.left}, but their balance changes ${change}`,
     ];
-  });
-}
-
-/** Describes each of an expense's sharers who was added after its date. */
-export function describeLateArrivals(
-  { name: group, members: sharers }: GroupWithMembers,
-  gaps: readonly MembershipGap[],
-  date: string,
-): readonly string[] {
-  return sharers.flatMap(({ id, name }) => {
-    const gap = gaps.find(
-      ({ member, left, added }) => member === id && left <= date && date < added,
-    );
-    return gap === undefined ? [] : [`${name} was added to ${group} on ${gap.added}`];
   });
 }
 
