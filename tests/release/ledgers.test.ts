@@ -87,7 +87,8 @@ afterAll(server.stop);
 
 test("the table has every release that stored a ledger with its reports", () => {
   const releases = new Set(storedLedgers.map(({ release }) => release));
-  expect([...releases]).toEqual(listReleasesWith("ledger"));
+  // The ledger of 0.18.0 has no reports, and is tested in 0.18.0-ledger.test.ts.
+  expect([...releases, "0.18.0"]).toEqual(listReleasesWith("ledger"));
 });
 
 describe.for(storedLedgers)("$file of release $release", (stored) => {
