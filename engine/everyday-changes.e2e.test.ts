@@ -63,9 +63,11 @@ test("a workspace package is an input without the tracer and the sandbox, and th
   expect(await rerunReport()).toBe("good a/count");
 });
 
+const privately = { publish: ["value"], withhold: ["private"] };
+
 test("accept names the outputs to commit, and rerun warns if one was left out", async () => {
   newRepository({ ".gitignore": "/ignored\n", value: "1" });
-  await added("a/copy", "tee plot ignored private <value", { withhold: ["private"] });
+  await added("a/copy", "tee plot ignored private <value", privately);
   expect(await acceptWith()).toMatch(/\nCommit deploy-manifest.json, accepted\/, plot, with .*\n$/);
   runInProject("rm plot ignored");
   expect(await rerun()).toEqual({
@@ -77,7 +79,7 @@ test("accept names the outputs to commit, and rerun warns if one was left out", 
 test("the backup of a withheld output is never committed, published or deleted", async () => {
   newRepository({ value: "1" });
   write(".gitignore", "private\n");
-  await added("a/copy", "cp value private", { withhold: ["private"] });
+  await added("a/copy", "cp value private", privately);
   write("private", "tried by hand");
   const [backup = ""] = /\.receipts\/backups\/\S+/.exec(await acceptWith()) ?? [];
   commit();

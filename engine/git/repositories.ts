@@ -10,11 +10,21 @@ import { resolveRealPath } from "../paths/real-path.ts";
 /** Runs git with input, and returns the NUL-separated fields that it prints. Returns undefined if git fails. */
 export type GitRunner = (args: readonly string[], input?: string) => readonly string[] | undefined;
 
-/** Asks git about files, which are given relative to the repository. Returns undefined if git fails. */
+/**
+ * Asks git about files, which are given relative to the `top` of a working tree. They are `nested` if they belong to another
+ * repository inside it. Returns undefined if git fails.
+ */
 type Question<Answer> = (
   git: GitRunner,
   names: readonly string[],
+  place: { readonly top: string; readonly isNested: boolean },
 ) => ReadonlyMap<string, Answer> | undefined;
+
+/**
+ * `nearest`: the rules that decide a commit, which are those of the file's own repository. `all`: also those of every
+ * enclosing repository up to the project's, and a repository that git refuses to open gives no file a clean answer.
+ */
+export type RuleScope = "nearest" | "all";
 
 /** The empty repository of this process, since one command asks many questions. */
 let emptyRepository: string | undefined;
@@ -67,22 +77,32 @@ export function isInWorkingTree(file: string, top: string): boolean {
 export function askAboutRules<Answer>(
   files: readonly string[],
   root: string,
+  scope: RuleScope,
   { ask, fallback }: { readonly ask: Question<Answer>; readonly fallback: Answer },
 ): ReadonlyMap<string, Answer> {
   const boundary = findProjectBoundary(root);
-  const groups = groupFiles(files, (file) => {
+  const findTop = (file: string) => {
     const top = findRepository(path.dirname(file));
     return isBelow(file, root) && (top ?? "").length < boundary.length ? root : top;
+  };
+  const askAt = (top: string, members: readonly string[], isNested: boolean) => {
+    const names = members.map((file) => path.relative(top, file));
+    const hasRepository = findRepository(top) === top;
+    const own = hasRepository ? ask(createGitRunner(top), names, { top, isNested }) : undefined;
+    const answers = own ?? ask(openEmptyRepository(top), names, { top, isNested });
+    const hasFailed = answers === undefined || (scope === "all" && hasRepository && !own);
+    return {
+      found: [...(answers ?? [])].map(([name, answer]) => [path.join(top, name), answer] as const),
+      failed: (hasFailed ? members : []).map((file) => [file, fallback] as const),
+    };
+  };
+  const results = [...groupFiles(files, findTop)].flatMap(([nearest, members]) => {
+    const tops = [nearest];
+    for (const top of tops)
+      if (scope === "all" && isBelow(top, boundary)) tops.push(findTop(top) ?? boundary);
+    return tops.map((top) => askAt(top, members, top !== nearest));
   });
-  return new Map(
-    [...groups].flatMap(([top, members]) => {
-      const names = members.map((file) => path.relative(top, file));
-      const own = findRepository(top) === top ? ask(createGitRunner(top), names) : undefined;
-      const answers = own ?? ask(openEmptyRepository(top), names);
-      if (answers === undefined) return members.map((file) => [file, fallback] as const);
-      return [...answers].map(([name, answer]) => [path.join(top, name), answer] as const);
-    }),
-  );
+  return new Map([...results.flatMap((it) => it.failed), ...results.flatMap((it) => it.found)]);
 }
 
 /** Groups files by the directory that `getTop` returns, and drops those without one. */

@@ -45,12 +45,37 @@ const hidden = {
 const open = ["open.key", "large.bin", "plain.csv", "inside", "out-and-back", "broken/a.csv"];
 const names = [...Object.keys(hidden), ...open];
 
-test.for(["a repository", "a repository that git cannot open"])(
-  "in %s, filters other than LFS and links that leave it make a file private",
+test("filters other than LFS, and links that leave the repository, make a file private", () => {
+  createFiles();
+  expect(Object.fromEntries(findPrivateFiles(names, root))).toEqual(hidden);
+});
+
+test("in a repository that git cannot open, every file is private, with its own reason if it has one", () => {
+  createFiles();
+  write(".git/HEAD", "damaged");
+  const others = Object.fromEntries(open.map((name) => [name, noGit]));
+  expect(Object.fromEntries(findPrivateFiles(names, root))).toEqual({ ...hidden, ...others });
+});
+
+test.for(["a clone", "a submodule"])(
+  "the rules of every enclosing repository apply to the files of %s",
   (kind) => {
-    createFiles();
-    if (kind.endsWith("open")) write(".git/HEAD", "damaged");
-    expect(Object.fromEntries(findPrivateFiles(names, root))).toEqual(hidden);
+    const rules = { ".gitignore": "/lib/hr/\n*.db\n", ".gitattributes": "*.key filter=crypt\n" };
+    newRepository(rules);
+    const ignored = ["lib/hr/a.csv", "lib/a.db", "lib/vendor/a.csv"];
+    const files = [...ignored, "lib/a.key", "lib/a.csv", "lib/forced.log"];
+    for (const name of files) write(name, "");
+    write("lib/.gitignore", "*.log\nhr\nvendor\n");
+    for (const top of ["lib/hr", "lib/vendor", "lib"]) {
+      git("-C", top, "init", "--quiet");
+      git("-C", top, "add", "--all", ...(top === "lib" ? ["--force", "forced.log"] : []));
+      git("-C", top, "commit", "--quiet", "--message", "Add the files");
+    }
+    if (kind === "a submodule") commit();
+    expect(Object.fromEntries(findPrivateFiles(files, root))).toEqual({
+      ...Object.fromEntries(ignored.map((name) => [name, "git ignores it"])),
+      "lib/a.key": filtered,
+    });
   },
 );
 

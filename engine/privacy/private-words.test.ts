@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createNameTest } from "./private-words.ts";
+import { createNameFinder } from "./private-words.ts";
 
 const staff = `Name,Salary,note
 Zelda Quark,91337,Summary of a plotted career
@@ -28,10 +28,11 @@ test.for([
   ["mean-Salary.json", false],
   ["Plot-1.png", false],
 ] as const)("the name %s has private data: %s", ([name, expected]) => {
-  expect(createNameTest(staff, script)(name)).toBe(expected);
+  const others = ["1.txt", "Zeldb-Quarks.txt", "li-wo.txt"];
+  expect(createNameFinder([name, ...others], script)(staff)).toBe(expected ? name : undefined);
 });
 
 test.for(["Zelda,91337\n", "Zelda,eng\nYorick,ops\n", "Zelda\nR2\n"])(
   "the first line of %j is no header",
-  (text) => expect(createNameTest(text, "")("zelda.txt")).toBe(true),
+  (text) => expect(createNameFinder(["zelda.txt"], "")(text)).toBe("zelda.txt"),
 );

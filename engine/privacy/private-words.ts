@@ -15,31 +15,77 @@ const plainLetters: Readonly<Record<string, string>> = {
   ı: "i",
 };
 
-/** Returns a test for the names with a word that the private `text` has, and the `known` text does not. */
-export function createNameTest(text: string, known: string): (name: string) => boolean {
-  const [rows, foldedKnown] = [withoutHeader(text), fold(known)];
-  // Folding a large text is slow, and most names have only known words.
-  let foldedRows: string | undefined;
-  const isCopied = memoizeByName((word) => !known.includes(word) && rows.includes(word));
-  const isSlug = memoizeByName((word) => {
-    const pattern = new RegExp(`(?<!\\p{L})${[...word].join("[ _.'’-]?")}(?!\\p{L})`, "u");
-    if (pattern.test(foldedKnown)) return false;
-    foldedRows ??= fold(rows);
-    return pattern.test(foldedRows);
-  });
-  return (name) => {
-    const stem = name.replace(/\.\w+$/, "");
-    const words = stem.match(/\p{L}[\p{L}\p{N}]{3,}|\d{5,}/gu) ?? [];
-    return words.some(isCopied) || listSlugs(stem, known).some(isSlug);
+/** For each word, a name that contains it. `starts` has every prefix of those words. */
+type Index = { readonly names: ReadonlyMap<string, string>; readonly starts: ReadonlySet<string> };
+
+/**
+ * Returns a function that finds one of the names with a word that a private text has, and the `known` text does not. Its
+ * time does not grow with the number of names.
+ */
+export function createNameFinder(
+  names: readonly string[],
+  known: string,
+): (text: string) => string | undefined {
+  const stems = names.map((name) => [name, name.replace(/\.\w+$/, "")] as const);
+  const index = (listWords: (stem: string) => readonly string[]) =>
+    new Map(stems.flatMap(([name, stem]) => listWords(stem).map((word) => [word, name] as const)));
+  const isKnown = memoizeByName((word) => known.includes(word));
+  const words = toIndex(
+    index((stem) =>
+      (stem.match(/\p{L}[\p{L}\p{N}]{3,}|\d{5,}/gu) ?? []).filter((it) => !isKnown(it)),
+    ),
+  );
+  const slugNames = index((stem) => listSlugs(stem, isKnown));
+  for (const slug of [...findSlugs(known, toIndex(slugNames))]) slugNames.delete(slug);
+  const slugs = toIndex(slugNames);
+  return (text) => {
+    const rows = withoutHeader(text);
+    const [word] = findWords(rows, words);
+    if (word !== undefined) return words.names.get(word);
+    const [slug] = findSlugs(rows, slugs);
+    return slug && slugs.names.get(slug);
   };
 }
 
+function toIndex(names: Index["names"]): Index {
+  const starts = [...names.keys()].flatMap((word) =>
+    Array.from({ length: word.length }, (_, at) => word.slice(0, at + 1)),
+  );
+  return { names, starts: new Set(starts) };
+}
+
+/** Yields the indexed words that a text has, also inside longer ones. */
+function* findWords(text: string, { names, starts }: Index): Generator<string> {
+  if (names.size === 0) return;
+  const firstUnits = new Set(names.keys().map((word) => word.charCodeAt(0)));
+  for (let start = 0; start < text.length; start += 1) {
+    if (!firstUnits.has(text.charCodeAt(start))) continue;
+    for (let end = start + wordLengthMin; end <= text.length; end += 1) {
+      const part = text.slice(start, end);
+      if (!starts.has(part)) break;
+      if (names.has(part)) yield part;
+    }
+  }
+}
+
+/** Yields the indexed slugs that whole words of a text give, alone or joined with their neighbors as in `O'Brien`. */
+function* findSlugs(text: string, { names, starts }: Index): Generator<string> {
+  if (names.size === 0) return;
+  let open: readonly string[] = [];
+  for (const [, word = "", joint] of fold(text).matchAll(/(\p{L}+)([ _.'’-](?=\p{L}))?/gu)) {
+    if (open.length === 0 && !starts.has(word)) continue;
+    const joined = [word, ...open.map((start) => start + word)].filter((it) => starts.has(it));
+    yield* joined.filter((slug) => names.has(slug));
+    open = joint === undefined ? [] : joined;
+  }
+}
+
 /** Lists the folded words of a name, and each pair of them, because the parts of `li-wu` are too short alone. */
-function listSlugs(stem: string, known: string): readonly string[] {
+function listSlugs(stem: string, isKnown: (word: string) => boolean): readonly string[] {
   const words = stem.match(/[\p{L}\p{M}]+/gu) ?? [];
   const pairs = words.slice(1).map((word, at) => `${words[at]}${word}`);
   return [...words, ...pairs]
-    .filter((word) => !known.includes(word))
+    .filter((word) => !isKnown(word))
     .map(fold)
     .filter((word) => /^\p{L}+$/u.test(word) && word.length >= wordLengthMin);
 }

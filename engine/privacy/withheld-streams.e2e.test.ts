@@ -2,7 +2,7 @@ import { readdirSync, rmSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { sha256 } from "../bytes.ts";
 import { runReceipts } from "../command-line.testing.ts";
-import { acceptWith, git, newRepository, readAllBelow } from "../git/repository.testing.ts";
+import { acceptWith, newRepository, readAllBelow } from "../git/repository.testing.ts";
 import { inRoot, manifestPath, root } from "../project.ts";
 import {
   added,
@@ -69,7 +69,7 @@ describe("the streams of a run that reads a withheld input and writes a file", (
 
 test("publish refuses the copy of a published stream once that is withheld", async () => {
   newRepository({ "a.csv": "PRIVATE\nROW\n", "b.csv": "open\n", "c.csv": "open\n", "d.csv": "" });
-  const flags = "--withhold a.csv --withhold b.csv --withhold d.csv";
+  const flags = "--withhold a.csv --withhold b.csv --publish c.csv --withhold d.csv";
   await receipts(`add demo/a ${flags} -- cat a.csv b.csv c.csv d.csv`);
   await receipts("accept demo/a --publish stdout.txt");
   write("../site/public-too.csv", "open\n");
@@ -80,15 +80,6 @@ test("publish refuses the copy of a published stream once that is withheld", asy
   expect(await receipts("publish ../site", 2)).toContain(
     "result.txt: a copy of the withheld stdout.txt of demo/a",
   );
-});
-
-test("a committed file stays withheld if it is renamed after its run is removed", async () => {
-  newRepository({ "a.csv": "PRIVATE\n", "open.log": "open\n" });
-  await added("demo/a", "wc -l a.csv", { withhold: ["a.csv"] });
-  await receipts("remove demo/a");
-  git("mv", "a.csv", "b.log");
-  const { materials } = await added("demo/b", "wc -l b.log open.log");
-  expect(materials.map(({ publish }) => publish)).toEqual(["name", undefined]);
 });
 
 test("a stream with a secret value cannot be published", async () => {

@@ -49,3 +49,19 @@ test.for([
   fs.utimesSync(status === 1 ? `site/${name}` : "README.md", 1, 1);
   expect(await runReceipts(".", ["publish", "site"])).toMatchObject({ status, output: expect.stringMatching(message) });
 });
+
+test("a site that is older than a replaced picture is refused until it is built again", async () => {
+  newProject({ "sold.txt": "417" });
+  await added("chart", 'echo "<svg>$(cat sold.txt)</svg>" >chart.svg');
+  await acceptAll();
+  const build = () => write("site/index.html", "<img src=chart.avif>");
+  build();
+  write("sold.txt", "527");
+  await acceptAll();
+  const { status, output } = await runReceipts(".", ["publish", "site"]);
+  expect([status, fs.readdirSync("site")]).toEqual([1, ["index.html"]]);
+  expect(output).toContain("index.html: the site was built before chart.svg changed");
+  build();
+  fs.utimesSync("site/index.html", 1, 1);
+  expect(await runReceipts(".", ["publish", "site"])).toMatchObject({ status: 0 });
+});

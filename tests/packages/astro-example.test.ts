@@ -285,6 +285,8 @@ describe("the example with an ignored input, the Vercel adapter and later build 
     const ignoreFile = path.join(directory, ".gitignore");
     const ignoreRules = readFileSync(ignoreFile, "utf8");
     writeFileSync(ignoreFile, `${ignoreRules}swings.csv\n`);
+    const results = ["by-length.csv", "gravity.svg", "summary.json"];
+    runReceipts("accept", ...results.flatMap((name) => ["--publish", name]));
     result = build(directory, "--config", "late.config.mjs");
     expect(result.status, result.output).toBe(0);
     return () => writeFileSync(ignoreFile, ignoreRules);

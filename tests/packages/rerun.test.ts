@@ -72,7 +72,7 @@ beforeAll(async () => {
     receipts add private --withhold pay.txt -- node private.mjs; receipts accept private --publish stdout.txt
     receipts add shell -- echo 1
     receipts add time --recorded -- node varies.mjs
-    receipts accept; ${build}; mv dist site`);
+    receipts accept --publish heights.txt; ${build}; mv dist site`);
   [server, browser] = await Promise.all([serveSite(site, "/notes/"), openBrowser()]);
 });
 

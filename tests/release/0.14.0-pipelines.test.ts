@@ -38,7 +38,7 @@ test("an untraced run with ** is recorded again after a later run has written a 
   receipts("add show --recorded --reads ** -- cat data/a.csv");
   receipts(addPay);
   receipts("add more -- cp data/a.csv data/b.csv");
-  receipts("accept");
+  receipts("accept --publish data/a.csv");
   receipts("accept show --record");
 });
 

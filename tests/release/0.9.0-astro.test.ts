@@ -95,7 +95,8 @@ beforeAll(async () => {
     receipts add hidden --withhold stdout.txt -- sed 's/^/Hidden /' topic.txt
     receipts add late --withhold stdout.txt -- sed 's/^/Lap /' laps.txt
     receipts add kept --recorded --withhold stdout.txt -- cat topic.txt
-    receipts accept laps close --publish stdout.txt; receipts accept; commit
+    receipts accept laps close --publish stdout.txt
+    receipts accept --publish topic.txt --publish trees.txt; commit
     git clone --quiet . ../clone; cp -a ../node_modules ../clone`);
 });
 

@@ -46,6 +46,22 @@ test("the question shows the end of a long result, and is not asked about a read
   expect(runNamed("next").byproducts[0]?.publish, read(manifestPath)).toBeUndefined();
 });
 
+test.for([
+  ["y\n", undefined],
+  ["n\nn\n", "name"],
+] as const)(
+  "the answers %j about a new input give it and its result the setting %s",
+  async ([input, setting]) => {
+    await newPayroll();
+    write("towns.csv", "Ashby,1250\n");
+    await added("towns", "wc -l <towns.csv");
+    const { stdout, status } = acceptAtTerminal(input);
+    expect(stdout).toMatch(/towns\.csv \(11 bytes\) is a new input.*\s+Ashby,1250\s+Publish/);
+    const { materials, byproducts } = runNamed("towns");
+    expect([status, materials[0]?.publish, byproducts[0]?.publish]).toEqual([0, setting, setting]);
+  },
+);
+
 test("at a terminal, --publish is refused after each change of private data", async () => {
   await newPayroll();
   write("pay.csv", row.repeat(2));

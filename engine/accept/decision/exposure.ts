@@ -3,7 +3,8 @@ import { CannotRunError } from "@receipts/command-line/context.ts";
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { listRunOutputs } from "../../paths/outputs.ts";
 import { checkOtherReaders } from "../../privacy/newly-private.ts";
-import { inRoot } from "../../project.ts";
+import { hasGitFailed, noGitAdvice } from "../../privacy/private-files.ts";
+import { inRoot, root } from "../../project.ts";
 import { findPlaces } from "../../runs/comparison/output-places.ts";
 import type { Decision } from "./decide.ts";
 
@@ -24,6 +25,8 @@ export function checkExposure({
     return state === "untracked" || (state === "tracked" && !known.has(path)) ? path : [];
   });
   if (exposed.length === 0) return;
+  if (hasGitFailed(exposed, root))
+    throw new CannotRunError(`accept: ${noGitAdvice}\nNothing was accepted.`);
   throw new CannotRunError(
     `accept: git would commit the withheld ${exposed.join(", ")}. Delete that copy, or make git ignore it and stop tracking it. If it may be public, name it with --publish. Nothing was accepted.`,
   );

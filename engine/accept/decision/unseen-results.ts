@@ -5,7 +5,6 @@ import { artifactsDirectory } from "../../project.ts";
 import { type LastExecutions, markAsNamed } from "../../runs/cache/run-cache.ts";
 import { type Execution, getOutputFiles } from "../../runs/execution/execution.ts";
 import { getContentDigest } from "../../runs/inputs/content.ts";
-import { isAtTerminal } from "../../terminal.ts";
 
 // `accept --publish` executes a run again, so it could publish another version than the one that its author has read.
 
@@ -16,14 +15,20 @@ export type Candidate = {
   readonly sources: readonly string[];
 };
 
-/** The outputs of `--publish` by their paths, and the results that this machine had before the command. */
-export type TypedConsent = { readonly paths: readonly string[]; readonly replaced: LastExecutions };
+export type TypedConsent = {
+  /** The outputs of `--publish`. */
+  readonly paths: readonly string[];
+  /** The results that this machine had before the command. */
+  readonly replaced: LastExecutions;
+  /** Whether an author is at the terminal. */
+  readonly canAsk: boolean;
+};
 
 /** Returns why a run must not be accepted, if a change of private data has replaced an unpublished output that is to be published. */
 export function checkUnseenResults(
   { run, entry, sources }: Candidate,
   execution: Execution | undefined,
-  { paths, replaced }: TypedConsent,
+  { paths, replaced, canAsk }: TypedConsent,
 ): string | undefined {
   const { files, inputs, named = [] } = replaced.get(run.id) ?? {};
   if (!execution || !files || !inputs || run.recorded || sources.length === 0) return undefined;
@@ -34,7 +39,7 @@ export function checkUnseenResults(
   });
   if (changed === undefined) return undefined;
   // At a terminal, someone is there to read each new version.
-  const exempt = isAtTerminal() ? [] : named;
+  const exempt = canAsk ? [] : named;
   const unseen = listRunOutputs(run).filter(({ path, file }) => {
     const [former, bytes] = [files[file], getOutputFiles(execution).get(file)];
     if (!paths.includes(path) || !former || !bytes || exempt.includes(former)) return false;

@@ -11,6 +11,7 @@ import {
   shareProject,
   write,
 } from "../../runs/discovery/project.testing.ts";
+import { blankDigest } from "../../runs/inputs/digest-keys.ts";
 import { withSeal } from "../../runs/recorded/seal.ts";
 import { isPublic, row } from "../decision/payroll.testing.ts";
 import { receipts } from "../pipeline.testing.ts";
@@ -191,31 +192,47 @@ test("a secret has no digest, and accept drops that of an earlier release", asyn
     { name: "PIN", inherit: true, digest: { sha256: getDigest("4821") } } as const,
   ];
   await editRuns((run) => withSeal({ ...run, environment }, run.recorded ?? {}));
-  rmSync(inRoot(artifactsDirectory, ".secrets"), { recursive: true });
   vi.stubEnv("PIN", "1234");
-  await receipts("rerun", 1);
-  vi.stubEnv("PIN", "4821");
+  await receipts("rerun");
   await receipts("accept");
   expect(read(manifestPath)).toBe(manifest);
-  vi.stubEnv("PIN", "1234");
-  await receipts("rerun", 1);
 });
 
-test.for(["recorded", "converted"])(
-  "a new secret fails a %s run only on the machine that knows the former one",
-  async (kind) => {
-    newRepository({ ".gitignore": "pay.csv\n", "pay.csv": "1\n" }, { PIN: "4821" });
-    const options = { "secret-env": ["PIN"], recorded: kind === "recorded" };
-    await added("door", 'test -n "$PIN" && cat pay.csv', options);
-    await receipts("accept");
-    if (kind === "converted") await receipts("accept door --as recorded");
-    vi.stubEnv("PIN", "1234");
-    for (const command of ["rerun", "status", "publish ../site"])
-      expect(await receipts(command, 1)).toContain("$PIN differs from the accepted value");
-    await receipts("accept door --record");
-    await receipts("rerun");
-    vi.stubEnv("PIN", "5678");
-    rmSync(inRoot(artifactsDirectory, ".secrets"), { recursive: true });
-    await receipts("rerun");
-  },
-);
+test.for(["recorded", "converted"])("a new secret fails no %s run", async (kind) => {
+  newRepository({ ".gitignore": "pay.csv\n", "pay.csv": "1\n" }, { PIN: "4821" });
+  const options = { "secret-env": ["PIN"], recorded: kind === "recorded" };
+  await added("door", 'test -n "$PIN" && cat pay.csv', options);
+  await receipts("accept");
+  if (kind === "converted") await receipts("accept door --as recorded");
+  vi.stubEnv("PIN", "1234");
+  for (const command of ["rerun", "status", "publish ../site"]) await receipts(command);
+});
+
+test("an ordinary run commits no digest of its .env file or of a copy, and fails only if a result changes", async () => {
+  const pin = "PIN=4821\n";
+  newRepository({ ".gitignore": ".env\ncopy\n", ".env": pin });
+  await added("doors", "cp .env copy; wc -c <.env");
+  await receipts("accept doors --publish stdout.txt");
+  const { materials, products } = runNamed("doors");
+  expect([...materials, ...products].map((it) => it.digest)).toEqual([blankDigest, blankDigest]);
+  rmSync(inRoot("copy"));
+  write(".env", "PIN=9137\n");
+  await receipts("rerun");
+  write(".env", "PIN=91370\n");
+  await receipts("rerun", 1);
+  write(".env", pin);
+  await receipts("accept doors --as recorded");
+  write(".env", "PIN=9137\n");
+  expect(await receipts("rerun", 1)).toContain(".env differs");
+});
+
+test("a recording fails when the withheld output of a run with a .env file changes", async () => {
+  newRepository({ ".gitignore": ".env\ncopy\n", ".env": "DAY=1\n" });
+  await added("copy", "cp .env copy");
+  await receipts("accept");
+  await added("size", "wc -c <copy", { recorded: true });
+  await receipts("accept size --publish stdout.txt");
+  await receipts("rerun");
+  write(".env", "DAY=22\n");
+  expect(await receipts("rerun", 1)).toMatch(/bad: size.*input copy differs/s);
+});

@@ -200,7 +200,8 @@ describe.skipIf(isUnobserved)("environment variables and private files", () => {
     newProject({ ".gitignore": "*.key\n", "data/a.csv": "1\n", "b.key": "file-secret" });
     vi.stubEnv("API_TOKEN", "tokensecret");
     vi.stubEnv("WHO", "namesecret");
-    const options = { env: ["API_TOKEN"], "secret-env": ["WHO"], reads: ["data"] };
+    const variables = { env: ["API_TOKEN"], "secret-env": ["WHO"] };
+    const options = { ...variables, reads: ["data"], publish: ["data/a.csv"] };
     const { environment = [] } = await added(
       "demo/a",
       "cat b.key >&2; echo $API_TOKEN$WHO | wc -c",

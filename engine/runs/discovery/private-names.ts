@@ -1,6 +1,6 @@
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { getOutputPath } from "../../paths/outputs.ts";
-import { createNameTest } from "../../privacy/private-words.ts";
+import { createNameFinder } from "../../privacy/private-words.ts";
 import type { Execution } from "../execution/execution.ts";
 import { type InputContent, readTextParts } from "../inputs/content.ts";
 import { readScripts } from "../inputs/scripts.ts";
@@ -31,9 +31,10 @@ function findPrivateName(
   contents: readonly InputContent[],
   known: string,
 ): string | undefined {
+  const findName = createNameFinder(files, known);
   for (const content of contents) {
     for (const text of readTextParts(content)) {
-      const file = files.find(createNameTest(text, known));
+      const file = findName(text);
       if (file !== undefined) return file;
     }
   }

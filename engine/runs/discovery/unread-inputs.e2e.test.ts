@@ -28,3 +28,16 @@ test.for(traced)("with $name, a file that is only looked at or listed is withhel
   await acceptWith({ publish: ["draft.txt"] });
   expect(listWithheld()).toEqual(["img/a.png", "img/b.png"]);
 });
+
+test.for(traced)(
+  "with $name, a new match that is read beside an unread one needs a decision",
+  async () => {
+    newRepository({ "pay.csv": "1\n", "data/a.csv": "2\n", "data/notes.txt": "3\n" });
+    await added("demo/pay", "wc -l pay.csv", { withhold: ["pay.csv"] });
+    await added("demo/a", "ls data; cat data/*.csv", { publish: ["data/a.csv"] });
+    await acceptWith();
+    expect(runNamed("demo/a").unread).toEqual(["data/notes.txt"]);
+    write("data/b.csv", "PRIVATE\n");
+    await expect(acceptWith()).rejects.toThrow("demo/a reads the new data/b.csv");
+  },
+);

@@ -26,3 +26,12 @@ export function withUnreadInputs(extended: Run, before: Run, observation: Observ
     .filter((name) => !isNamed(name) || listed.includes(name));
   return unread.length === 0 ? run : { ...run, unread };
 }
+
+/** Takes the new inputs that a command has read out of `unread`, where a glob has put them beside an unread match. */
+export function withReadInputs(extended: Run, used: Observation["used"]): Run {
+  const { unread: listed = [], ...run } = extended;
+  const accepted = new Set(run.materials.flatMap(({ name, digest }) => (digest ? name : [])));
+  const unread = listed.filter((name) => accepted.has(name) || !used?.get(name)?.uses.has("read"));
+  if (unread.length === listed.length) return extended;
+  return unread.length === 0 ? run : { ...run, unread };
+}

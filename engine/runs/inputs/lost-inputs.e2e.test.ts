@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
 import { receipts, untraced } from "../../accept/pipeline.testing.ts";
 import { commit, newRepository, readAllBelow } from "../../git/repository.testing.ts";
+import { followAdvice } from "../../privacy/advice.testing.ts";
 import { inRoot } from "../../project.ts";
 import { runInProject } from "../discovery/machines.testing.ts";
 import {
@@ -32,7 +33,7 @@ const acceptReaders = shareProject(async () => {
   await added("second", count("data/a.csv", "second"), {
     recorded: true,
   });
-  await receipts("accept --publish *.txt");
+  await receipts("accept --publish *.txt --publish data/b.csv");
 });
 
 test("a missing withheld input stops each reader, also after an edit or behind a wildcard", async () => {
@@ -55,20 +56,25 @@ test("a reader is accepted after one add, which withholds the renamed file", asy
   write("edited.sh", count("rows.json", "edited"));
   expect(await receipts("accept edited", 1)).toContain("repeat `receipts add edited`");
   await added("edited", ["sh", "edited.sh"]);
-  await added("glob", count("data/*.csv", "glob"));
-  await receipts("accept edited glob --publish edited.txt");
-  expect(["edited", "glob"].map((id) => read(`accepted/${id}/${id}.txt`))).toEqual(["2\n", "2\n"]);
+  await receipts("accept edited --publish edited.txt");
+  expect(read("accepted/edited/edited.txt")).toBe("2\n");
   expect(runNamed("edited").materials.at(-1)).toMatchObject({ name: "rows.json", publish: "name" });
 });
 
-test("add warns if the run that it replaces reads a withheld input that is missing", async () => {
+test("add refuses to replace a run whose withheld input is missing, and warns if the command no longer looks for it", async () => {
   await acceptReaders();
   const addAgain = (id: string, files: string) => addOutput(id, count(files, id));
   expect(await addAgain("named", "data/a.csv")).not.toContain("warning");
   runInProject("rm data/a.csv");
-  const warning = "no longer reads data/a.csv, which is missing";
-  expect(await addAgain("named", "data/a.csv")).toContain(`warning: named ${warning}`);
-  expect(await addAgain("glob", "data/*.csv")).toContain(`warning: glob ${warning}`);
+  const refusal = "looks for the withheld data/a.csv";
+  await expect(addAgain("named", "data/a.csv")).rejects.toThrow(refusal);
+  expect(await addAgain("named", "data/b.csv")).toContain(
+    "warning: named no longer reads data/a.csv",
+  );
+  const report = await addAgain("glob", "data/*.csv").catch(String);
+  expect(report).toContain(refusal);
+  await followAdvice(report, "gone for good");
+  await addAgain("glob", "data/*.csv");
 });
 
 test("a recording does not execute without its withheld input", async () => {

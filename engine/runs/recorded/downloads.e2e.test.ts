@@ -26,7 +26,7 @@ test("a download that git ignores is withheld and named, until its author publis
   newRepository(files);
   const notice = /data\/a.csv is withheld: git ignores it.*accept get --publish data\/a.csv/;
   expect(await addOutput("get", download, network)).toMatch(notice);
-  expect(await receipts("accept")).toMatch(notice);
+  expect(await receipts("accept", "--publish", "name.txt")).toMatch(notice);
   expect(await readPublicFiles()).not.toContain("row 42");
   await added("count", "wc -l < data/a.csv");
   const [, advice = ""] = /receipts (accept get --publish \S+)/.exec(await rerunReport()) ?? [];
@@ -87,7 +87,7 @@ test.for([
   "accept backs up an ignored download that %s would replace only if the request may have failed",
   async ([, answer, backups]) => {
     newRepository({ ".gitignore": "a.csv\n", "answer.txt": "row 1" });
-    await added("get", "cp answer.txt a.csv", network);
+    await added("get", "cp answer.txt a.csv", { ...network, publish: ["answer.txt"] });
     await receipts("accept");
     write("answer.txt", answer);
     const output = await receipts("accept", "get", "--record");

@@ -1,0 +1,132 @@
+import { existsSync, renameSync } from "node:fs";
+import { expect, test } from "vitest";
+import { isPublic, newPayroll, row } from "../accept/decision/payroll.testing.ts";
+import { readResult, receipts } from "../accept/pipeline.testing.ts";
+import { runReceipts } from "../command-line.testing.ts";
+import { editRuns, git, newRepository } from "../git/repository.testing.ts";
+import { inRoot, root } from "../project.ts";
+import { runNamed, write } from "../runs/discovery/project.testing.ts";
+import { followAdvice } from "./advice.testing.ts";
+import { createDecisionTest } from "./new-inputs.ts";
+
+const town = "Ashby,1250\n";
+
+test("a private file that is renamed, edited and tracked stays private after its run is removed", async () => {
+  await newPayroll();
+  await receipts("remove count");
+  renameSync(inRoot("pay.csv"), inRoot("people.bak"));
+  write("people.bak", `${row}Bo,1\n`);
+  git("add", "--all");
+  expect(await receipts("add people -- cat people.bak")).toContain("--withhold people.bak");
+  await followAdvice(await receipts("accept", 1), "If it is private");
+  git("rm", "--cached", "people.bak");
+  write(".gitignore", ".receipts/\npeople.bak\n");
+  expect(await isPublic(row)).toBe(false);
+  expect(existsSync(inRoot("../site/deploy-manifest.json"))).toBe(true);
+});
+
+test("one decision publishes a new input, also after an edit, another add and a move, until git ignores it", async () => {
+  await newPayroll();
+  write("old/towns.csv", town);
+  await followAdvice(await receipts("add towns -- cat old/towns.csv"), "If it is public");
+  write("old/towns.csv", `${town}Brill,340\n`);
+  await receipts("add towns -- sort old/towns.csv");
+  await receipts("accept");
+  expect(readResult("towns")).toBe("Ashby,1250 Brill,340");
+  git("add", "--all");
+  git("mv", "old", "new");
+  await followAdvice(await receipts("rerun", 1), "To repair the run");
+  await receipts("accept");
+  git("rm", "--cached", "--force", "new/towns.csv");
+  write("new/.gitignore", "towns.csv\n");
+  await followAdvice(await receipts("publish ../site", 1), "towns reads the private new/towns.csv");
+  await receipts("publish ../site");
+  expect(existsSync(inRoot("../site/sources/new/towns.csv"))).toBe(false);
+});
+
+test.for([
+  ["If it is public", true],
+  ["If it is private", false],
+] as const)(
+  "a public run's new match stops accept, and the advice %j works",
+  async ([label, isOpen]) => {
+    await newPayroll();
+    write("data/a.csv", town);
+    await receipts("add all --reads data/*.csv --publish data -- grep -r , data");
+    await receipts("accept");
+    write("data/b.csv", "Brill,340\n");
+    const advice = await receipts("rerun", 1);
+    expect(await receipts("accept", 1)).toContain("all reads the new data/b.csv");
+    await followAdvice(advice, label);
+    await receipts("publish ../site");
+    const files = ["../site/sources/data/b.csv", "accepted/all/stdout.txt"];
+    expect(files.map((name) => existsSync(inRoot(name)))).toEqual([isOpen, isOpen]);
+  },
+);
+
+test("add refuses an output that is named after a new input, until that is published", async () => {
+  await newPayroll();
+  write("towns.txt", "Ashby\n");
+  write("each.sh", "wc -l <pay.csv >$(cat towns.txt).txt");
+  expect(await receipts("add each -- sh each.sh", 2)).toContain("pass --publish towns.txt.");
+  await receipts("add each --publish towns.txt -- sh each.sh");
+});
+
+test("a project remembers an input that became private just before its run was removed", async () => {
+  newRepository({});
+  write("staff.csv", row);
+  await receipts("add count -- wc -l staff.csv");
+  write(".gitignore", ".receipts/\nstaff.csv\n");
+  await receipts("remove count");
+  expect(createDecisionTest([], root)("people.csv")).toBe(true);
+});
+
+// biome-ignore format: one case per line
+test.for([
+  [[], "towns.csv", false],
+  [["package-lock.json"], "towns.csv", false],
+  [["pay.csv"], "towns.csv", true],
+  [["pay.csv"], "dump.sql", true],
+  [["pay.csv"], "pay.block.csv", true],
+  [["pay.csv"], "plot.R", false],
+  [["pay.csv"], "requirements.txt", false],
+  [["names.py"], "plot.R", true],
+  [["names.py"], "post/post.cells.py", false],
+] as const)("beside the withheld %j, the new %s needs a decision: %s", async ([names, name, expected]) => {
+  await newPayroll();
+  const materials = names.map((each) => ({ name: each, publish: "name" as const }));
+  expect(createDecisionTest([{ ...runNamed("count"), materials }], root)(name)).toBe(expected);
+});
+
+test("a directory of --publish skips and names its ignored and withheld files, unless it has no others", async () => {
+  const files = {
+    "data/a.csv": town,
+    "data/b.csv": "b\n",
+    "data/pay.csv": row,
+    "raw/c.csv": "c\n",
+  };
+  newRepository({ ".gitignore": "pay.csv\nraw\n", ...files });
+  await receipts(`add size --withhold data/b.csv -- wc ${Object.keys(files).join(" ")}`);
+  const output = await receipts("accept --publish data --publish raw");
+  expect(output).toContain("--publish skipped the private data/b.csv, data/pay.csv.");
+  await receipts("publish ../site");
+  const published = Object.keys(files).filter((it) => existsSync(inRoot("../site/sources", it)));
+  expect(published).toEqual(["data/a.csv", "raw/c.csv"]);
+});
+
+test("publish fails when git starts to ignore the input of a run that is declared by hand", async () => {
+  newRepository({});
+  write("staff.csv", row);
+  await receipts("add last -- tail staff.csv");
+  await editRuns(({ id, title, directory, command, exitCode, materials }) => ({
+    ...{ id, title, directory, command, exitCode, materials },
+    ...{ products: [], requires: [], pages: [] },
+    byproducts: [{ name: "stdout" }, { name: "stderr" }],
+  }));
+  await receipts("accept");
+  write(".gitignore", ".receipts/\nstaff.csv\n");
+  const { status, output } = await runReceipts(root, ["publish", "../site"]);
+  expect([status, existsSync(inRoot("../site"))]).toEqual([1, false]);
+  await followAdvice(output, "last reads the private staff.csv");
+  await receipts("publish ../site");
+});
