@@ -1,5 +1,5 @@
 import { hash } from "node:crypto";
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { expect, onTestFinished } from "vitest";
 import { scratchDirectory } from "./fixture-files.ts";
@@ -62,7 +62,8 @@ export function listResults(site: string, post: string): readonly string[] {
 /** Replaces text in a page of a built site, and records the page's new digest, as a dishonest publisher would. */
 export function forgePage(site: string, page: string, from: string, to: string): void {
   const pageDigests = replaceIn(path.join(site, page), from, to);
-  replaceIn(path.join(site, "receipts/execution.json"), ...pageDigests);
+  const copy = existsSync(path.join(site, "receipts")) ? path.join(site, "receipts") : site;
+  replaceIn(path.join(copy, "execution.json"), ...pageDigests);
 }
 
 /** Replaces the archives that a release's project depends on with the current packages. */

@@ -173,6 +173,7 @@ export const storedProjects: readonly StoredProject[] = [
   {
     release: "0.18.0",
     commands: ["rerun --all", "accept --all"],
+    addedOutputs: ["legal.csv"],
     secrets: ["p12@example.com", "p39@example.com"],
     isPartial: true,
     report: { figures: 1 },
