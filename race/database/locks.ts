@@ -62,6 +62,18 @@ export function isRowWait(name: string): boolean {
   return /^\w+ on (?:transaction|tuple) /.test(name);
 }
 
+/** Returns whether a committed update or delete has replaced the row version that a `tuple` lock names. */
+export async function isSuperseded(
+  observer: ObserverClient,
+  { relation, name }: ServerLock,
+): Promise<boolean> {
+  const { rows } = await observer.query<{ sql: string }>(
+    "select format('select from only %s where ctid = %L', $1::oid::regclass, $2::text) as sql",
+    [relation, /\(\d+,\d+\)/.exec(name)?.[0]],
+  );
+  return (await observer.query(rows[0]?.sql ?? "")).rows.length === 0;
+}
+
 export async function readLocks(
   observer: ObserverClient,
   processes: readonly number[],

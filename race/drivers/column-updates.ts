@@ -7,6 +7,7 @@ import type { ExecutedStep } from "../scheduler/executed-step.ts";
 export type ColumnUpdate = {
   readonly key: string;
   readonly name: string;
+  readonly column: string;
   readonly oldValue: unknown;
   readonly newValue: unknown;
 };
@@ -27,8 +28,9 @@ export function listColumnUpdates(
       getChangedColumns(change).flatMap((column) => {
         const key = keys[column] ?? "";
         if (!isCandidate(key)) return [];
-        const name = `${table.name}.${table.columns[column]}`;
-        return { key, name, oldValue: change.before?.[column], newValue: change.after?.[column] };
+        const own = table.columns[column] ?? "";
+        const [oldValue, newValue] = [change.before?.[column], change.after?.[column]];
+        return { key, name: `${table.name}.${own}`, column: own, oldValue, newValue };
       }),
     );
   });

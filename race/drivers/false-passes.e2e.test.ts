@@ -201,4 +201,30 @@ describe("a number that varies with the clock", () => {
   ] as const)("passes if %s", async ([, call]) => {
     expect(await judge(createBuckets("float8"), call)).toMatch(/^passes/);
   });
+
+  const refilled = "round(tokens + extract(epoch from clock_timestamp() - filled_at) / 60, 9)";
+  const sendBack = (lock: string, toQuery: (tokens: string) => [string, unknown[]?]) =>
+    inTransaction(async (client) => {
+      const [{ n }] = (await client.query(`select ${refilled} as n from buckets ${lock}`)).rows;
+      await client.query(...toQuery(n));
+    });
+  const set = "update buckets set tokens =";
+
+  test.for<[string, Parameters<typeof sendBack>[1]]>([
+    ["an operand", (n) => [`${set} $1::numeric - 1`, [n]]],
+    ["a literal operand", (n) => [`${set} ${n} - 1`]],
+    ["an operand that the call has changed", (n) => [`${set} $1::numeric - 2`, [Number(n) + 1]]],
+    ["the result", (n) => [`${set} $1`, [Number(n) - 1]]],
+  ])("that SQL computes and a call sends back as %s needs a lock", async ([, toQuery]) => {
+    const schema = createBuckets("numeric");
+    expect(await judge(schema, sendBack("", toQuery))).toMatch(
+      /^fails:.*NOT DECIDED: an update of buckets.tokens may be lost/s,
+    );
+    expect(await judge(schema, sendBack("for update", toQuery))).toMatch(/^passes/);
+  });
+
+  test("passes if an operand from a stale read is added to the stored value", async () => {
+    const call = sendBack("", (n) => [`${set} tokens + $1::numeric / 100`, [n]]);
+    expect(await judge(createBuckets("numeric"), call)).toMatch(/^passes/);
+  });
 });

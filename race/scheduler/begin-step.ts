@@ -4,8 +4,8 @@ import { createEmptyAccessSet } from "../database/footprint.ts";
 import { sendCommand } from "../database/session.ts";
 import { describeStatement } from "../sql/describe.ts";
 import { type FunctionHazards, isReadOnlyQuery } from "../sql/hazards.ts";
-import { isBeginStep, toBeginStatement } from "../sql/step-text.ts";
-import type { ExecutedStep } from "./executed-step.ts";
+import { idStepText, isBeginStep, toBeginStatement } from "../sql/step-text.ts";
+import type { ExecutedStep, SentStatement } from "./executed-step.ts";
 import type { StatementRequest } from "./participant.ts";
 
 /**
@@ -28,14 +28,29 @@ export async function runBeginStep(
   request: StatementRequest,
   recordsFootprints: boolean,
 ): Promise<Omit<ExecutedStep, "enabled">> {
-  const { session, begin, openingSql } = request;
+  await beginTransaction(request);
+  const statement = { begin: undefined, text: toBeginStatement(request.begin), parameters: [] };
+  return createSilentStep(participantIndex, statement, "BEGIN", recordsFootprints);
+}
+
+export async function beginTransaction(request: StatementRequest): Promise<void> {
+  const { session, openingSql } = request;
   await sendCommand(session, openingSql === undefined ? "begin" : `rollback; ${openingSql}`);
   request.hasBegun = true;
+}
+
+/** Returns a step that starts a transaction, and touches no table. */
+export function createSilentStep(
+  participantIndex: number,
+  statement: SentStatement,
+  done: string,
+  recordsFootprints: boolean,
+): Omit<ExecutedStep, "enabled"> {
   const access = createEmptyAccessSet(participantIndex, !recordsFootprints);
   return {
     participantIndex,
-    statement: { begin: undefined, text: toBeginStatement(begin), parameters: [] },
-    responses: [[participantIndex, { done: "BEGIN", columns: undefined, rows: [] }]],
+    statement,
+    responses: [[participantIndex, { done, columns: undefined, rows: [] }]],
     observation: {
       accessSets: [{ ...access, startsTransaction: true }],
       hazards: new Set(),
@@ -51,11 +66,11 @@ export async function runBeginStep(
   };
 }
 
-/** Returns the steps as the calls saw them, with each BEGIN as part of the statement after it. */
+/** Returns the steps as the calls saw them, with each BEGIN and each transaction ID as part of the statement after it. */
 export function foldBeginSteps(steps: readonly ExecutedStep[]): readonly ExecutedStep[] {
   return steps.flatMap((step) => {
     const { text, parameters, earlierBegin } = step.statement;
-    if (isBeginStep(text)) return [];
+    if (isBeginStep(text) || text === idStepText) return [];
     if (earlierBegin === undefined) return step;
     return { ...step, statement: { begin: earlierBegin, text, parameters } };
   });

@@ -22,7 +22,7 @@ export type LevelSearch = {
   readonly stuckReasons: Set<string>;
 };
 
-/** What the calls have done in any run so far. It decides which further passes and warnings the level gets. */
+/** What the calls have done in any run so far. It decides which further passes the level gets. */
 type CallBehavior = {
   /** Whether a statement may have written in autocommit mode. */
   hasAutocommit: boolean;
@@ -30,8 +30,8 @@ type CallBehavior = {
   hasSplitAutocommit: boolean;
   /** Whether a statement, or code that it has run, may have read `now()`. */
   readsStartTime: boolean;
-  /** Whether a call that may read its transaction ID has waited for a row. */
-  risksOvertaking: boolean;
+  /** The keys of the statements that have waited for a row, in a call that may read its transaction ID. */
+  readonly overtakable: Set<string>;
   /** What the statements that may change the catalog have defined. */
   readonly definitions: Set<"temporary function" | "other">;
 };
@@ -56,8 +56,9 @@ export function createSearch(
   options: LevelOptions,
 ): LevelSearch {
   const { replay, ignoredOrders = [] } = dbState.mode;
-  const { reduction, outsideDependence, meetings } = options;
-  const mustRunAll = reduction === "none" || outsideDependence === "known" || meetings || replay;
+  const { reduction, outsideDependence, meetings, splitsId } = options;
+  const mustRunAll =
+    reduction === "none" || outsideDependence === "known" || meetings || splitsId || replay;
   return {
     dbState,
     calls,
@@ -70,7 +71,7 @@ export function createSearch(
       hasAutocommit: false,
       hasSplitAutocommit: false,
       readsStartTime: false,
-      risksOvertaking: false,
+      overtakable: new Set(),
       definitions: new Set(),
     },
     violations: {

@@ -37,6 +37,9 @@ export function isBeginStep(text: string): boolean {
   );
 }
 
+/** The step in which a write gets its transaction ID. The call does not send it. */
+export const idStepText = "select pg_current_xact_id() -- part of the next statement";
+
 /** Returns the statement that has the effects of a disconnect on other sessions. */
 export function toDisconnectStatement(isInTransaction: boolean): string {
   return `${isInTransaction ? "rollback; " : ""}select pg_advisory_unlock_all() /* the connection closes */`;

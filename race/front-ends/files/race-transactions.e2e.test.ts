@@ -348,16 +348,16 @@ test.skipIf(otherInstallations.length === 0)(
   },
 );
 
-// The next tests show the false pass that docs/race/limitations.md calls "Overtaking at a lock".
+// The next tests show the overtaking that the ID pass finds, in a race and on a plain server.
 const groupsSql = "create table groups as select 0 as version;";
 const lockByUpdate = "update groups set version = version + 1;";
 
-test("the outbox passes with an update as its lock", async () => {
+test("the outbox fails with an update as its lock", async () => {
   const text = readDemo("relay-lock-first")
     .replace("-- setup", `-- setup\n${groupsSql}`)
     .replaceAll("select pg_advisory_xact_lock(1);", lockByUpdate);
   const { levels } = await raceSql(text, { levels: ["read committed"] });
-  expect(levels.map(summarizeLevel)).toEqual(["72: ok, ok, ok"]);
+  expect(levels.map(({ overlap }) => overlap?.undecidedCode)).toEqual(["id_pass"]);
 });
 
 test("outside a race, a writer with a higher transaction ID overtakes an update that is slow to wake", () =>

@@ -226,7 +226,7 @@ export function adaptToRecording(backend: RaceBackend, statuses: readonly number
     rules: rules && { ...rules, keepsDefault: true },
     skipsLatePasses: true,
     coverage: { ...coverage, getStatus },
-    notes: { ...notes, omitsOvertaking: true, getCallNotes: () => [] },
+    notes: { ...notes, getCallNotes: () => [] },
   };
 }
 
