@@ -114,8 +114,8 @@ const blockedSessionsSql = `select from pg_locks join pg_stat_activity using (pi
 function openTestDatabase(url: string, owner: pg.Client, namesIdsTable: boolean) {
   const nameIdsTable = (table: string, column: string) =>
     namesIdsTable ? `yichus_applied_${table.split(".").at(-1)}_${column}` : undefined;
-  const connect = async (): Promise<pg.Client> => {
-    const client = new pg.Client(url);
+  const connect = async (address = url): Promise<pg.Client> => {
+    const client = new pg.Client(address);
     await client.connect();
     onTestFinished(() => client.end());
     return client;

@@ -36,7 +36,7 @@ async function admitThree(setup: string, rules: object, write?: WriteCallback) {
 test.for([
   ["operation", "61,62,63", 0],
   ["batch", "63", 1],
-  [undefined, "63", 1],
+  [undefined, "61,62,63", 0],
 ] as const)(
   "with writesPer %s, a trigger on the balance table sees %s",
   async ([writesPer, log, notices]) => {

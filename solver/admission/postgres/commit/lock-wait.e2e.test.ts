@@ -37,28 +37,17 @@ test("openAdmitter rejects a lockWaitMs that is not a whole number from 1 to 200
     );
 });
 
-test.for([
-  [20, "at the opening", [1, 1]],
-  [20, "after a migration", [0, 1]],
-  [200, "at the opening", [0, 0]],
-] as const)(
-  "with lockWaitMs %i and a trigger %s, the warnings before and after a batch number %j",
-  async ([lockWaitMs, when, counts]) => {
-    const db = await createDatabase(schemaSql);
-    const notices: string[] = [];
-    const countWarnings = () => notices.filter((each) => each.includes("lockWaitMs")).length;
-    if (when === "at the opening") await db.sql(triggerSql);
-    const { submit } = await db.open({
-      sources: [createRulesFile(rules)],
-      lockWaitMs,
-      onNotice: (message) => notices.push(message),
-    });
-    const atOpening = countWarnings();
-    if (when === "after a migration") await db.sql(triggerSql);
-    await submit(pay("a"));
-    expect([atOpening, countWarnings()]).toEqual(counts);
-  },
-);
+test("a trigger runs with the connection's own lock_timeout, in a transaction and in the loop", async () => {
+  const db = await createDatabase(`${schemaSql}; ${triggerSql}`);
+  const { submit, stats } = await db.open({
+    sources: [createRulesFile(rules)],
+    database: `${db.url}&options=-clock_timeout%3D9s`,
+  });
+  for (const batch of [[pay("a")], [pay("b"), pay("bad"), pay("c")]])
+    await Promise.allSettled(batch.map(submit));
+  expect(stats().diagnostics).toMatchObject({ ordinaryCommits: 1, loopCommits: 2 });
+  expect(await db.sql("select wait from waits")).toEqual([["9s"], ["9s"], ["9s"]]);
+});
 
 test("a reinspection and the recovery from a commit in doubt wait 200 ms, whatever lockWaitMs is", async () => {
   const db = await createDatabase();

@@ -63,6 +63,7 @@ async function raceBatches(
         queryAsUser: () => Promise.reject(new Error("these rules have no callback")),
         hasAbandonedTransaction: async () => false,
         cancelLockWait: async () => undefined,
+        limitLockWaits: <Result>(_: number, work: () => Promise<Result>) => work(),
         getConnectError: () => undefined,
         disconnect: async () => undefined,
         close: async () => undefined,

@@ -1,7 +1,7 @@
 // Rules and tables with which a result would be wrong without an error. Each refusal has neighbors that must be accepted.
 
 import { describe, expect, test } from "vitest";
-import { accountsTableSql, createRulesFile, transfer, useTestServer } from "../database.testing.ts";
+import { accountsTableSql, createRulesFile, useTestServer } from "../database.testing.ts";
 
 const { createDatabase } = await useTestServer();
 
@@ -80,10 +80,10 @@ describe("without writesPer", () => {
     expect(await admit(await createWith(setup), { writes: [write] })).toContain(outcome);
   });
 
-  test("a grouped insert leaves the command's triggers on the balances with the net change", async () => {
+  test("the command accepts a grouped insert beside a trigger on the balances, which sees each operation", async () => {
     const db = await createWith(addTrigger("after update on accounts for each row", audit));
     expect(await admit(db, { writes: [grouped] })).toBe("admitted");
-    expect(await db.sql("table audit")).toHaveLength(3);
+    expect(await db.sql("table audit")).toHaveLength(4);
   });
 
   test("a service refuses a write that groups by ordinal beside a trigger on the balances", async () => {
@@ -92,30 +92,6 @@ describe("without writesPer", () => {
       'choose "operation", and set batchMax: 1',
     );
   });
-
-  test.for([1, 3])(
-    "a service refuses a callback that reads a table of the rules, in a batch of %i",
-    async (count) => {
-      const db = await createWith("create table bans (account text)");
-      const conditions = { allowed: { sql: "not exists (table bans)" } };
-      const submitAll = async (text: string, rules = {}) => {
-        const { submit } = await db.open({
-          sources: [createRulesFile({ conditions, ...rules })],
-          write: async (_, client) => void (await client.query(text)),
-        });
-        return Promise.allSettled(
-          Array.from({ length: count }, (_, at) =>
-            submit(transfer(`${text} ${at}`, "ann", "bo", 1)),
-          ),
-        );
-      };
-      const refusal = { code: "setup", message: expect.stringContaining("writesPer") };
-      expect(await submitAll("table bans")).toMatchObject(Array(count).fill({ reason: refusal }));
-      const admitted = Array(count).fill({ value: { verdict: "admitted" } });
-      expect(await submitAll("table bans", { writesPer: "operation" })).toMatchObject(admitted);
-      expect(await submitAll("select 1")).toMatchObject(admitted);
-    },
-  );
 });
 
 describe("a column that looks like a version column", () => {

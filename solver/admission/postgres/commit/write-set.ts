@@ -23,13 +23,21 @@ type KnownRows = Pick<RowSnapshot, "scope"> & { readonly rows: Pick<ReadonlySet<
 
 /** Returns the changes that the admitted operations make to the tables, or undefined if no operation was admitted. */
 export function buildWriteSet(
-  { problem, decision }: DecidedRows,
+  decided: DecidedRows,
   entries: readonly BatchEntry[],
   snapshot: RowSnapshot,
   target: CommitTarget,
 ): WriteSet | undefined {
-  const admitted = entries.filter((_, index) => decision.admitted[index]);
+  const admitted = entries.filter((_, index) => decided.decision.admitted[index]);
   if (admitted.length === 0) return undefined;
+  return toWriteSet(listKeyChanges(decided), admitted, snapshot, target);
+}
+
+/** Returns the net change that the admitted operations make to each key of a decision. */
+export function listKeyChanges({
+  problem,
+  decision,
+}: Pick<DecidedRows, "problem" | "decision">): readonly KeyChange[] {
   const keys: KeyChange[] = [];
   for (const [index, { key, initial, sumOf }] of problem.keys.entries()) {
     if (sumOf !== undefined) continue;
@@ -39,7 +47,7 @@ export function buildWriteSet(
     );
     keys.push({ key, initial, delta });
   }
-  return toWriteSet(keys, admitted, snapshot, target);
+  return keys;
 }
 
 /** Returns the changes that each of the admitted operations makes, if they are applied in this order. */

@@ -45,7 +45,7 @@ test.for([
     ]);
     await holder.query("commit");
     expect(await collectOutcomes(blocked)).toEqual(["admitted", "admitted"]);
-    expect([firstWaits.get("first"), firstWaits.get("further")]).toEqual(["200ms", "1ms"]);
+    expect([firstWaits.get("first"), firstWaits.get("further")]).toEqual(["0", "1ms"]);
     expect(await db.readBalances()).toEqual({ ann: "195", bo: "63", cy: "42" });
     const total = "select (select sum(taken) from shops) + (select count(*) from sales)";
     expect(await db.sql(total)).toEqual([["5"]]);

@@ -48,9 +48,9 @@ test.for([
   ["a shared limit and a trigger that catches every error", "loop", shared, createTrigger(`${audit} exception when others then return new;`)],
   ["a shared limit and dynamic SQL", "loop", shared, createTrigger("execute 'insert into audit values (1)'; return new;")],
   ['a "batch" write', "transaction", { writesPer: "batch", writes: [history, summary] }, ""],
-  ["a trigger that writes once per batch", "transaction", {}, createTrigger(audit)],
-  ["a trigger that edits its row once per batch", "transaction", {}, stamp],
-  ["a trigger that edits its row once per batch, beside a repeated write", "transaction", { writes: [history, summary] }, stamp],
+  ["a trigger that writes once per batch", "transaction", { writesPer: "batch" }, createTrigger(audit)],
+  ["a trigger that edits its row once per batch", "transaction", { writesPer: "batch" }, stamp],
+  ["a trigger that edits its row once per batch, beside a repeated write", "transaction", { writes: [history, summary] }, createTrigger("new.note = now(); return new;", "before")],
   ["a shared limit and a trigger that reads xmin", "transaction", shared, createTrigger("perform old.xmin; return new;")],
 ] as const)("after a failure, a service with %s commits in one %s", async ([, path, rules, setup]) => {
   const db = await createDatabase(`${schemaSql}; ${setup}`);

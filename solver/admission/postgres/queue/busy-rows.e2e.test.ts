@@ -1,7 +1,6 @@
 import { setTimeout } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { accountsTableSql, collectOutcomes, transfer, useTestServer } from "../database.testing.ts";
-import type { WriteCallback } from "../index.ts";
 
 const { admin, createDatabase } = await useTestServer();
 
@@ -30,14 +29,14 @@ function keepBusy(db: Database, end = "commit") {
 }
 
 /** Records the `lock_timeout` of each transaction that tries to lock a row, even if it gives up. */
-async function recordWaits(db: Database) {
+async function recordWaits(db: Database, account = "ann") {
   await db.sql(`create sequence longest_wait; create sequence tries;
     alter table accounts enable row level security, force row level security;
     create function record_wait() returns boolean language sql as $$
       select setval('longest_wait', greatest(last_value, setting::int)) + nextval('tries') > 0
       from longest_wait, pg_settings where name = 'lock_timeout' $$;
     create policy reads on accounts for select using (true);
-    create policy updates on accounts for update using (account <> 'ann' or record_wait())`);
+    create policy updates on accounts for update using (account <> '${account}' or record_wait())`);
   const read = async (name: string) => Number(await db.sql(`select last_value from ${name}`));
   return { readLongest: () => read("longest_wait"), countTries: () => read("tries") };
 }
@@ -67,20 +66,19 @@ test("a role that may select only two columns gets a busy row too", async () => 
 
 test("an operation on a busy row waits at most 200 ms at a time, and is not held up by one on a kept row", async () => {
   const db = await createDatabase();
-  const waits: unknown[] = [];
-  const write: WriteCallback = async (_, { query }) =>
-    waits.push((await query("show lock_timeout")).rows[0]?.["lock_timeout"]);
-  const { submit, stats } = await db.open({ lockWaitMs: 1, write });
+  const { readLongest } = await recordWaits(db, "bo");
+  const { submit, stats } = await db.open({ lockWaitMs: 1, write: () => undefined });
   const holder = await db.connect();
   await holder.query(keepAnn);
   await keepBusy(db);
   const submitted = [transfer("kept", "ann", "bo", 1), transfer("busy", "cy", "bo", 1)].map(submit);
   await expect.poll(stats).toMatchObject({ verdicts: { admitted: 1 }, setAside: 1 });
+  // Rarely, a short wait finds the busy row free.
+  expect(await readLongest()).toBeOneOf([200, 1]);
+  await db.sql("select setval('longest_wait', 1)");
   await holder.query("commit");
   expect(await collectOutcomes(submitted)).toEqual(["admitted", "admitted"]);
-  // Rarely, a short wait finds the busy row free.
-  expect(waits[0]).toBeOneOf(["200ms", "1ms"]);
-  expect(waits.at(-1)).toBe("1ms");
+  expect(await readLongest()).toBe(1);
 });
 
 test("a row that one transaction keeps gets only short waits, although foreign keys change its xmax and another row is busy", async () => {

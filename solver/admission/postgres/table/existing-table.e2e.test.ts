@@ -55,12 +55,14 @@ describe("triggers and constraints", () => {
   test("are each announced once", async () => {
     const db = await createDatabase(`${accountsTableSql}; ${feeSql};
       alter table accounts add constraint cap check (balance < 999), add check (note <> '')`);
-    expect((await db.admit(rent)).stderr).toContain('each operation: constraint "cap". ');
+    const files = { ...rent, "rules.json": createRulesFile({ writesPer: "batch" }).text };
+    expect((await db.admit(files)).stderr).toContain('each operation: constraint "cap". ');
     await db.sql(afterSql);
-    expect((await db.admit(rent)).stderr).toContain(
+    expect((await db.admit(rent)).stderr).toBe("");
+    expect((await db.admit(files)).stderr).toContain(
       `may see a batch's net change, not each operation: trigger "fee". `,
     );
-    expect((await db.admit(rent)).stderr).toBe("");
+    expect((await db.admit(files)).stderr).toBe("");
   });
 
   test.for([

@@ -69,14 +69,24 @@ test("an admitter rejects with setup if the ids table's schema is dropped after 
   expect(await collectOutcomes([submit(payment)])).toEqual(["setup"]);
 });
 
-test("an admitter warns if a migration has created its ids table again", async () => {
+test("an admitter rejects with setup while a new ids table is empty, and warns once it has rows", async () => {
   const db = await createDatabase();
   const notices: string[] = [];
   const { submit } = await db.open({ onNotice: (each) => notices.push(each) });
   await submit(payment);
-  await db.sql(`drop table ${idsTable}; ${declare}`);
-  await submit(transfer("tip", "ann", "bo", 1));
+  await db.sql(`create table backup as table ${idsTable}; drop table ${idsTable}; ${declare}`);
+  for (const id of ["rent", "tip"])
+    expect(await collectOutcomes([submit({ ...payment, id })])).toEqual(["setup"]);
+  await db.sql(`insert into ${idsTable} select id, operation, input from backup`);
+  expect(await collectOutcomes([submit(payment)])).toEqual(["already applied"]);
   expect(notices.at(-1)).toContain("has been replaced");
+});
+
+test("a retry is recognized at another scale after the comment of the ids table is lost", async () => {
+  const db = await createDatabase(accountsTableSql.replace("bigint", "numeric"));
+  await db.admit(files, { scale: "2" });
+  await db.sql(`comment on table ${idsTable} is null`);
+  expect((await db.admit(files, { scale: "4" })).stdout).toContain("Already applied");
 });
 
 test("after the manual's move of the ids table, retries are recognized without a warning", async () => {
@@ -143,6 +153,47 @@ describe("a dropped ids table", () => {
       expect(await db.admit(files, flags)).toMatchObject({ exitCode: 0 });
     },
   );
+
+  const markAsReleased = `do $$ begin execute (select regexp_replace(pg_get_functiondef(oid), ' [0-9]+ [*]/', ' */')
+    from pg_proc where proname like 'yichus_applied%'); end $$`;
+  const recreate = `${drop}; ${declare}`;
+
+  test.for([
+    ["by a migration", recreate],
+    [
+      "with its comment",
+      `do $$ declare note text := obj_description('${idsTable}'::regclass); begin ${recreate};
+        execute format('comment on table ${idsTable} is %L', note); end $$`,
+    ],
+    ["beside a marker of release 0.18.0", `${markAsReleased}; ${recreate}`],
+  ])(
+    "is refused if it is created again %s, until the owner runs the printed statement",
+    async ([, change = ""]) => {
+      const db = await createDatabase();
+      await db.admit(files);
+      await db.sql(change);
+      await expect(db.open()).rejects.toMatchObject({ code: "setup" });
+      const { exitCode, stderr } = await db.admit(files);
+      expect([exitCode, stderr]).toEqual([2, expect.stringContaining("was dropped")]);
+      await db.sql(/run: (.*)/.exec(stderr)?.[1] ?? "");
+      expect(await db.admit(files)).toMatchObject({ exitCode: 0 });
+    },
+  );
+
+  test.for([
+    ["truncating it", `truncate ${idsTable}`],
+    ["pruning it under a marker of release 0.18.0", `${markAsReleased}; delete from ${idsTable}`],
+    ["creating both tables again", `${recreate}; ${recreateBalances}`],
+    [
+      "restoring an empty one with the whole database",
+      `${recreate}; ${recreateBalances}; ${restoreFunction}`,
+    ],
+  ])("is not suspected after %s", async ([, change = ""]) => {
+    const db = await createDatabase();
+    await db.admit(files);
+    await db.sql(change);
+    expect(await db.admit(files)).toMatchObject({ exitCode: 0 });
+  });
 
   test("is created again for balances that were created again", async () => {
     const db = await createDatabase();

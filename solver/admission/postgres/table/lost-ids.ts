@@ -3,7 +3,7 @@
 
 import { QueryFailure, type QuerySession } from "../session.ts";
 import { type CatalogRelation, quoteIdentifier } from "./catalog.ts";
-import { isMarked } from "./ids-marker.ts";
+import { formatDropMarkers, listMarkers } from "./ids-marker.ts";
 import {
   type IdentifiedTable,
   listAllIdsTables,
@@ -30,8 +30,9 @@ export async function checkNewTable(
   const related = await listRelatedIdsTables(target);
   const own = await findFilled(session, related, sql);
   if (own !== undefined) return formatOwnIds(target, own, sql, create);
-  if (related.length === 0 && (await isMarked(target)))
-    return `${table.sql} had a table of applied ids, but ${sql} does not exist, so retries would be applied twice. Restore that table, or name it with --ids-table (idsTable). If no earlier id can recur, run: ${create};`;
+  const markers = related.length === 0 ? await listMarkers(target, sql) : [];
+  if (markers.length > 0)
+    return `${table.sql} had a table of applied ids, but ${sql} does not exist, so retries would be applied twice. Restore that table, or name it with --ids-table (idsTable). If no earlier id can recur, run: ${create}; ${formatDropMarkers(markers)};`;
   // A copy of the balances looks like a second balance or a new tenant, so only the user can say which it is.
   const other =
     idsTable === undefined && (await findFilled(session, await listAllIdsTables(target), sql));
@@ -52,6 +53,17 @@ export async function checkDeclaredTable(
   if (own !== undefined) return formatOwnIds(target, own, sql, comment);
   await warnOfOrphans(target, sql);
   return undefined;
+}
+
+/** Checks a table that exists, but may have replaced one that was dropped. If it has rows, it was restored from a backup. */
+export async function checkRecreatedTable(
+  target: IdentifiedTable,
+  sql: string,
+): Promise<string | undefined> {
+  const markers = await listMarkers(target, sql);
+  const isLost = markers.length > 0 && markers.every((marker) => marker.isLost);
+  if (!isLost || !(await isEmpty(target.session, sql))) return undefined;
+  return `The table of applied ids of ${target.table.sql} was dropped, and ${sql} is empty, so retries would be applied twice. Restore its rows from a backup. If no earlier id can recur, run: ${formatDropMarkers(markers)};`;
 }
 
 function formatOwnIds({ table }: Target, own: TableName, sql: string, statement: string): string {

@@ -56,7 +56,8 @@ export function listNetChangeObservers(
   const label = (kind: string, names: readonly string[]) =>
     names.map((name) => `${kind} ${quoteIdentifier(name)}`);
   return [
-    ...label("trigger", facts.triggers),
+    // Without the field, a trigger sees each operation if it could tell the difference.
+    ...label("trigger", writesPer === undefined ? [] : facts.triggers),
     ...label("constraint", facts.constraints),
     ...label("policy", facts.policies),
   ];

@@ -1,0 +1,62 @@
+import { findChanges, type Writer } from "../inspect/changes.ts";
+import { mayChangeBalance } from "../inspect/hidden-writes.ts";
+import { findTriggerEffects } from "../inspect/trigger-effects.ts";
+import { type InspectedObjects, readCatalogVersion } from "../table/catalog-version.ts";
+import { readLockedReach } from "../table/reach.ts";
+import type { Dependencies } from "./dependencies.ts";
+import type { Transaction } from "./transaction.ts";
+
+// A callback often updates another column of the balance table, and a scan of that table for each batch would be slow.
+// Once the callback has run, its SQL and the transaction's locks are known, so it can be inspected like the writes.
+
+type Finding = {
+  readonly isHarmless: boolean;
+  readonly objects: InspectedObjects;
+  readonly version: string | null | undefined;
+};
+
+/** The most findings that are kept. A callback whose SQL keeps changing is inspected in each batch. */
+const findingsMax = 100;
+
+const hiddenNamePattern = /\b(?:execute|search_path)\b|u&"/i;
+
+/** The findings by the callback's SQL and the tables that it has written. */
+const findings = new WeakMap<Dependencies, Map<string, Finding>>();
+
+/** Returns whether all code that the transaction has run can be read, and changes no balance. */
+export async function isHarmlessCallback(transaction: Transaction): Promise<boolean> {
+  const { session, dependencies, tally } = transaction;
+  if (dependencies.reach.mayChangeBalance) return false;
+  const { written, views } = await readLockedReach(session);
+  const sql = [...tally.callbackSql, views].join("\n;");
+  if (hiddenNamePattern.test(sql)) return false;
+  const known = findings.get(dependencies) ?? new Map<string, Finding>();
+  findings.set(dependencies, known);
+  const subject = `${written.join()} ${sql}`;
+  let finding = known.get(subject);
+  const [version] = finding ? await session(readCatalogVersion(finding.objects)) : [];
+  if (finding === undefined || version?.[0]?.[0] !== finding.version) {
+    finding = await inspectCallback(transaction, { label: "the write callback", sql, written });
+    if (known.size >= findingsMax) known.clear();
+    known.set(subject, finding);
+  }
+  return finding.isHarmless;
+}
+
+async function inspectCallback(
+  { session, target: { table }, dependencies }: Transaction,
+  callback: Writer,
+): Promise<Finding> {
+  const [oid = ""] = dependencies.countedTables;
+  const balance = { oid, name: table.balance.name, createsRows: false };
+  const changes = await findChanges(session, [oid], [callback], callback.sql);
+  const effects = await findTriggerEffects(session, balance, changes);
+  const objects = {
+    ...dependencies.catalog,
+    relations: changes.tables.map((each) => each.oid),
+    functions: changes.functions.map((each) => each.oid),
+  };
+  const [version] = await session(readCatalogVersion(objects));
+  const isHarmless = !mayChangeBalance(balance, changes, effects);
+  return { isHarmless, objects, version: version?.[0]?.[0] };
+}
