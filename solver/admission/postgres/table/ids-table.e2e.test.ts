@@ -154,7 +154,7 @@ describe("a dropped ids table", () => {
     },
   );
 
-  const markAsReleased = `do $$ begin execute (select regexp_replace(pg_get_functiondef(oid), ' [0-9]+ [*]/', ' */')
+  const markAsReleased = `do $$ begin execute (select regexp_replace(pg_get_functiondef(oid), ' [0-9]+ [0-9]+ [*]/', ' */')
     from pg_proc where proname like 'yichus_applied%'); end $$`;
   const recreate = `${drop}; ${declare}`;
 
