@@ -39,7 +39,6 @@ test.for([
   ["0.5.0/yichus/race", "counter.sql --expect compared.json"],
   ["0.5.0/yichus/race", "counter.sql --ignore-table audit --expect ignored.json"],
   ["0.12.0/race", "stamps.sql --expect stamps.json"],
-  ["0.13.0/race", "hive.sql --expect hive.json --strict"],
   ["0.14.0/race", "shelves.sql --expect shelves.json"],
   ["0.16.0/race", "admins.sql --expect admins.json"],
   ["0.16.0/race", "nowait.sql --expect nowait.json"],
@@ -47,14 +46,20 @@ test.for([
   openYichusFixture(installed, fixture).yichus(`race ${args}`);
 });
 
-test("the deadlock that release 0.14.0 only noted under a rule now differs from its saved result", () => {
-  const { yichus } = openYichusFixture(installed, "0.14.0/race");
-  const { stdout, stderr } = yichus("race level.sql --expect level.json", 1);
-  expect([stdout, stderr]).toEqual([
-    expect.stringContaining("40P01"),
-    expect.stringContaining("level.json: "),
-  ]);
-});
+test.for([
+  ["overtaking", "0.13.0", "hive", "transaction ID"],
+  ["deadlock", "0.14.0", "level", "40P01"],
+] as const)(
+  "the %s that release %s only noted now differs from its saved result",
+  ([, release, name, cause]) => {
+    const { yichus } = openYichusFixture(installed, `${release}/race`);
+    const { stdout, stderr } = yichus(`race ${name}.sql --expect ${name}.json`, 1);
+    expect([stdout, stderr]).toEqual([
+      expect.stringContaining(cause),
+      expect.stringContaining(`${name}.json: `),
+    ]);
+  },
+);
 
 test("the trigger of release 0.16.0 that locks with nowait fails a strict race", () => {
   openYichusFixture(installed, "0.16.0/race").yichus("race nowait.sql --strict", 1);
