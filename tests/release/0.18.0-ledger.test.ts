@@ -32,8 +32,8 @@ test("the directory of release 0.18.0 opens whole, repeats nothing, and stays on
       ({ member, currency, minor }) => `balance ${member} ${currency} ${minor}`,
     ),
     ...orThrow(await entries(ledger, { group: "Flat" })).map(
-      ({ id, title = "payment", total, isRemoved }) =>
-        `entry ${id} ${title} ${total.currency} ${total.minor} ${isRemoved}`,
+      ({ id, title, total, isRemoved }) =>
+        `entry ${id} ${title ?? "payment"} ${total.currency} ${total.minor} ${isRemoved}`,
     ),
   ];
   const received: unknown[] = [];
