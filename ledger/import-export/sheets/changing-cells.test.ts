@@ -47,6 +47,36 @@ test.each([
 });
 
 test.each([
+  ["Type", "Sale", "Payment"],
+  ["Type", "Payment", "Sale"],
+  ["Type", "CARD_PAYMENT", "TOPUP"],
+  ["Soll/Haben", "S", "S"],
+])(
+  "the column %j with %j, and %j beside a negative amount, is refused",
+  async (header, ...cells) => {
+    expect(await convert(header, [`10,${cells[0]}`, `-7,${cells[1]}`])).toMatchObject({
+      status: 2,
+      err: expect.stringContaining("shows a negative amount that is no refund in row 3"),
+    });
+  },
+);
+
+test("a column of shops is refused if one cell is another member", async () => {
+  expect(await convert("To", ["10,Rosa", "7,Ann"])).toMatchObject({
+    status: 2,
+    err: expect.stringContaining('the column "To" names members, as in "Ann"'),
+  });
+});
+
+test("a row without an amount is told what to do", async () => {
+  const { err } = await convert("Credit", ["10,", ",7"]);
+  expect(err).toContain("has no amount: fill it in, with a minus for a refund, or delete the row");
+});
+
+test.each([
+  ["Type", "10,Sale", "-7,Return"],
+  ["Method", "10,Cash", "-7,Debit"],
+  ["To", "10,Rosa", "7,Ann's Bakery"],
   ["State", "10,COMPLETED", "7,Pending"],
   ["Currency Code", "10,EUR", "7,€"],
   ["Local amount,Local currency", "€10,,", "€7,2800,HUF"],

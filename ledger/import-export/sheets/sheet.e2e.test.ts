@@ -39,7 +39,7 @@ describe("reading a plain sheet", () => {
     [`${sheet}2026-10-15,Bus,$5,Ann`, "EUR", 'row 4: "$" does not identify one currency'],
     [`${sheet}2026-10-15,Sofa,1.200,Ann`, "EUR", 'row 4: "1.200" is ambiguous'],
     [`${sheet}2026-10-15,Bus,5,`, "EUR", "row 4: a payer is missing"],
-    [`${sheet}2026-10-15,Bus,,Ann`, "EUR", 'row 4: "" is not a valid amount'],
+    [`${sheet}2026-10-15,Bus,,Ann`, "EUR", "row 4: the row has no amount"],
     [`${sheet}15 Oct,Bus,5,Ann`, "EUR", 'row 4: "15 Oct" has no year'],
     [
       `${sheet}2026-10-15,Bea paid Ann,5,Bea`,
