@@ -55,9 +55,14 @@ type FormResult = Result<Readonly<Record<string, unknown>>, FormProblem>;
 type Form<Kind> = Extract<PageForm, { readonly kind: Kind }>;
 type Place = Omit<FormProblem, "code">;
 
+/** The embeddings, overrides and isolates of Unicode's bidirectional algorithm, which can reverse the text after them. */
+const directionControl = /[\u202a-\u202e\u2066-\u2069]/;
+
 export function readPageForm(form: PageForm): FormResult {
-  if (form.kind === "expense") return readExpense(form);
   if (form.kind === "transfer") return readTransfer(form);
+  if (directionControl.test(form.kind === "expense" ? form.title : form.name))
+    return failure({ field: form.kind === "expense" ? "title" : "name", code: "direction" });
+  if (form.kind === "expense") return readExpense(form);
   const parsed = parseName(form.name);
   const checked = parsed.ok ? (checkNewName(parsed.value, form.members) ?? parsed) : parsed;
   const name = locate(checked, { field: "name", text: form.name });
@@ -90,7 +95,11 @@ function readExpense(form: Form<"expense">): FormResult {
 function readSplit(form: Form<"expense">): Result<Split, FormProblem> {
   const { mode, currency, rows } = form;
   const parse = (chosen: readonly ExpenseRow[], suffix: string | undefined, place: Place) => {
-    const list = chosen.map(({ id, part }) => ({ name: id, share: suffix && part + suffix }));
+    const addSuffix = (part: string) => (part.endsWith(`${suffix}`) ? part : part + suffix);
+    const list = chosen.map(({ id, part }) => ({
+      name: id,
+      share: suffix && addSuffix(part.normalize("NFKC").trim()),
+    }));
     const findMember = (id: string) => success({ id, name: id });
     const lookup = { findMember, memberNames: new Set<string>() };
     return locate(parseSplit(list, { currency, minor: 0n }, lookup), place);

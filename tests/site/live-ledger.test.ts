@@ -1,6 +1,7 @@
 import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
+import { toJapaneseSampleText } from "../../site/i18n/ja/sample-texts.ts";
 import { listSiteFiles, readSiteFile } from "../support/built-site.ts";
 import { includesNightly, nightly } from "../support/nightly.ts";
 import { tabThroughElement } from "./support/keyboard-walk.ts";
@@ -178,6 +179,86 @@ describe("the live ledger", () => {
     expect(await press("Verify against the anchor")).toContain("There is no anchor");
     expect(await press("Add the expense")).toBe("rejected Fill in “Description”.");
     await toggleSections();
+  });
+
+  describe("with the published ledger", () => {
+    const press = (name: string) => pressAndReadStatus(page.locator("ledger-live"), name);
+    const readBalances = () => page.locator(".ledger-now .balances").textContent();
+    const toggleSections = async () => {
+      for (const title of ["Record your own events", "Forge the whole hash chain", "more steps"])
+        await section(title).locator("> summary").press("Enter");
+    };
+    const load = async (title: string) => {
+      const list = page.getByLabel("Expense to change");
+      await list.selectOption(
+        await list.locator("option", { hasText: title }).getAttribute("value"),
+      );
+      await page.getByRole("button", { name: "Edit in the form" }).press("Enter");
+    };
+    const fillTransfer = async (amount: string) => {
+      const transfer = form("Payment or write-off");
+      await transfer.getByLabel("Debtor").selectOption({ label: "Jonas" });
+      await transfer.getByLabel("Amount").fill(amount);
+    };
+
+    beforeAll(toggleSections);
+    afterAll(async () => {
+      await press("Start over");
+      await toggleSections();
+    });
+
+    test("says that nothing is forged if the hash chain is rewritten first", async () => {
+      expect(await press("Rewrite the event and the hash chain")).toContain("Nothing is forged");
+    });
+
+    test("moves no money if an expense is saved unchanged", async () => {
+      const before = await readBalances();
+      await load("Rail passes");
+      expect(await press("Save as version 2")).toContain("Appended journal");
+      expect(await readBalances()).toBe(before);
+    });
+
+    test("empties the form for a new expense", async () => {
+      await load("Ryokan");
+      await page.getByRole("button", { name: "Start a new expense" }).press("Enter");
+      expect(await press("Add the expense")).toContain("Fill in “Description”");
+      await form("Expense").getByLabel("Description").fill("Tea");
+      await form("Expense").getByLabel("Asha: Paid").fill("600");
+      expect(await press("Add the expense")).toContain("“Tea”, 600 JPY");
+    });
+
+    test("accepts a percentage with its sign, and refuses a direction override", async () => {
+      const expense = form("Expense");
+      await expense.getByLabel("Description").fill("Tea");
+      await expense.getByLabel("Asha: Paid").fill("600");
+      await expense.getByLabel("Split").selectOption("percent");
+      await expense.getByLabel("Asha: Percent").fill("50%");
+      await expense.getByLabel("Mika: Percent").fill("５０％");
+      expect(await press("Add the expense")).toContain("600 JPY, 3 postings");
+      await form("New member").locator("input").fill("Ben\u202e");
+      expect(await press("Add the member")).toContain("control characters");
+    });
+
+    test("refuses a second write-off while the first is pending, and undoes only a delivery", async () => {
+      const delivery = form("Relay").getByLabel("Deliver events immediately");
+      await delivery.press("Space");
+      await fillTransfer("700");
+      expect(await press("Write off the debt")).toContain("is in the outbox");
+      await fillTransfer("700");
+      expect(await press("Write off the debt")).toMatch(/^rejected .* pending events/);
+      await press("Record a payment");
+      expect(await press("Deliver pending events")).toContain("Events delivered: 2.");
+      await press("Undo the last step");
+      expect(await page.locator(".outbox td", { hasText: "pending" }).count()).toBe(2);
+      await press("Deliver pending events");
+      await delivery.press("Space");
+    });
+
+    test("refuses the tour's write-off of a debt that is settled", async () => {
+      await fillTransfer("1000000");
+      await press("Record a payment");
+      expect(await press("Write off 500 yen")).toContain("Jonas owes Mika nothing");
+    });
   });
 
   test("shows markup in names and titles as text", async () => {
@@ -549,6 +630,24 @@ describe("the live ledger", () => {
   });
 });
 
+test("the Japanese live ledger edits an expense under its Japanese title, and keeps the stored one", async () => {
+  const page = await openIsolatedTab(site);
+  await page.goto(site.url(path.replace("en/", "ja/")));
+  await page.locator("ledger-live button.go").press("Enter");
+  const forms = page.locator("details.part:has(.form)");
+  await forms.locator("> summary").press("Enter");
+  const [expense, corrections] = [forms.locator(".form").nth(0), forms.locator(".form").nth(1)];
+  await corrections.locator("select").first().selectOption({ index: 1 });
+  await corrections.locator("button").first().press("Enter");
+  const title = expense.locator("input").first();
+  expect(await title.inputValue()).toBe(toJapaneseSampleText("Rail passes, booked from Pune"));
+  await title.press("Enter");
+  await expense.locator(".result a").first().waitFor();
+  expect(await page.evaluate(() => sessionStorage.getItem("ledger-live/1"))).toContain(
+    "Rail passes",
+  );
+});
+
 describe("the live ledger explains why it did not open", () => {
   const openFreshTab = createSharedTab(site);
   const viewport = { width: 390, height: 800 };
@@ -608,7 +707,7 @@ describe("the live ledger explains why it did not open", () => {
       "a file is truncated",
       engineFile,
       { status: 200, body: "\u001f" },
-      /1 bytes arrived instead of/,
+      /1 bytes arrived instead of \d+\. Check your connection, and reload the page\.$/,
     ],
     ...nightly([
       "a file is missing",

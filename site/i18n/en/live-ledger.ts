@@ -184,6 +184,8 @@ const messages = {
       `The balances of ${debtor} and ${creditor} allow a write-off of at most ${limit}. Enter a smaller amount.`,
     noDebt: (debtor: string, creditor: string, currency: string) =>
       `By their balances, ${debtor} owes ${creditor} nothing in ${currency}. Choose other members or another currency.`,
+    pendingEvents: (button: string) =>
+      `The balances do not include the pending events, which may have changed this debt. Press “${button}” first.`,
     tooLarge: (name: string) =>
       `${name}: the amount is too large for the ledger. Enter a smaller one.`,
     shares: (name: string, text: string) =>
@@ -283,6 +285,8 @@ const messages = {
     recompute: "Rewrite the event and the hash chain",
     recomputed:
       "The event now has the forged shares, and every digest was recomputed from the current postings.",
+    nothingForged: (button: string) =>
+      `Nothing is forged that needs hiding: every expense matches its digest. Press “${button}” first.`,
     verify: "Verify without the anchor",
     verifyWithAnchor: "Verify against the anchor",
     notChecked: "not checked",

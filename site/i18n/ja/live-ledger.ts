@@ -173,6 +173,8 @@ export const messages: LiveLedgerMessages = {
       `${debtor}と${creditor}の残高では、帳消しにできるのは${limit}までです。小さい金額にしてください。`,
     noDebt: (debtor, creditor, currency) =>
       `残高によると、${debtor}は${creditor}に${currency}の借りがありません。別のメンバーか通貨を選んでください。`,
+    pendingEvents: (button) =>
+      `残高には未配信のイベントが反映されていないため、この借りは変わっている可能性があります。先に「${button}」を押してください。`,
     tooLarge: (name) => `${name}：金額が台帳の上限を超えています。小さい金額にしてください。`,
     shares: (name, text) =>
       `${name}：「${text}」は口数として読めません。2や0.5のような数を入力してください。`,
@@ -265,6 +267,8 @@ export const messages: LiveLedgerMessages = {
     moved: "明細2行と残高を変更しました。イベントとダイジェストは元のままです。",
     recompute: "イベントとハッシュチェーンを書き換える",
     recomputed: "現在の明細に合わせてイベントを書き換え、すべてのダイジェストを計算し直しました。",
+    nothingForged: (button) =>
+      `隠すべき改ざんはありません。どの支出もダイジェストと一致しています。先に「${button}」を押してください。`,
     verify: "アンカーなしで検証する",
     verifyWithAnchor: "アンカーと照合して検証する",
     notChecked: "未検証",

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { decodeActions } from "./actions.ts";
+import { decodeActions, dropLastStep } from "./actions.ts";
 
 test.each([
   ["an empty string", "", 0],
@@ -17,3 +17,14 @@ test.each([
     expect(decodeActions(text)).toHaveLength(count);
   },
 );
+
+const record = { tag: "record", events: "" };
+const relay = { tag: "relay", at: "", seed: "" };
+
+test.for([
+  ["an event with its automatic delivery", [record, record, { ...relay, isAutomatic: true }], 1],
+  ["only a delivery that the reader started", [record, record, relay], 2],
+  ["only a pending event", [record, relay, record], 2],
+] as const)("after a reload too, undoing the last step removes %s", ([, actions, remaining]) => {
+  expect(dropLastStep(decodeActions(JSON.stringify(actions)))).toHaveLength(remaining);
+});

@@ -2,8 +2,13 @@
 export type LedgerAction =
   /** `events` is the text of an events file, which includes the ids and timestamps. */
   | { readonly tag: "record"; readonly events: string }
-  /** `at` fixes the clock, and `seed` determines the journal ids. */
-  | { readonly tag: "relay"; readonly at: string; readonly seed: string }
+  /** `at` fixes the clock, and `seed` determines the journal ids. An automatic delivery is part of the step before it. */
+  | {
+      readonly tag: "relay";
+      readonly at: string;
+      readonly seed: string;
+      readonly isAutomatic?: boolean;
+    }
   // Runs SQL statements with the database role `as`.
   | { readonly tag: "statements"; readonly as: "owner"; readonly sql: string }
   | { readonly tag: "rebuild" };
@@ -34,6 +39,12 @@ export function saveActions(actions: readonly LedgerAction[]): void {
   }
 }
 
+/** Returns the actions without the reader's last step. */
+export function dropLastStep(actions: readonly LedgerAction[]): readonly LedgerAction[] {
+  const last = actions.at(-1);
+  return actions.slice(0, last?.tag === "relay" && last.isAutomatic ? -2 : -1);
+}
+
 /** Parses saved actions. Returns an empty list if any of them is malformed. */
 export function decodeActions(text: string): readonly LedgerAction[] {
   let document: unknown;
@@ -58,7 +69,9 @@ function parseAction(value: unknown): LedgerAction | undefined {
     case "record":
       return events === undefined ? undefined : { tag: "record", events };
     case "relay":
-      return at === undefined || seed === undefined ? undefined : { tag: "relay", at, seed };
+      return at === undefined || seed === undefined
+        ? undefined
+        : { tag: "relay", at, seed, isAutomatic: Object(value).isAutomatic === true };
     case "statements":
       return sql === undefined ? undefined : { tag: "statements", as: "owner", sql };
     case "rebuild":

@@ -1,7 +1,7 @@
 import type { ChainHead } from "@receipts/formats/ledger/heads.ts";
 import { type Content, element, line, setContent, verdictLine } from "../widget/elements.ts";
 import { findChangedJournal } from "./corruption-result.ts";
-import { concealForgerySql, corruptions } from "./corruptions.ts";
+import { alteredExpensesSql, concealForgerySql, corruptions } from "./corruptions.ts";
 import { createCollapsibleSection, createQuotedMessage } from "./layout.ts";
 import { messages } from "./messages.ts";
 import { createActionItem, type LedgerState } from "./state.ts";
@@ -31,6 +31,12 @@ export function createForgerySection(page: LedgerState): HTMLElement {
     const text = isFutile ? messages.nothingToCorrupt : outcome;
     return [response.ok ? line(text) : renderStatementResult(response), createSqlBox(sql)];
   };
+  const conceal = async () => {
+    const altered = await page.session.send({ tag: "query", sql: alteredExpensesSql });
+    return altered.ok && altered.rows.length === 0
+      ? line(forgery.nothingForged(forgery.move))
+      : runAsOwner(concealForgerySql, forgery.recomputed)();
+  };
   const verifyWithAnchor = async () =>
     anchor === undefined
       ? verdictLine("unknown", forgery.notChecked, forgery.noAnchor)
@@ -38,7 +44,7 @@ export function createForgerySection(page: LedgerState): HTMLElement {
   const steps: readonly (readonly [label: string, work: () => Promise<Content>])[] = [
     [forgery.saveAnchor, saveAnchor],
     [forgery.move, runAsOwner(corruptions.moved.sql, forgery.moved)],
-    [forgery.recompute, runAsOwner(concealForgerySql, forgery.recomputed)],
+    [forgery.recompute, conceal],
     [forgery.verify, async () => (await verifyLedger(page)).lines],
     [forgery.verifyWithAnchor, verifyWithAnchor],
   ];

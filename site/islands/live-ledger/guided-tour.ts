@@ -15,6 +15,7 @@ import { createActionArea, type LedgerState, type RecordResult } from "./state.t
 import { createSqlBox, renderStatementResult } from "./statement-result.ts";
 import { type TourStepName, tourStepNames, unfoldedStepCount } from "./steps.ts";
 import { rebuildBalances, verifyLedger } from "./verification.ts";
+import { recordWriteOff } from "./write-off.ts";
 
 /** The outcome of a step of the guided tour, and whether it matches the step's prediction. */
 type StepOutcome = { readonly lines: Content; readonly matchesPrediction: boolean };
@@ -75,7 +76,8 @@ const tourSteps: Readonly<Record<TourStepName, TourStep>> = {
       settlement: createUuid(),
       from: jonas,
       to: mika,
-      ...createYenFields("1000"),
+      date: tourDate,
+      amount: { currency: "JPY", minor: "1000" },
     });
     return expectJournals(recordResult, ["SETTLEMENT"]);
   },
@@ -94,14 +96,8 @@ const tourSteps: Readonly<Record<TourStepName, TourStep>> = {
   },
   forgive: async (page) => {
     const { jonas: debtor, mika: creditor } = getMemberIds(page);
-    const recordResult = await page.record({
-      type: "write_off.recorded",
-      writeOff: createUuid(),
-      debtor,
-      creditor,
-      ...createYenFields("500"),
-    });
-    return expectJournals(recordResult, ["WRITE_OFF"]);
+    const writeOff = { debtor, creditor, amount: "500", currency: "JPY", date: tourDate };
+    return expectJournals(await recordWriteOff(page, writeOff), ["WRITE_OFF"]);
   },
   rewrite: (page) => expectRejection(page, "update"),
   force: (page) => expectRejection(page, "owner"),
@@ -119,8 +115,6 @@ const tourSteps: Readonly<Record<TourStepName, TourStep>> = {
 
 const dinnerTitle = "Dinner at the station";
 const tourDate = "2026-10-22";
-
-const createYenFields = (minor: string) => ({ date: tourDate, amount: { currency: "JPY", minor } });
 
 /** Returns the ids of the group's first three members. */
 function getMemberIds(page: LedgerState) {

@@ -1,11 +1,11 @@
-import { getMemberName } from "@receipts/astro/views/book/ledger-text.ts";
 import { buttonRow, element, line } from "../widget/elements.ts";
 import { checkbox, dateInput, field, select, setOptions, textInput } from "../widget/fields.ts";
 import { createUuid, formatEventsFile } from "./events.ts";
 import { createCurrencySelect } from "./expense-form.ts";
 import { createFieldRow, createFormSection } from "./layout.ts";
 import { messages } from "./messages.ts";
-import { createActionArea, type LedgerState } from "./state.ts";
+import { createActionArea, type LedgerState, type RecordResult } from "./state.ts";
+import { recordWriteOff } from "./write-off.ts";
 
 /** Creates the form that records a payment or forgives a debt. */
 export function createTransferForm(page: LedgerState): HTMLElement {
@@ -19,43 +19,20 @@ export function createTransferForm(page: LedgerState): HTMLElement {
     setOptions(to, members);
   });
   to.selectedIndex = to.length - 1;
-  const submit = async (event: object, isWriteOff: boolean) => {
-    const parties = { debtor: readParty(from.value), creditor: readParty(to.value) };
-    const fields = await page.readForm({
-      kind: "transfer",
-      amount: amount.value,
-      date: date.value,
-      currency: currency.value,
-      // Recording the event reports a member who is both.
-      parties: isWriteOff && from.value !== to.value ? parties : undefined,
-    });
-    if (fields instanceof HTMLElement) return fields;
-    const { lines, isRecorded } = await page.record({ ...event, ...fields });
+  const read = () => ({ amount: amount.value, date: date.value, currency: currency.value });
+  const show = ({ lines, isRecorded }: RecordResult) => {
     if (isRecorded) amount.value = "";
     return lines;
   };
-  const readParty = (member: string) => {
-    const group = page.group();
-    const balance = group.balances.find(
-      (it) => it.member === member && it.currency === currency.value,
-    );
-    return { name: getMemberName(group, member), balance: balance?.minor ?? 0n };
+  const pay = async () => {
+    const event = { type: "settlement.recorded", settlement: createUuid() };
+    const members = { from: from.value, to: to.value };
+    const fields = await page.readForm({ kind: "transfer", ...read() });
+    if (fields instanceof HTMLElement) return fields;
+    return show(await page.record({ ...event, ...members, ...fields }));
   };
-  const pay = () =>
-    submit(
-      { type: "settlement.recorded", settlement: createUuid(), from: from.value, to: to.value },
-      false,
-    );
-  const writeOff = () =>
-    submit(
-      {
-        type: "write_off.recorded",
-        writeOff: createUuid(),
-        debtor: from.value,
-        creditor: to.value,
-      },
-      true,
-    );
+  const writeOff = async () =>
+    show(await recordWriteOff(page, { debtor: from.value, creditor: to.value, ...read() }));
   return createFormSection(
     messages.transfer,
     createFieldRow(
