@@ -5,6 +5,7 @@ import { tokenizeQuery } from "./tokens.ts";
 // A reader may ask in any language on any page, so the rules of all languages apply.
 const allTerms = Object.values(searchTerms);
 const stopWords = new Set(allTerms.flatMap((terms) => terms.stopWords));
+const startWords = new Set(allTerms.flatMap((terms) => terms.startWords));
 const matchNothing = "(?!)";
 const joinPatterns = (kind: "questionPatterns" | "grammarPatterns") =>
   new RegExp(allTerms.flatMap((terms) => terms[kind]).join("|") || matchNothing, "u");
@@ -21,10 +22,28 @@ export function splitWords(query: string): readonly string[] {
  * "post", and "記事を追加するには" gives "記事" and "追加". A term that `isKnown`, such as "書き込みスキュー", stays whole.
  */
 export function findSubject(query: string, isKnown: (word: string) => boolean): readonly string[] {
-  const subject = splitWords(query.replaceAll(/[?？]/g, " "))
+  const subject = listSubjectWords(query, isKnown);
+  return subject.length > 0 ? subject : splitWords(query);
+}
+
+/** Returns the words that name a query's subject, which may be none. */
+export function listSubjectWords(
+  query: string,
+  isKnown: (word: string) => boolean,
+): readonly string[] {
+  return splitWords(query.replaceAll(/[?？]/g, " "))
     .flatMap((word) => splitSentence(word, isKnown))
     .filter((word) => !isStopWord(word));
-  return subject.length > 0 ? subject : splitWords(query);
+}
+
+/** Checks whether a text has no subject, or only asks how to begin. */
+export function asksForStart(text: string): boolean {
+  return listSubjectWords(text, () => false).every((word) => startWords.has(word.toLowerCase()));
+}
+
+/** Checks whether a word starts with a particle or an ending. */
+export function startsWithGrammar(word: string): boolean {
+  return word.search(grammarPattern) === 0;
 }
 
 export function isStopWord(word: string): boolean {

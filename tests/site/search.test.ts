@@ -32,6 +32,13 @@ const sharedCases: readonly SearchCase[] = [
 
 const englishCases: readonly SearchCase[] = [
   ...sharedCases,
+  ["how to use yichus race", "docs/race/"],
+  ["what is evenly?", "docs/evenly/"],
+  ["getting started with receipts", "docs/receipts/"],
+  ["how do I install evenly", "docs/evenly/#install"],
+  ["yichus race with Django", "docs/race/frameworks/"],
+  ["yichus admit performance", "docs/admit/performance/"],
+  ["evenly why", "docs/reference/evenly/#evenly-why"],
   ["getting started", "docs/#getting-started"],
   [
     "deadlock",
@@ -57,6 +64,11 @@ const englishCases: readonly SearchCase[] = [
 
 const japaneseCases: readonly SearchCase[] = [
   ...sharedCases,
+  ["evenlyのインストール", "docs/evenly/#インストール"],
+  ["yichus raceの使い方", "docs/race/"],
+  ["evenlyを使うには", "docs/evenly/"],
+  ["receiptsの始め方", "docs/receipts/"],
+  ["evenlyのバックアップ", "docs/evenly/backup/"],
   ["はじめに", "docs/#はじめに"],
   ["インストール", "docs/install/"],
   ["デッドロック", "docs/race/search/", "docs/race/limitations/"],
@@ -178,6 +190,13 @@ describe("the search form", () => {
       await page.waitForURL(/docs\/race\/expect-no-race\/$/);
     },
   );
+
+  test("has the focus after the header's link", async () => {
+    const page = await openFreshTab();
+    await page.goto(site.url("en/docs/install/"));
+    await page.locator("header").getByRole("link", { name: "Search" }).press("Enter");
+    await page.locator("main #query:focus").waitFor();
+  });
 
   test.for(["en", "ja"])(
     "on the error page of an address in %s finds pages in that language",
