@@ -222,7 +222,6 @@ describe("a rewritten manifest", () => {
   });
 
   test.for([
-    ["of another version", (all: Manifest) => ({ ...all, schema: "receipts.manifest/99" }), 1],
     ["without a run", (all: Manifest) => ({ ...all, runs: all.runs.slice(1) }), 1],
     ["with another exit status", first((run) => ({ ...run, exitCode: 1 })), 1],
     ["with a run that says nothing", first(() => ({})), 1],
@@ -253,6 +252,22 @@ describe("a rewritten manifest", () => {
     expect(report.problems.filter(({ sentence: message }) => message.includes("root:"))).toEqual(
       [],
     );
+  });
+
+  test.for([
+    ["of another version", (all: Manifest) => ({ ...all, schema: "receipts.manifest/99" })],
+    ["that is no object", () => "runs"],
+  ] as const)("%s is the only problem, and differs from a trusted digest", async ([, change]) => {
+    const directory = mkdtempSync(path.join(scratch, "copy-"));
+    cpSync(site, directory, { recursive: true });
+    withManifest(directory, change);
+    const copy = await folderPlace(directory);
+    expect(await audit(copy)).toMatchObject({
+      status: 2,
+      problems: [{ kind: "could not check", name: "deploy-manifest.json" }],
+    });
+    const trusted = sha256(readFileSync(path.join(site, "deploy-manifest.json")));
+    expect((await audit(copy, { manifest: trusted })).status).toBe(1);
   });
 
   test("passes if all documents agree with it, but fails against a trusted manifest digest", async () => {

@@ -127,7 +127,8 @@ async function startEndlessAudit(): Promise<void> {
 }
 
 async function getRowText(row: string): Promise<string> {
-  return (await page.locator(`audit-here tr[data-row="${row}"]`).textContent()) ?? "";
+  const parts = page.locator(`audit-here tr:is([data-row="${row}"], [data-reasons="${row}"])`);
+  return (await parts.allTextContents()).join("");
 }
 
 /** Changes files of the reduced site for the current test. The change must apply to at least one of them. */
@@ -263,9 +264,22 @@ test("the audit detects a reader's edit to a published result and attributes it 
   await toggleOption("Include pages");
   expect(await runAudit()).toContain("You changed artifacts/admission/escrow/stdout.txt yourself.");
   expect(await findRowsWithMark("bad")).toEqual(["admission/escrow bad/good"]);
+  const getWidth = async (selector: string) =>
+    (await page.locator(`audit-here ${selector}`).boundingBox())?.width;
+  expect(await getWidth("[data-reasons] td")).toBe(await getWidth("thead"));
   await page.locator("forge-file button").press("Enter");
   await expect.poll(() => indicator.textContent()).toContain("Output matches");
   expect(await field.evaluate((element) => element === document.activeElement)).toBe(true);
+});
+
+test("a manifest that cannot be read is the audit's only problem", async () => {
+  editSiteFiles(["deploy-manifest.json"], (text) => text.slice(0, 1000));
+  await openAuditPage();
+  await page.locator("audit-here button.go").press("Enter");
+  await getStatus().getByText("The manifest could not be read").waitFor();
+  expect(await page.locator("audit-here .found > *").allTextContents()).toEqual([
+    expect.stringContaining("deploy-manifest.json is not a JSON object"),
+  ]);
 });
 
 test("without JavaScript, the page shows a static example of a changed result with both digests", async () => {
@@ -350,7 +364,7 @@ test("an altered program marks the runs whose outputs change as bad", async () =
 /** Downloads a file from the row of `admission/escrow`, and returns its text. */
 async function downloadFile(name: string): Promise<string> {
   const download = page.waitForEvent("download");
-  await page.locator(`tr[data-row="admission/escrow"] a[download="${name}"]`).press("Enter");
+  await page.locator(`tr[data-reasons="admission/escrow"] a[download="${name}"]`).press("Enter");
   return readFile(await (await download).path(), "utf8");
 }
 

@@ -41,16 +41,16 @@ export function getManifestSchema(bytes: Uint8Array): string {
   return manifestSchemas.find((schema) => schema === named) ?? manifestSchemas[0];
 }
 
-/** Returns the well-formed runs of a manifest, and reports the malformed ones. */
-export function readRuns(bytes: Uint8Array, report: AuditReport): ManifestRun[] {
+/** Returns the well-formed runs of a manifest, and reports the malformed ones. Returns undefined if it cannot be read. */
+export function readRuns(bytes: Uint8Array, report: AuditReport): ManifestRun[] | undefined {
   const manifest = parseObject(bytes);
   const schema = getManifestSchema(bytes);
   if (manifest?.["schema"] !== schema) {
     const found =
       manifest === undefined ? "is not a JSON object" : `has schema ${manifest["schema"]}`;
-    const message = `${manifestName} ${found}; expected ${manifestSchemas.join(" or ")}. No run was checked.`;
+    const message = `${manifestName} ${found}; expected ${manifestSchemas.join(" or ")}. Nothing was checked.`;
     addProblem(report, "could not check", manifestName, message);
-    return [];
+    return undefined;
   }
   return toObjectList(manifest["runs"]).flatMap((entry, index) => {
     const run = parseRun(entry, schema);

@@ -28,6 +28,7 @@ const messages = {
   starting: "Fetching the audit program and the manifest…",
   readingFiles: "Downloading files and comparing digests…",
   rateLimited: "The host limits requests (HTTP 429), so the audit is waiting between downloads…",
+  manifestUnreadable: "The manifest could not be read, so nothing else was checked.",
   running: "Rerunning programs in this browser…",
   runningUndecided: "Rerunning programs in this browser. The audit can still fail.",
   unfinished: "not finished",

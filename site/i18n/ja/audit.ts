@@ -24,6 +24,7 @@ export const messages: AuditMessages = {
   readingFiles: "ファイルを読み、ダイジェストを比べています…",
   rateLimited:
     "ホストがリクエストを制限しているため（HTTP 429）、待機しながらダウンロードしています…",
+  manifestUnreadable: "マニフェストを読み取れなかったため、ほかには何も確認していません。",
   running: "このブラウザーで再実行しています…",
   runningUndecided: "このブラウザーで再実行しています。結果によっては不合格になります。",
   unfinished: "未完了",

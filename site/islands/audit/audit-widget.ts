@@ -1,4 +1,5 @@
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
+import type { AuditReport } from "receipts/audit/standalone/index.ts";
 import { auditMessages } from "../../i18n/en/audit.ts";
 import { tamperMessages } from "../../i18n/en/tamper-file.ts";
 import { formatMegabytes } from "../database/files.ts";
@@ -137,6 +138,9 @@ async function runAudit(
       ? [tamperMessages[pageLanguage].changedByReader(tampered.name)]
       : [];
     if ("differences" in auditResult) return showInterruption(state, auditResult, tamperNotes);
+    const { manifestRuns, report } = auditResult;
+    if (manifestRuns.length === 0 && report.problems.length > 0)
+      return showUnreadableManifest(state, report);
     const { mark, reasons } = summarizeAudit(auditResult, signal.aborted, messages);
     const label = signal.aborted && mark !== "bad" ? messages.unfinished : messages.results[mark];
     const text = [...reasons, ...tamperNotes].join(messages.sentenceSeparator);
@@ -155,6 +159,13 @@ async function runAudit(
   } finally {
     end();
   }
+}
+
+/** Says only that the manifest cannot be read, because nothing else can be checked without it. */
+function showUnreadableManifest({ status, resultsArea }: AuditState, report: AuditReport): void {
+  const mark = report.status === 1 ? "bad" : "unknown";
+  setContent(status, verdictLine(mark, messages.results[mark], messages.manifestUnreadable));
+  setContent(resultsArea, report.problems.map(createProblemLine));
 }
 
 /** Says that the audit was stopped. A difference that it had already found still fails it. */

@@ -24,17 +24,30 @@ const messages = auditMessages[pageLanguage];
  */
 export function createAuditTable(titles: Readonly<Record<string, string>>, signal: AbortSignal) {
   const fold = element("details", "fold", element("summary", "", messages.showTable));
-  const addReasons = (cell: HTMLElement, reasons: readonly HTMLElement[]) => {
-    cell.append(...reasons);
-    if (reasons.length > 0 && !signal.aborted) fold.open = true;
+  // The reasons have a row of their own, because the first column is narrow on a phone.
+  const addReasons = (key: string, reasons: readonly HTMLElement[]) => {
+    const { row, reasonsRow } = cells.get(key) ?? {};
+    if (reasonsRow === undefined || reasons.length === 0) return;
+    queryRequired(reasonsRow, "td").append(...reasons);
+    row?.after(reasonsRow);
+    if (!signal.aborted) fold.open = true;
   };
-  const cells = new Map<string, Readonly<Record<"reasons" | "files" | "run", HTMLElement>>>();
+  const cells = new Map<
+    string,
+    Readonly<Record<"row" | "reasonsRow" | "files" | "run", HTMLElement>>
+  >();
   const addRow = (key: string, name: Content, runText: string) => {
-    const reasonsCell = element("div", "why");
     const [files, run] = [element("td", "", messages.waiting), element("td", "", runText)];
-    cells.set(key, { reasons: reasonsCell, files, run });
-    const head = element("th", { scope: "row" }, name, reasonsCell);
-    return element("tr", { "data-row": key }, head, files, run);
+    const row = element(
+      "tr",
+      { "data-row": key },
+      element("th", { scope: "row" }, name),
+      files,
+      run,
+    );
+    const reasonsRow = element("tr", { "data-reasons": key }, element("td", { colspan: 3 }));
+    cells.set(key, { row, reasonsRow, files, run });
+    return row;
   };
   return {
     start(runs: readonly AuditedRun[], groups: readonly FileGroup[]): HTMLElement {
@@ -59,7 +72,7 @@ export function createAuditTable(titles: Readonly<Record<string, string>>, signa
           ),
           ` ${messages.files(readCount)}`,
         );
-        addReasons(rowCells.reasons, problems.map(createProblemLine));
+        addReasons(key, problems.map(createProblemLine));
       }
     },
     showRun(run: AuditedRun, verdict: RerunVerdict): void {
@@ -74,7 +87,7 @@ export function createAuditTable(titles: Readonly<Record<string, string>>, signa
       );
       if ("needs" in verdict)
         rowCells.run.append(element("span", "needs", messages.needs[verdict.needs]));
-      addReasons(rowCells.reasons, getReasons(run, verdict).map(line));
+      addReasons(getRunKey(run.id), getReasons(run, verdict).map(line));
     },
   };
 }
