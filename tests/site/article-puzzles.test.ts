@@ -216,7 +216,9 @@ test.for([
   const fragment = `#r1:run=race/relay-by-xid&level=read-committed&turns=01${field}`;
   await page.goto(site.url(`en/${outboxArticle}${fragment}`));
   const player = findPlayer(page, "relay-by-number");
-  await expect.poll(() => player.locator(".says").textContent()).toContain("steps no longer apply");
+  await expect
+    .poll(() => player.getByRole("alert").textContent())
+    .toContain("steps no longer apply");
   expect(await player.getByRole("radio", { name: "watermark" }).isChecked()).toBe(true);
   expect(await player.locator(".turn:not(.ahead)").count()).toBe(0);
 });

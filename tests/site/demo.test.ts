@@ -1,7 +1,7 @@
 import type { Locator, Page } from "playwright-core";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { encodeFragment } from "../../site/islands/workbench/fragment.ts";
-import { presetNames } from "../../site/islands/workbench/presets.ts";
+import { presetNames, sampleState } from "../../site/islands/workbench/presets.ts";
 import { readSiteFile } from "../support/built-site.ts";
 import { includesNightly, nightly } from "../support/nightly.ts";
 import { tabThroughElement } from "./support/keyboard-walk.ts";
@@ -565,12 +565,39 @@ describe("a share link of the admission demo", () => {
     await expectInWindow(".headline");
   });
 
+  test("with a large amount and a long id leaves the bands and the verdicts readable", async () => {
+    await openDemo();
+    const width = await measureBand("A");
+    const batch = readSiteFile("sources/content/demos/admission/batch-sample.json")
+      .toString()
+      .replace('"80"', '"5000"')
+      .replace('"t4"', `"${"transfer-".repeat(9)}"`);
+    const { text } = await encodeFragment({ ...sampleState, texts: new Map([["batch", batch]]) });
+    await openDemo(`#${text}`);
+    await waitForStatus("edited");
+    expect(await measureBand("A")).toBeGreaterThan(width / 2);
+    const getRight = (part: Locator) => part.evaluate((it) => it.getBoundingClientRect().right);
+    const tile = workbench().locator(".tiles label:has(:checked)");
+    expect(await getRight(tile.locator(".mark.deferred"))).toBeLessThan(await getRight(tile));
+    expect(await getRight(chartRow("A").getByText("4930 short"))).toBeLessThan(
+      await getRight(workbench().locator(".chart")),
+    );
+  });
+
+  test("does not blame the browser for a file that fails to download", async () => {
+    await page.route("**/batch-sample.json", (route) => route.fulfill({ status: 503 }));
+    await openDemo("#w1:parity=1");
+    const status = workbench().locator("[role=status]", { hasText: "batch-sample.json: 503" });
+    expect(await status.textContent()).not.toContain("browser");
+    pageErrors = [];
+  });
+
   const markup = "<img src=x onerror=alert(1)>";
 
   test("shows markup in operation ids as text", async () => {
     const input = { source: "A", target: "B", amount: "1" };
     const batch = [{ id: markup, operation: "transfer", input }];
-    const fragment = await encodeFragment({
+    const { text: fragment } = await encodeFragment({
       settings: { generatorParams: undefined, parity: false, searchBound: 8 },
       edit: undefined,
       texts: new Map([["batch", JSON.stringify(batch)]]),
@@ -587,8 +614,8 @@ describe("a share link of the admission demo", () => {
     "with the invalid fragment %s shows an error and changes nothing",
     async (fragment, message) => {
       await openDemo(fragment);
-      await workbench().getByText(message).waitFor();
-      expect(await workbench().locator("[role=status] *").count()).toBe(1);
+      await workbench().locator("> :first-child", { hasText: message }).waitFor();
+      expect(await workbench().locator("[role=alert] *").count()).toBe(0);
       expect(await control("count").inputValue()).toBe("24");
     },
   );

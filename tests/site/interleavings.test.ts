@@ -104,7 +104,7 @@ test.each(schedulePaths)(
       );
     }
     const id = await figure.getAttribute("id");
-    expect(new URL(page.url()).hash).toBe(`#${id}:${steps}`);
+    await expect.poll(() => new URL(page.url()).hash).toBe(`#${id}:${steps}`);
   },
 );
 
@@ -236,6 +236,34 @@ test("the edit that the page suggests fixes its scenario, also during a run, and
   await run("Every property holds.");
 });
 
+test("the repair that the page describes outdates the last result, also after a copied link, and matches on PostgreSQL", async () => {
+  const page = await open("en");
+  const { workbench, status, openEditor, write, press, run } = getLab(page);
+  await openEditor();
+  await run("Violated");
+  const [, from = "", to = "", begin, commit] = await page
+    .locator("p", { hasText: "Then fix the bug" })
+    .locator("code:not(:text-is('steps'))")
+    .allTextContents();
+  await write(
+    "in-two.json",
+    readSource("correction/in-two.json")
+      .replace(from, to)
+      .replace(/"select outcome[^"]*an_id\('reversal'\)/, `${begin} $&`)
+      .replace(/"select outcome[^"]*an_id\('second'\)[^"]*"/, `$&${commit}`),
+  );
+  await press("Copy link");
+  await workbench.getByText("Link copied").waitFor();
+  expect(await status.textContent()).toContain("from before this edit");
+  const getOpacity = () =>
+    workbench.locator(".drawn").evaluate((it) => getComputedStyle(it).opacity);
+  expect(await getOpacity()).toBe("0.45");
+  await run("Every property holds.");
+  expect(await getOpacity()).toBe("1");
+  await workbench.getByRole("button", { name: "Run it on PostgreSQL" }).press("Enter");
+  expect(await workbench.locator(".told .mark").getAttribute("class")).toContain("good");
+});
+
 // `demo.test.ts` checks the same features in the admission demo.
 if (includesNightly) {
   test("the scenario editor underlines errors in handlers and scenarios, and shows types", async () => {
@@ -312,9 +340,9 @@ test.each([
   "the invalid URL fragment %s shows an error and does not open the scenario editor",
   async (fragment, message) => {
     const page = await open("en", { fragment, fixture: unrenderedSite });
-    const { workbench, status, editor } = getLab(page);
-    await workbench.getByText(message).waitFor();
-    expect(await status.locator("*").count()).toBe(1);
+    const { workbench, editor } = getLab(page);
+    await workbench.locator("> :first-child", { hasText: message }).waitFor();
+    expect(await workbench.locator("[role=alert] *").count()).toBe(0);
     expect(await editor.count()).toBe(0);
   },
 );

@@ -119,6 +119,19 @@ test("on a phone, the playback of a failure ends with its verdict in the window"
   await expect.poll(() => isInWindow(verdict)).toBe(true);
 });
 
+test("one more Enter after the last step keeps the finished board", async () => {
+  const path = `en/${toRaceLink("last-ticket", "level=read-committed&turns=0111100")}`;
+  const { page, button, steps } = await open(path, "last-ticket", { viewport: desktop });
+  await expect.poll(() => steps.count()).toBe(7);
+  await button("go 0").press("Enter");
+  await button("play").waitFor();
+  await page.keyboard.press("Enter");
+  expect(await steps.count()).toBe(8);
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Enter");
+  await expect.poll(() => steps.count()).toBe(0);
+});
+
 test('a double click on the last step does not press "Your turn"', async () => {
   const path = `en/${toRaceLink("last-ticket", "level=read-committed&turns=0111100")}`;
   const { page, board, button, steps } = await open(path, "last-ticket", { viewport: desktop });

@@ -268,8 +268,10 @@ describe("a share link of a race", () => {
     async (fields) => {
       const level = fields.startsWith("level") ? "" : "level=read-committed&";
       const page = await open(`en/blog/races/${toRaceLink("last-ticket", level + fields)}`);
-      const { status, boxes } = getRaceWidget(page, "last-ticket");
-      await expect.poll(() => status.textContent()).toContain("not valid for this race");
+      const { race, boxes } = getRaceWidget(page, "last-ticket");
+      await expect
+        .poll(() => race.textContent())
+        .toMatch(/^\s*The steps in this link are not valid/);
       expect(await boxes.count()).toBe(0);
     },
   );

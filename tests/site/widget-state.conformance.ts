@@ -259,4 +259,77 @@ export function testWidgetState(openBrowser: () => Promise<Browser>): void {
       expect(isStale && !isOutdated).toBe(false);
     });
   });
+
+  describe("a saved state", () => {
+    const workbench = "admission-workbench";
+    const readHash = () => page.evaluate(() => location.hash);
+    const expectText = (selector: string, text: string) =>
+      expect.poll(() => readText(selector).catch(() => "")).toContain(text);
+    const goBack = () => page.evaluate(() => history.back());
+    /** Lowers the amount of the selected transfer, which edits the batch. */
+    const editBatch = async () => {
+      await page.goto(getUrl("en/demos/admission/"));
+      await press(`${workbench} [name=amount]`, "Home");
+      await expectText(`${workbench} .tiles`, "A→C\n1\n");
+      await expect.poll(readHash).toContain("batch=");
+    };
+
+    test("survives a link to the content, a reload and Back", async () => {
+      await editBatch();
+      await press(".skip");
+      await expect.poll(readHash).toBe("#text");
+      await page.reload();
+      await expectText(`${workbench} .tiles`, "A→C\n1\n");
+      await goBack();
+      await expect.poll(readHash).toContain("batch=");
+    });
+
+    test("stays in the URL beside that of another widget", async () => {
+      await page.goto(getUrl("en/demos/interleavings/#i1:demo=interleaving/lost-update"));
+      await expectText("interleave-here", "Violated");
+      await press("schedule-scrub input", "End");
+      await expect.poll(readHash).toMatch(/^#i1:demo=interleaving\/lost-update;schedule-.*:2$/);
+      const link = await page.evaluate(() => location.href);
+      await page.goto(getUrl("icon.svg"));
+      await page.goto(link);
+      await expectText("schedule-scrub", "Step 2 of 2");
+      await expectText("interleave-here", "Violated: no withdrawal is lost");
+    });
+
+    test.for([
+      ["a preset", [], "[data-does=hot]", "Enter"],
+      ["a new seed", [".settings > summary"], "[name=seed]", "ArrowUp"],
+    ] as const)("returns with Back after %s, as a notice says", async ([, opens, control, key]) => {
+      await editBatch();
+      for (const selector of opens) await press(`${workbench} ${selector}`);
+      await press(`${workbench} ${control}`, key);
+      await expectText(`${workbench} [role=alert]`, "Back button restores it");
+      await expectText(`${workbench} .tiles`, "t24");
+      await goBack();
+      await expectText(`${workbench} .tiles`, "A→C\n1\n");
+      expect(await page.$(`${workbench} [role=alert]`)).toBeNull();
+    });
+
+    test("survives a reload if it is too long for the URL", async () => {
+      await page.goto(getUrl("en/demos/admission/#w1:n=2000"));
+      await expectText(`${workbench} [role=status]`, "edited");
+      await press(`${workbench} [name=amount]`, "Home");
+      await expect.poll(readHash).toBe("");
+      await page.reload();
+      await expectText(`${workbench} .share output`, "edited");
+    });
+
+    test("gives each board of the page in the other language its fix", async () => {
+      const fixes = ["race/last-ticket-for-update", "race/doctors"].map(
+        (run) => `race-here input[data-run="${run}"]:not([data-level="1"]):not([checked])`,
+      );
+      await page.goto(getUrl("en/blog/races/"));
+      for (const [index, fix] of fixes.entries()) {
+        await press(fix, "Space");
+        await expect.poll(async () => (await readHash()).split("r1:").length).toBe(index + 2);
+      }
+      await Promise.all([page.waitForNavigation(), press("header a[hreflang=ja]")]);
+      for (const fix of fixes) await page.waitForSelector(`${fix}:checked`);
+    });
+  });
 }

@@ -6,6 +6,7 @@ const messages = {
   copied: "Link copied. It includes your settings and edits.",
   clipboardBlocked: (url: string) => `The browser blocked clipboard access. The link is ${url}`,
   linkTooLong: "Your edits are too long to fit in a link.",
+  editReplaced: "This replaced your edit. The browser’s Back button restores it.",
   files: "Files",
   shortcuts:
     "Show type: Ctrl+I or hover. Go to definition: F12 or Ctrl+click. Rename: F2. Complete: Ctrl+Space. Format: Shift+Alt+F. Next problem: F8. Tab leaves the editor.",

@@ -14,7 +14,7 @@ const messages = {
   tookTooLong: (seconds: number) =>
     `Timed out after ${seconds} seconds. Use fewer operations or steps to reduce the number of interleavings.`,
   // Shown if the checker itself fails to run.
-  broken: (reason: string) => `The checker could not run in this browser: ${reason}`,
+  broken: (reason: string) => `The checker could not run: ${reason}`,
   invalidInput: "The program or the scenario has an error, so nothing ran:",
   outputMatches: "The output matches the published result byte for byte.",
   outputDiffers: "The sources are unchanged, but the output differs from the published result.",

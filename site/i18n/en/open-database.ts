@@ -19,7 +19,9 @@ const messages = {
     `The database did not start within ${seconds} seconds. Close other tabs and try again, or use another device. The rest of the page works without it.`,
   // Shown if the database fails to open.
   broken: (message: string) =>
-    `The database could not be opened: ${message}. Reload the page. If that does not help, this browser may be too old or may have WebAssembly disabled.`,
+    `The database could not be opened: ${message}. Check your connection, and reload the page.`,
+  unsupported: (message: string) =>
+    `The database could not be opened: ${message}. This browser may be too old, or may have WebAssembly disabled.`,
 };
 
 export type OpenDatabaseMessages = typeof messages;

@@ -54,8 +54,7 @@ const messages = {
     `Timed out after ${seconds} seconds, so there is no verdict. Try again, or run the command above on your machine.`,
   stopped: "Stopped before the run finished, so there is no verdict.",
   // Shown if the program itself fails to run.
-  broken: (message: string) =>
-    `The program could not run in this browser, so there is no verdict: ${message}`,
+  broken: (message: string) => `The program could not run, so there is no verdict: ${message}`,
   fetchFailed: (message: string) =>
     `The files could not be fetched, so there is no verdict: ${message}`,
   insecure: (reason: string) => `${reason} There is no verdict.`,

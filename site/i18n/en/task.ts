@@ -4,6 +4,7 @@ import { withFallback } from "../fallback.ts";
 const messages = {
   stop: "Stop",
   noReason: "no reason given",
+  scriptUnavailable: "its script could not be downloaded",
   tookTooLong: (seconds: number) => `Timed out after ${seconds} seconds.`,
 };
 

@@ -128,8 +128,7 @@ const messages = {
   },
   stopped: "Stopped before the solver finished, so there is no verdict.",
   // Shown if the solver itself fails to run.
-  broken: (reason: string) =>
-    `The solver could not run in this browser, so there is no verdict: ${reason}`,
+  broken: (reason: string) => `The solver could not run, so there is no verdict: ${reason}`,
   outOfRange: (name: string, min: number, max: number) =>
     `${name}: enter an integer from ${min} to ${max}.`,
   counts: ({ admitted, deferred, inconclusive, refused }: VerdictCounts) =>

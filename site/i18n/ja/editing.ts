@@ -5,6 +5,7 @@ export const messages: EditingMessages = {
   copied: "リンクをコピーしました。ここでの設定と編集がすべて入っています。",
   clipboardBlocked: (url) => `ブラウザーがコピーを許可しませんでした。リンクは${url}`,
   linkTooLong: "編集した内容が長すぎて、リンクに入りません。",
+  editReplaced: "編集した内容を置き換えました。ブラウザーの「戻る」で元に戻せます。",
   files: "ファイル",
   shortcuts:
     "カーソル位置の名前について、型はCtrl+I（またはポインターを重ねる）、定義はF12（またはCtrl+クリック）、名前の変更はF2。名前の補完はCtrl+Space、整形はShift+Alt+F、次の問題はF8。Tabでエディターを出ます。",

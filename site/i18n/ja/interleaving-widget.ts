@@ -13,7 +13,7 @@ export const messages: InterleavingWidgetMessages = {
   stopped: "答えが出る前に止めました。",
   tookTooLong: (seconds) =>
     `${seconds}秒以内に答えが出ませんでした。操作やステップを減らすと、インターリービングも減ります。`,
-  broken: (reason) => `このブラウザーではチェッカーを実行できませんでした：${reason}`,
+  broken: (reason) => `チェッカーを実行できませんでした：${reason}`,
   invalidInput: "プログラムかシナリオに誤りがあり、何も調べていません。",
   outputMatches: "出力は、公開中の結果とバイト単位で一致しました。",
   outputDiffers: "ソースは同じですが、出力が公開中の結果と一致しません。",

@@ -17,5 +17,7 @@ export const messages: OpenDatabaseMessages = {
   startTimedOut: (seconds) =>
     `${seconds}秒たってもデータベースが起動しませんでした。ほかのタブを閉じて試すか、別の端末をお使いください。このページは、起動しなくても最後まで読めます。`,
   broken: (message) =>
-    `データベースを開けませんでした（${message}）。ページを読み込み直してみてください。それでもだめなら、ブラウザーが古いか、WebAssemblyを動かす許可がないのかもしれません。`,
+    `データベースを開けませんでした（${message}）。接続を確かめて、ページを読み込み直してください。`,
+  unsupported: (message) =>
+    `データベースを開けませんでした（${message}）。ブラウザーが古いか、WebAssemblyを動かす許可がないのかもしれません。`,
 };

@@ -45,8 +45,7 @@ export const messages: RerunMessages = {
   tookTooLong: (seconds) =>
     `${seconds}秒以内に終わらなかったので、判定できません。もう一度試すか、上のコマンドを手元で実行してください。`,
   stopped: "終了する前に中止したので、判定できません。",
-  broken: (message) =>
-    `このブラウザーではプログラムを実行できなかったので、判定できません：${message}`,
+  broken: (message) => `プログラムを実行できなかったので、判定できません：${message}`,
   fetchFailed: (message) => `ファイルを取得できなかったので、判定できません：${message}`,
   insecure: (reason) => `${reason}そのため、判定できません。`,
 };

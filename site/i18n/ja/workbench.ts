@@ -114,7 +114,7 @@ export const messages: WorkbenchMessages = {
     ledger: "台帳",
   },
   stopped: "判定の途中で停止しました。",
-  broken: (reason) => `このブラウザーでは実行できなかったので、判定できません：${reason}`,
+  broken: (reason) => `ソルバーを実行できなかったので、判定できません：${reason}`,
   outOfRange: (name, min, max) => `${name}：${min}から${max}までの整数を入力してください。`,
   counts: ({ admitted, deferred, inconclusive, refused }) =>
     `受理${admitted}件、見送り${deferred}件、判定不能${inconclusive}件${refused > 0 ? `、却下${refused}件` : ""}。`,

@@ -43,7 +43,9 @@ export function createOpenPanel(
       setContent(status);
     } catch (error) {
       const tookTooLong = isLoading(lastStage) ? messages.stalled : messages.startTimedOut;
-      setContent(status, formatFailure(toTaskFailure(error), { ...messages, tookTooLong }));
+      const broken = (message: string) =>
+        messages[message.includes("WebAssembly") ? "unsupported" : "broken"](message);
+      setContent(status, formatFailure(toTaskFailure(error), { ...messages, tookTooLong, broken }));
     }
     meter.host.hidden = true;
   });

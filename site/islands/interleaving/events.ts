@@ -3,7 +3,7 @@
 /** The chart and the table were redrawn, so the current step must be highlighted again. */
 export const scheduleRedrawnEvent = "schedule-redrawn";
 
-/** The reader moved to a step. A listener that updates the URL itself calls `preventDefault`. */
+/** The reader moved to a step. Only the lab's figure reports it. */
 export const stepChangedEvent = "schedule-stepped";
 
 /** Asks the controls to show a step. */

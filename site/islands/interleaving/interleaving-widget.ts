@@ -3,6 +3,7 @@ import { interleavingWidgetMessages } from "../../i18n/en/interleaving-widget.ts
 import { defineWidget, pageLanguage } from "../widget/define.ts";
 import { button, buttonRow, createStatusArea, element, setContent } from "../widget/elements.ts";
 import { lazy } from "../widget/load.ts";
+import { createStateSlot } from "../widget/saved-state.ts";
 import { showLoading } from "../widget/show-loading.ts";
 import type { InterleavingDemo } from "./demo.ts";
 import type { Lab } from "./lab.ts";
@@ -18,12 +19,10 @@ defineWidget("interleave-here", (host) => {
   const demoSelect = element("select", { "aria-label": messages.demo }, options);
   const status = createStatusArea();
   const container = element("div", "lab", status);
-  const page = { host: container, status, demos, demoSelect };
+  const slot = createStateSlot((text) => /^i\d+:/.test(text));
+  const page = { widget: host, host: container, status, demos, demoSelect, slot };
   const load = lazy(async () => (await import("./lab.ts")).mountLab(page));
   const runLabAction = async (action: keyof Lab) => (await showLoading(status, load()))?.[action]();
-  const followHash = (): void => {
-    if (/^#i\d+:/.test(location.hash)) void runLabAction("followLink");
-  };
   const editButton = button(messages.edit, "edit", () => runLabAction("update"));
   const { editor, editorWorker, languageFeatures } = scriptBudgets;
   const kilobytes = (editor + editorWorker + languageFeatures) / 1000;
@@ -33,6 +32,6 @@ defineWidget("interleave-here", (host) => {
     element("p", "soft", messages.downloadSize(kilobytes)),
     container,
   );
-  addEventListener("hashchange", followHash);
-  followHash();
+  slot.onArrival(() => void runLabAction("followLink"));
+  if (slot.read() !== undefined) void runLabAction("followLink");
 });

@@ -1,10 +1,11 @@
-import { compressText, decompressText } from "../editing/compress-text.ts";
 import {
-  encodeFragmentFields,
+  decodeText,
+  encodeWithTexts,
   type FragmentError,
+  type FragmentTrust,
   parseFragmentFields,
-  sharedTextLengthMax,
 } from "../editing/fragment-fields.ts";
+import type { EncodedState } from "../widget/encoded-state.ts";
 
 /**
  * The state of the lab (the in-browser scenario editor) in a share link:
@@ -29,38 +30,36 @@ export type DemoFiles = ReadonlyMap<string, readonly string[]>;
 
 const formatPrefix = "i1:";
 
-/** Returns the fragment, or undefined if it would be too long for a link. */
-export async function encodeLab({ demo, step, texts }: LabLink): Promise<string | undefined> {
+export function encodeLab({ demo, step, texts }: LabLink): Promise<EncodedState> {
   const fields: (readonly [string, string])[] = [["demo", demo]];
   if (step > 0) fields.push(["step", String(step)]);
-  for (const [name, text] of texts) {
-    if (text.length > sharedTextLengthMax) return undefined;
-    fields.push([name, await compressText(text)]);
-  }
-  return encodeFragmentFields(formatPrefix, fields);
+  return encodeWithTexts(formatPrefix, fields, [...texts]);
 }
 
 /** Parses an untrusted fragment. Rejects anything that `encodeLab` would not write for these demos. */
-export async function decodeLab(fragment: string, demos: DemoFiles): Promise<DecodedLab> {
+export async function decodeLab(
+  fragment: string,
+  demos: DemoFiles,
+  trust: FragmentTrust = {},
+): Promise<DecodedLab> {
   const names = new Set(["demo", "step", ...[...demos.values()].flat()]);
-  const parsed = parseFragmentFields(fragment, formatPrefix, (name) => names.has(name));
+  const parsed = parseFragmentFields(fragment, formatPrefix, (name) => names.has(name), trust);
   if (parsed.tag !== "fields") return parsed;
-  const state = await parseLabState(parsed.fields, demos);
+  const state = await parseLabState(parsed.fields, demos, trust);
   return state === undefined ? { tag: "rejected", error: "malformed" } : { tag: "state", state };
 }
 
 async function parseLabState(
   fields: ReadonlyMap<string, string>,
   demos: DemoFiles,
+  trust: FragmentTrust,
 ): Promise<LabLink | undefined> {
   const { demo = "", step = "0", ...fileFields } = Object.fromEntries(fields);
   const files = demos.get(demo);
   if (files === undefined || !/^(?:0|[1-9]\d{0,3})$/.test(step)) return undefined;
   const texts = new Map<string, string>();
   for (const [name, compressed] of Object.entries(fileFields)) {
-    const text = files.includes(name)
-      ? await decompressText(compressed, sharedTextLengthMax)
-      : undefined;
+    const text = files.includes(name) ? await decodeText(compressed, trust) : undefined;
     if (text === undefined) return undefined;
     texts.set(name, text);
   }

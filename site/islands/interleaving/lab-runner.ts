@@ -30,14 +30,13 @@ export type LabRunner = Task & {
 };
 
 /** Creates the task that checks the open demo. It calls `onResult` after it has drawn a result. */
-export function createLabRunner(view: LabView, onResult: () => Promise<void>): LabRunner {
+export function createLabRunner(view: LabView, onResult: () => void): LabRunner {
   let stopSignal = AbortSignal.abort();
   let attempt = new AbortController();
   const request = createLatestRunner(
     async (ticket) => {
       attempt = new AbortController();
-      if (await check(view, ticket, AbortSignal.any([stopSignal, attempt.signal])))
-        await onResult();
+      if (await check(view, ticket, AbortSignal.any([stopSignal, attempt.signal]))) onResult();
     },
     () => attempt.abort(),
   );
@@ -77,6 +76,7 @@ async function check(view: LabView, ticket: RunTicket, signal: AbortSignal): Pro
   if (isFailure) showStatus(status, rendered);
   else setContent(status, rendered.status);
   setContent(result, isFailure ? undefined : rendered.result);
+  result.removeAttribute("data-outdated");
   view.step = 0;
   // Scroll to the outcome, unless the reader has moved on to the editor.
   if (!fields.matches(":focus-within")) status.scrollIntoView({ block: "nearest" });

@@ -2,6 +2,7 @@ import { interleavingMessages } from "../../i18n/en/interleaving.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";
 import { button, buttonRow, element, setContent } from "../widget/elements.ts";
 import { openFolds } from "../widget/folds.ts";
+import { type ArrivedState, createStateSlot } from "../widget/saved-state.ts";
 import { scheduleRedrawnEvent, showStepEvent, stepChangedEvent } from "./events.ts";
 import { formatStepFragment, parseStepFragment } from "./step-fragment.ts";
 
@@ -12,20 +13,33 @@ import { formatStepFragment, parseStepFragment } from "./step-fragment.ts";
 defineWidget("schedule-scrub", (host) => {
   const figure = host.closest<HTMLElement>("figure.schedule");
   if (figure === null || host.childElementCount > 0) return;
-  const show = mount(host, figure);
-  const followHash = () => {
-    const target = parseStepFragment(location.hash);
-    if (target?.schedule !== figure.id) return;
-    show(target.step);
+  // The lab saves the step of its own figure, together with the edits.
+  if (host.closest("interleave-here") !== null) {
+    mount(host, figure, (detail) =>
+      figure.dispatchEvent(new CustomEvent(stepChangedEvent, { detail, bubbles: true })),
+    );
+    return;
+  }
+  const slot = createStateSlot((text) => parseStepFragment(text)?.schedule === figure.id);
+  const show = mount(host, figure, (step) =>
+    slot.save({ text: formatStepFragment({ schedule: figure.id, step }), fitsInLink: true }),
+  );
+  const follow = (state: ArrivedState | undefined): void => {
+    if (state === undefined) return;
+    show(parseStepFragment(state.text)?.step ?? 0);
     openFolds(figure);
-    figure.scrollIntoView({ block: "start" });
+    if (state.isTarget) figure.scrollIntoView({ block: "start" });
   };
-  window.addEventListener("hashchange", followHash);
-  followHash();
+  slot.onArrival(follow);
+  follow(slot.read());
 });
 
-/** Creates the controls. Returns a function that shows a step. */
-function mount(host: HTMLElement, figure: HTMLElement): (step: number) => void {
+/** Creates the controls, which call `onStep` when the reader moves. Returns a function that shows a step. */
+function mount(
+  host: HTMLElement,
+  figure: HTMLElement,
+  onStep: (step: number) => void,
+): (step: number) => void {
   const messages = interleavingMessages[pageLanguage];
   const lastStep = Number(figure.dataset["steps"]);
   let currentStep = 0;
@@ -46,13 +60,7 @@ function mount(host: HTMLElement, figure: HTMLElement): (step: number) => void {
   };
   const goToStep = (step: number) => {
     show(step);
-    const event = new CustomEvent(stepChangedEvent, {
-      detail: currentStep,
-      bubbles: true,
-      cancelable: true,
-    });
-    if (!figure.dispatchEvent(event)) return;
-    history.replaceState(null, "", formatStepFragment({ schedule: figure.id, step: currentStep }));
+    onStep(currentStep);
   };
   const previousButton = button(messages.previous, "back", () => goToStep(currentStep - 1));
   const nextButton = button(messages.next, "on", () => goToStep(currentStep + 1));

@@ -8,11 +8,11 @@ test("a share link round-trips the run, the level, the steps and the revision", 
     level: "read committed",
     choices: [0, 1, 11, 0],
   };
-  const fragment = encodeRaceLink(link);
+  const { text: fragment } = encodeRaceLink(link);
   expect(fragment).toBe(
     "r1:run=race/last-ticket&level=read-committed&turns=01b0&revision=1f2e3d4c",
   );
-  expect(decodeRaceLink(fragment ?? "")).toEqual({ tag: "link", link });
+  expect(decodeRaceLink(fragment)).toEqual({ tag: "link", link });
 });
 
 // The second column is the expected error, or "none" if the fragment is not a race link.

@@ -1,9 +1,11 @@
+import { taskMessages } from "../../i18n/en/task.ts";
 import type {
   RequestMessage,
   ResponseMessage,
   WorkerCall,
   WorkerProtocol,
 } from "../../workers/protocol.ts";
+import { pageLanguage } from "./define.ts";
 import { WorkerCallError } from "./failure.ts";
 
 /** The progress callback and timeouts of a call. */
@@ -49,7 +51,7 @@ export function createWorkerClient<WorkerMessages extends WorkerProtocol>(
     end(
       new WorkerCallError({
         tag: "broken",
-        message: event.message || "its script could not be loaded",
+        message: event.message || taskMessages[pageLanguage].scriptUnavailable,
       }),
     );
   });

@@ -27,7 +27,7 @@ type ControlListeners = {
   readonly onSelect: (id: string) => void;
   readonly onAmount: (id: string, amount: string) => void;
   /** Called when the reader selects the sample or changes the generated batch. */
-  readonly onBatch: () => void;
+  readonly onBatch: (control: HTMLElement) => void;
   readonly onSetting: () => void;
 };
 
@@ -98,11 +98,11 @@ export function bindControls(host: HTMLElement): WorkbenchControls {
       for (const field of [...generatorFieldNames.map(input), trafficSelect]) {
         field.addEventListener("input", () => {
           batchRadio("generated").checked = true;
-          onBatch();
+          onBatch(field);
         });
       }
       for (const name of ["sample", "generated"])
-        batchRadio(name).addEventListener("input", onBatch);
+        batchRadio(name).addEventListener("input", () => onBatch(batchRadio(name)));
       for (const name of ["parity", "searchBound"])
         input(name).addEventListener("input", onSetting);
     },

@@ -1,10 +1,11 @@
-import { compressText, decompressText } from "../editing/compress-text.ts";
 import {
-  encodeFragmentFields,
+  decodeText,
+  encodeWithTexts,
   type FragmentError,
+  type FragmentTrust,
   parseFragmentFields,
-  sharedTextLengthMax,
 } from "../editing/fragment-fields.ts";
+import type { EncodedState } from "../widget/encoded-state.ts";
 import { parseTrafficPattern, type TrafficPattern } from "./generate-batch.ts";
 import { isPreparedEdit } from "./prepared-edits.ts";
 import {
@@ -34,12 +35,11 @@ export type DecodedWorkbenchLink =
   | { readonly tag: "shared"; readonly shared: SharedWorkbenchState }
   | { readonly tag: "rejected"; readonly error: FragmentError };
 
-/** Returns the fragment, or undefined if it would be too long for a link. */
-export async function encodeFragment({
+export function encodeFragment({
   settings,
   edit,
   texts,
-}: SharedWorkbenchState): Promise<string | undefined> {
+}: SharedWorkbenchState): Promise<EncodedState> {
   const { generatorParams, parity, searchBound } = settings;
   const fields: (readonly [string, string])[] = [];
   if (generatorParams !== undefined && !texts.has("batch")) {
@@ -50,20 +50,26 @@ export async function encodeFragment({
   if (parity) fields.push(["parity", "1"]);
   if (searchBound !== defaultSearchBound) fields.push(["bound", `${searchBound}`]);
   if (edit !== undefined) fields.push(["edit", edit]);
-  for (const tab of workbenchTabs) {
+  const edited = workbenchTabs.flatMap((tab) => {
     const text = texts.get(tab);
-    if (text === undefined) continue;
-    if (text.length > sharedTextLengthMax) return undefined;
-    fields.push([tab, await compressText(text)]);
-  }
-  return encodeFragmentFields(formatPrefix, fields);
+    return text === undefined ? [] : [[tab, text] as const];
+  });
+  return encodeWithTexts(formatPrefix, fields, edited);
 }
 
 /** Parses an untrusted fragment. Rejects anything that `encodeFragment` would not write. */
-export async function decodeFragment(fragment: string): Promise<DecodedWorkbenchLink> {
-  const parsed = parseFragmentFields(fragment, formatPrefix, (name) => knownFields.has(name));
+export async function decodeFragment(
+  fragment: string,
+  trust: FragmentTrust = {},
+): Promise<DecodedWorkbenchLink> {
+  const parsed = parseFragmentFields(
+    fragment,
+    formatPrefix,
+    (name) => knownFields.has(name),
+    trust,
+  );
   if (parsed.tag !== "fields") return parsed;
-  const shared = await parseSharedState(parsed.fields);
+  const shared = await parseSharedState(parsed.fields, trust);
   return shared === undefined ? { tag: "rejected", error: "malformed" } : { tag: "shared", shared };
 }
 
@@ -80,6 +86,7 @@ const knownFields: ReadonlySet<string> = new Set([
 
 async function parseSharedState(
   fields: ReadonlyMap<string, string>,
+  trust: FragmentTrust,
 ): Promise<SharedWorkbenchState | undefined> {
   const settings = parseSettings(fields);
   const edit = fields.get("edit");
@@ -88,7 +95,7 @@ async function parseSharedState(
   for (const tab of workbenchTabs) {
     const compressed = fields.get(tab);
     if (compressed === undefined) continue;
-    const text = await decompressText(compressed, sharedTextLengthMax);
+    const text = await decodeText(compressed, trust);
     if (text === undefined) return undefined;
     texts.set(tab, text);
   }

@@ -9,12 +9,14 @@ import {
 import { createEditorWorker, type EditorWorker } from "../editing/editor-worker.ts";
 import { pageLanguage, queryRequired } from "../widget/define.ts";
 import { lazy } from "../widget/load.ts";
+import type { StateSlot } from "../widget/saved-state.ts";
 import { bindControls, type WorkbenchControls } from "./controls.ts";
 import type { WorkbenchPlan } from "./plan.ts";
 import { type WorkbenchTab, workbenchTabs } from "./settings.ts";
 import {
   buildInputs,
   fetchTexts,
+  findPreparedEdit,
   findTabForPath,
   getOriginalText,
   type TabTexts,
@@ -23,6 +25,7 @@ import { createEditorVerdict } from "./verdict.ts";
 
 export type WorkbenchState = {
   readonly host: HTMLElement;
+  readonly slot: StateSlot;
   readonly plan: WorkbenchPlan;
   readonly controls: WorkbenchControls;
   readonly panel: EditorPanel<WorkbenchTab>;
@@ -40,6 +43,8 @@ export type WorkbenchState = {
   /** Returns a tab's current text. The published texts must have loaded. */
   readonly getText: (tab: WorkbenchTab) => string;
   readonly setText: (tab: WorkbenchTab, text: string) => void;
+  /** Returns whether the handlers are those of a preset. */
+  readonly hasPreparedEdit: () => boolean;
   /** Returns the handler line at which the shown result found model drift. */
   readonly findDriftLine: () => DriftLine | undefined;
   readonly loadPublishedTexts: () => Promise<TabTexts>;
@@ -52,7 +57,11 @@ type DriftLine = {
 };
 
 /** Creates the state of the workbench in `host`. Calls `onEdit` when the reader types in the editor. */
-export function createWorkbenchState(host: HTMLElement, onEdit: () => void): WorkbenchState {
+export function createWorkbenchState(
+  host: HTMLElement,
+  slot: StateSlot,
+  onEdit: () => void,
+): WorkbenchState {
   const plan: WorkbenchPlan = JSON.parse(host.dataset["plan"] ?? "");
   const titles = workbenchMessages[pageLanguage].tabs;
   const controls = bindControls(host);
@@ -96,6 +105,7 @@ export function createWorkbenchState(host: HTMLElement, onEdit: () => void): Wor
   });
   const state: WorkbenchState = {
     host,
+    slot,
     plan,
     controls,
     panel,
@@ -108,6 +118,8 @@ export function createWorkbenchState(host: HTMLElement, onEdit: () => void): Wor
     chosenId: undefined,
     getText,
     setText,
+    hasPreparedEdit: () =>
+      texts !== undefined && findPreparedEdit(editedTexts.get("handlers"), texts) !== undefined,
     findDriftLine: () => {
       const position = state.shown?.view.admission.replay.drift?.position ?? undefined;
       const tab = position && findTabForPath(position.path, plan);

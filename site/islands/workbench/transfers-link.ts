@@ -4,6 +4,7 @@ import { formatBatch } from "./generate-batch.ts";
 import { sampleState } from "./presets.ts";
 
 /** Returns the URL fragment that makes the workbench decide these transfers under the published rules. */
-export function encodeTransfers(transfers: readonly Transfer[]): Promise<string | undefined> {
-  return encodeFragment({ ...sampleState, texts: new Map([["batch", formatBatch(transfers)]]) });
+export async function encodeTransfers(transfers: readonly Transfer[]): Promise<string> {
+  const texts = new Map([["batch", formatBatch(transfers)]] as const);
+  return (await encodeFragment({ ...sampleState, texts })).text;
 }

@@ -1,6 +1,7 @@
 import { defineWidget, queryRequired } from "../widget/define.ts";
 import { followControls, listChangedControls } from "../widget/follow-controls.ts";
 import { lazy, preload } from "../widget/load.ts";
+import { createStateSlot } from "../widget/saved-state.ts";
 import { showLoading } from "../widget/show-loading.ts";
 
 /**
@@ -9,13 +10,14 @@ import { showLoading } from "../widget/show-loading.ts";
  * element has `data-outdated`, and the style sheet shows a notice.
  */
 defineWidget("admission-workbench", (host) => {
+  const slot = createStateSlot((text) => /^w\d+:/.test(text));
   const earlyListenerController = new AbortController();
   const load = lazy(async () => {
     const { mountWorkbench } = await import("./workbench.ts");
     earlyListenerController.abort();
     // The workbench reads most controls, but keeps the selection and the amounts elsewhere.
-    const changed = hasShareLink() ? [] : listChangedControls(host);
-    mountWorkbench(host);
+    const changed = slot.read() ? [] : listChangedControls(host);
+    mountWorkbench(host, slot);
     for (const control of changed) control.dispatchEvent(new Event("input", { bubbles: true }));
     return true;
   });
@@ -31,18 +33,18 @@ defineWidget("admission-workbench", (host) => {
     if (target instanceof HTMLButtonElement) void loadThen(() => target.click());
   };
   const loadForShareLink = (): void => {
-    if (hasShareLink()) void loadThen();
+    if (slot.read() !== undefined && !signal.aborted) void loadThen();
   };
   followControls(host, () => {
     if (!signal.aborted) void loadThen();
   });
   host.addEventListener("click", onClick, { signal });
-  addEventListener("hashchange", loadForShareLink, { signal });
+  slot.onArrival(loadForShareLink);
   loadForShareLink();
   // A second click on a share link in the text does not change the address.
   for (const link of document.querySelectorAll<HTMLAnchorElement>('a[href^="#w1:"]')) {
     link.addEventListener("click", () => {
-      if (link.hash === location.hash) dispatchEvent(new HashChangeEvent("hashchange"));
+      if (link.hash === location.hash) host.scrollIntoView();
     });
   }
   // A link in the text presses the button of its preset: `data-preset="parity"`.
@@ -51,7 +53,3 @@ defineWidget("admission-workbench", (host) => {
     link.addEventListener("click", () => button.click());
   }
 });
-
-function hasShareLink(): boolean {
-  return /^#w\d+:/.test(location.hash);
-}

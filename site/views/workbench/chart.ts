@@ -14,8 +14,10 @@ import {
   getExtent,
   layOutEscrowBands,
   layOutOvershoot,
+  listBalances,
   noteY,
 } from "@receipts/astro/views/admission/band-layout.ts";
+import { findRange } from "@receipts/astro/views/admission/scale.ts";
 import { element, type Markup, withSources } from "@receipts/astro/views/markup.ts";
 import type { AdmissionOperation, ModelDrift } from "@receipts/formats/solver/admission.ts";
 import type { AdmissionMessages } from "../../i18n/en/admission.ts";
@@ -31,10 +33,13 @@ export type Scene = {
   readonly admissionText: AdmissionMessages;
 };
 
+/** A longer id is cut off in the chart. */
+const idLengthMax = 8;
+
 /** Renders the escrow bands, with the selected operation, the holders of its headroom, and any model drift. */
 export function renderWorkbenchChart(scene: Scene, frame: BandFrame, name: string): Markup {
   const { admission } = scene.view;
-  const layout = layOutEscrowBands(admission, frame, listMarkedBalances(scene));
+  const layout = layOutBands(scene, frame);
   const options = { frame, messages: scene.admissionText.bands, name };
   const obstacles = listObstacles(admission, scene.selected);
   const rows = layout.rows.map((row, index) => {
@@ -59,20 +64,33 @@ export function renderWorkbenchChart(scene: Scene, frame: BandFrame, name: strin
   return renderChartFrame({ ...layout, height: rows.length * fixedRowHeight }, options, rows);
 }
 
+/** Lays out the bands. A deferral may widen the scale by half, so that a large amount does not shrink every band. */
+function layOutBands(scene: Scene, frame: BandFrame): BandLayout {
+  const bands = { keys: scene.view.admission.keys, operations: [] };
+  const { low, high } = findRange([0n, ...listBalances(bands, new Map())]);
+  const margin = (high - low) / 2n + 1n;
+  const { drifts, overshoots } = listMarkedBalances(scene);
+  const clamp = (balance: bigint) => {
+    if (balance < low - margin) return low - margin;
+    return balance > high + margin ? high + margin : balance;
+  };
+  return layOutEscrowBands(bands, frame, [...drifts, ...overshoots.map(clamp)]);
+}
+
 /** Lists the balances that any selection may draw, so that selecting another operation does not change the scale. */
-function listMarkedBalances({ view: { admission } }: Scene): readonly bigint[] {
+function listMarkedBalances({ view: { admission } }: Scene) {
   const { expected = null, got = null } = admission.replay.drift ?? {};
-  return [
-    ...[expected, got].flatMap((balance) => (balance === null ? [] : [BigInt(balance)])),
-    ...admission.operations
+  return {
+    drifts: [expected, got].flatMap((balance) => (balance === null ? [] : [BigInt(balance)])),
+    overshoots: admission.operations
       .flatMap((operation) => listObstacles(admission, operation))
       .map((obstacle) => getExtent(obstacle).to),
-  ];
+  };
 }
 
 /** Draws the selected operation if this row's key defers it, and counts the other operations that the key defers. */
 function renderDeferrals(
-  { key: { key }, limits, overshoots }: BandRow,
+  { key: { key }, limits }: BandRow,
   layout: BandLayout,
   scene: Scene,
 ): Markup {
@@ -83,13 +101,25 @@ function renderDeferrals(
   const trace = listObstacles(view.admission, selected).find((it) => it.trace.key === key)?.trace;
   if (selected !== undefined && trace !== undefined) {
     const overshoot = layOutOvershoot({ id: selected.id, trace }, layout.scale, noteY);
-    const label = admissionText.bands[overshoot.kind](selected.id, trace.shortfall);
-    return renderExcess(overshoot, withOthers(label));
+    const label = admissionText.bands[overshoot.kind](shortenId(selected.id), trace.shortfall);
+    const to = Math.min(Math.max(overshoot.to, layout.left), layout.right);
+    // An arrowhead shows that the line goes on beyond the chart.
+    const arrow = `M${to} ${noteY}m${to > overshoot.to ? "7 -5l-7 5l7 5" : "-7 -5l7 5l-7 5"}`;
+    return [
+      renderExcess({ ...overshoot, to }, withOthers(label)),
+      Math.abs(to - overshoot.to) > 1
+        ? element("path", { class: "excess beyond onward", d: arrow })
+        : undefined,
+    ];
   }
-  const x = overshoots[0]?.limit ?? limits.at(-1)?.x ?? layout.left;
+  const firstLimit = view.admission.operations
+    .flatMap((operation) => listObstacles(view.admission, operation))
+    .find((it) => it.trace.key === key)?.trace.limit;
+  const x =
+    firstLimit === undefined ? (limits.at(-1)?.x ?? layout.left) : layout.scale(BigInt(firstLimit));
   const isSelected = selected !== undefined && listDeferringKeys(view.admission, selected).has(key);
   const note = isSelected
-    ? withOthers(messages.noSafeOrder(selected.id))
+    ? withOthers(messages.noSafeOrder(shortenId(selected.id)))
     : messages.deferredCount(count);
   return renderNote("refusal", x, layout, note);
 }
@@ -99,7 +129,7 @@ function renderDrift(drift: ModelDrift, layout: BandLayout, { messages }: Scene)
   const [expected, actual] = [drift.expected, drift.got].map((balance) =>
     balance === null ? undefined : layout.scale(BigInt(balance)),
   );
-  const label = messages.driftLabel(drift.id, drift.expected, drift.got);
+  const label = messages.driftLabel(drift.id && shortenId(drift.id), drift.expected, drift.got);
   return element(
     "g",
     { class: "drift" },
@@ -115,4 +145,10 @@ function renderDrift(drift: ModelDrift, layout: BandLayout, { messages }: Scene)
 /** Writes a note below a band. It starts or ends at `x`, and runs towards the middle of the chart. */
 function renderNote(name: string, x: number, { width }: BandLayout, text: string): Markup {
   return renderLabel(name, { x, y: noteY + 5, anchor: x > width / 2 ? "end" : "start" }, text);
+}
+
+/** Cuts off an id that would push the rest of its note out of the chart. The explanation has the whole id. */
+function shortenId(id: string): string {
+  const characters = [...id];
+  return characters.length > idLengthMax ? `${characters.slice(0, idLengthMax - 1).join("")}…` : id;
 }

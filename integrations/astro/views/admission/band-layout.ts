@@ -198,7 +198,8 @@ export function getExtent({ trace }: Pick<Deferral, "trace">): {
   };
 }
 
-function listBalances(
+/** Lists the balances and limits of the keys, and the ends of the deferrals that are drawn. */
+export function listBalances(
   admission: Pick<BandData, "keys">,
   deferrals: ReadonlyMap<string, readonly Deferral[]>,
 ): readonly bigint[] {
