@@ -185,7 +185,7 @@ describe("the live ledger", () => {
     const press = (name: string) => pressAndReadStatus(page.locator("ledger-live"), name);
     const readBalances = () => page.locator(".ledger-now .balances").textContent();
     const toggleSections = async () => {
-      for (const title of ["Record your own events", "Forge the whole hash chain", "more steps"])
+      for (const title of ["Record your own events", "Forge the whole hash chain"])
         await section(title).locator("> summary").press("Enter");
     };
     const load = async (title: string) => {
@@ -202,10 +202,7 @@ describe("the live ledger", () => {
     };
 
     beforeAll(toggleSections);
-    afterAll(async () => {
-      await press("Start over");
-      await toggleSections();
-    });
+    afterAll(toggleSections);
 
     test("says that nothing is forged if the hash chain is rewritten first", async () => {
       expect(await press("Rewrite the event and the hash chain")).toContain("Nothing is forged");
@@ -258,6 +255,7 @@ describe("the live ledger", () => {
       await fillTransfer("1000000");
       await press("Record a payment");
       expect(await press("Write off 500 yen")).toContain("Jonas owes Mika nothing");
+      expect(await press("Start over")).toContain("reset to its initial state");
     });
   });
 

@@ -124,7 +124,7 @@ describe("the last-ticket race widget", () => {
     for (const action of ["go 0", "go 0", "go 0"]) await button(action).press("Enter");
     await expect.poll(() => boxes.allTextContents()).toContain("Ben: sees 0");
     await button("link").press("Enter");
-    await expect.poll(() => page.url()).toContain("run=race/last-ticket-for-update&");
+    await expect.poll(() => page.url()).toMatch(/run=race\/last-ticket-for-update&.*&turns=01000/);
     const stepCount = await boxes.count();
     // The home page has the same race.
     const restoredPage = await open(`ja/${new URL(page.url()).hash}`);

@@ -35,7 +35,9 @@ const widgets: readonly Widget[] = [
     key: "Space",
     result: "race-here [role=status]",
     initial: /Sold twice/,
-    changed: /Sold once/,
+    // A saved state may be in the middle of the replay.
+    changed: /Sold once|Safe\./,
+    fragment: /turns=\d{3}/,
     loads: /race\.json$/,
   },
   {
@@ -316,7 +318,7 @@ export function testWidgetState(openBrowser: () => Promise<Browser>): void {
       await press(`${workbench} [name=amount]`, "Home");
       await expect.poll(readHash).toBe("");
       await page.reload();
-      await expectText(`${workbench} .share output`, "edited");
+      await expectText(`${workbench} .share output`, "drag to replace your batch");
     });
 
     test("gives each board of the page in the other language its fix", async () => {

@@ -39,6 +39,8 @@ const separator = ";";
 
 /** The slots, from the least to the most recently changed. */
 const slots = new Set<Slot>();
+/** Identifies the current history entry. A link to the current URL keeps its stored states, as if Back had led there. */
+let entryId = Math.random();
 let entry = readEntry();
 let queue = Promise.resolve();
 let timer: ReturnType<typeof setTimeout> | undefined;
@@ -68,7 +70,8 @@ export function createStateSlot(owns: Slot["owns"]): StateSlot {
     keepForBack: () => {
       queue = queue.then(() => {
         write();
-        history.pushState(history.state, "");
+        entryId = Math.random();
+        history.pushState({ ...history.state, entryId }, "");
       });
     },
     onArrival: (listener) => slot.listeners.push(listener),
@@ -96,13 +99,14 @@ function write(): void {
   timer = undefined;
   const fragment = formatStatesFragment();
   const url = `${location.pathname}${location.search}${fragment && `#${fragment}`}`;
-  history.replaceState({ states: listStates(), fragment }, "", url);
+  history.replaceState({ entryId, states: listStates(), fragment }, "", url);
 }
 
 /** Returns the states that the current history entry has stored, or else those in its URL. */
 function readEntry(): readonly ArrivedState[] {
-  const { states } = Object(history.state);
-  const isLink = !Array.isArray(states);
+  const { states, entryId: storedId } = Object(history.state);
+  const isLink = !Array.isArray(states) || storedId === entryId;
+  entryId = isLink ? Math.random() : storedId;
   const texts = location.hash.slice(1).split(separator);
   const stored: readonly StoredState[] = isLink
     ? texts.map((text) => ({ text, fitsInLink: true, isTrusted: false }))
@@ -120,7 +124,7 @@ function followEntry(): void {
   entry = readEntry();
   const changed = adopt([...slots]);
   // The URL stays, because it may name a heading.
-  history.replaceState({ states: listStates(), fragment: formatStatesFragment() }, "");
+  history.replaceState({ entryId, states: listStates(), fragment: formatStatesFragment() }, "");
   for (const { listeners, arrived } of changed)
     if (arrived !== undefined) for (const listener of listeners) listener(arrived);
 }

@@ -41,12 +41,6 @@ defineWidget("admission-workbench", (host) => {
   host.addEventListener("click", onClick, { signal });
   slot.onArrival(loadForShareLink);
   loadForShareLink();
-  // A second click on a share link in the text does not change the address.
-  for (const link of document.querySelectorAll<HTMLAnchorElement>('a[href^="#w1:"]')) {
-    link.addEventListener("click", () => {
-      if (link.hash === location.hash) host.scrollIntoView();
-    });
-  }
   // A link in the text presses the button of its preset: `data-preset="parity"`.
   for (const link of document.querySelectorAll<HTMLElement>("a[data-preset]")) {
     const button = queryRequired(host, `button[data-does="${link.dataset["preset"]}"]`);
