@@ -12,7 +12,8 @@ import { type BenchmarkDefinition, pairSamples, type Sample } from "../harness/d
 import { withTemporaryDirectory } from "../harness/temporary-directory.ts";
 import { measureWallTime, timeAlternatingWallClock } from "../harness/timing.ts";
 
-// Times an author's loop in the starter blog, whose posts are JavaScript notebooks. Astro comes from the registry.
+// Times an author's loop in the starter blog, whose posts are Python notebooks that import pandas. Astro comes from the
+// registry, and pandas from the `python3` on PATH.
 
 const postCounts = [5, 50];
 
@@ -29,13 +30,13 @@ export const blogBenchmark: BenchmarkDefinition = {
   roundsMax: 5,
   figures: postCounts.flatMap((count) => [
     {
-      id: `manifest/save-${count}`,
+      id: `manifest/pandas-save-${count}`,
       unit: "ms",
       better: "less",
       target: { of: "value", limit: 700 },
     },
     {
-      id: `manifest/accept-${count}`,
+      id: `manifest/pandas-accept-${count}`,
       unit: "ms",
       better: "less",
       target: { of: "ratio", limit: 1 },
@@ -43,6 +44,7 @@ export const blogBenchmark: BenchmarkDefinition = {
   ]),
   measure: (rounds) =>
     withTemporaryDirectory(async (site) => {
+      execFileSync("python3", ["-c", "import pandas"], { stdio: "pipe" });
       await installStarter(site);
       const figures: Record<string, readonly Sample[]> = {};
       for (const count of postCounts) {
@@ -50,8 +52,8 @@ export const blogBenchmark: BenchmarkDefinition = {
         runReceipts(site, "accept");
         const tasks = ["accept", "rerun"].map((command) => () => runReceipts(site, command));
         const [accepts, reruns] = await timeAlternatingWallClock(tasks, rounds);
-        figures[`manifest/accept-${count}`] = pairSamples(accepts, reruns);
-        figures[`manifest/save-${count}`] = await timeSaves(site, rounds);
+        figures[`manifest/pandas-accept-${count}`] = pairSamples(accepts, reruns);
+        figures[`manifest/pandas-save-${count}`] = await timeSaves(site, rounds);
       }
       return { figures };
     }),
@@ -84,14 +86,15 @@ function runReceipts(site: string, ...args: readonly string[]): void {
 /** Writes a notebook that prints `Sum: ` and the sum of its data and `offset`. */
 function writePost(site: string, number: number, { offset = 0, prose = "" } = {}): void {
   const id = `post-${number}`;
-  const cell = `import { readFileSync } from "node:fs";
-console.log("Sum:", Number(readFileSync("data.txt", "utf8")) + ${offset});`;
+  const cell = `import pandas as pd
+
+print("Sum:", pd.read_csv("data.csv").amount.sum() + ${offset})`;
   const head = `---\ntitle: Post ${number}\ndate: 2026-01-01\nreceipt: ${id}\n---`;
   if (mkdirSync(path.join(site, id), { recursive: true }))
-    writeFileSync(path.join(site, id, "data.txt"), "1000\n");
+    writeFileSync(path.join(site, id, "data.csv"), "amount\n400\n600\n");
   writeFileSync(
     path.join(site, `src/posts/${id}.mdx`),
-    `${head}\n\n\`\`\`{js}\n${cell}\n\`\`\`\n\n${prose}\n`,
+    `${head}\n\n\`\`\`{python}\n${cell}\n\`\`\`\n\n${prose}\n`,
   );
 }
 
@@ -103,8 +106,8 @@ async function timeSaves(site: string, rounds: number): Promise<readonly Sample[
   killOnExit(server, "KILL");
   const exited = once(server, "exit");
   const save = async (edit: Parameters<typeof writePost>[2], expected: string) => {
-    // The server finishes the previous save first, as it does while an author reads.
-    await sleep(2000);
+    // The server finishes the previous save and prepares the next one first, as it does while an author reads.
+    await sleep(4000);
     return measureWallTime(() => {
       writePost(site, 1, edit);
       return waitForText(`http://127.0.0.1:${port}/posts/post-1/`, expected);

@@ -115,20 +115,20 @@ export const benchmarkTitles = {
       title: "`receipts rerun --all`: 200 runs, all executed",
       reference: "`dvc repro --force` on the same steps",
     },
-    "manifest/save-5": {
-      title: "a saved cell, until the page shows it: 5 posts",
+    "manifest/pandas-save-5": {
+      title: "a saved cell that imports pandas, until the page shows it: 5 posts",
       reference: "saved prose",
     },
-    "manifest/accept-5": {
-      title: "`receipts accept`: 5 posts, no change",
+    "manifest/pandas-accept-5": {
+      title: "`receipts accept`: 5 pandas notebooks, no change",
       reference: "`receipts rerun` on the same blog",
     },
-    "manifest/save-50": {
-      title: "a saved cell, until the page shows it: 50 posts",
+    "manifest/pandas-save-50": {
+      title: "a saved cell that imports pandas, until the page shows it: 50 posts",
       reference: "saved prose",
     },
-    "manifest/accept-50": {
-      title: "`receipts accept`: 50 posts, no change",
+    "manifest/pandas-accept-50": {
+      title: "`receipts accept`: 50 pandas notebooks, no change",
       reference: "`receipts rerun` on the same blog",
     },
     "manifest/large-input": {

@@ -109,20 +109,20 @@ export const benchmarkTitles: BenchmarkTitles = {
       title: "`receipts rerun --all`：コマンド200件をすべて実行",
       reference: "同じステップに対する`dvc repro --force`",
     },
-    "manifest/save-5": {
-      title: "セルの保存からページへの反映まで：記事5件",
+    "manifest/pandas-save-5": {
+      title: "pandasをインポートするセルの保存からページへの反映まで：記事5件",
       reference: "文章だけを保存した場合",
     },
-    "manifest/accept-5": {
-      title: "`receipts accept`：記事5件、変更なし",
+    "manifest/pandas-accept-5": {
+      title: "`receipts accept`：pandasのノートブック5件、変更なし",
       reference: "同じブログでの`receipts rerun`",
     },
-    "manifest/save-50": {
-      title: "セルの保存からページへの反映まで：記事50件",
+    "manifest/pandas-save-50": {
+      title: "pandasをインポートするセルの保存からページへの反映まで：記事50件",
       reference: "文章だけを保存した場合",
     },
-    "manifest/accept-50": {
-      title: "`receipts accept`：記事50件、変更なし",
+    "manifest/pandas-accept-50": {
+      title: "`receipts accept`：pandasのノートブック50件、変更なし",
       reference: "同じブログでの`receipts rerun`",
     },
     "manifest/large-input": {
