@@ -1,3 +1,4 @@
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
 import type { KeptResult } from "../runs/rerun-all.ts";
 import { findReaders } from "../watch/rerun-edited.ts";
@@ -5,7 +6,12 @@ import { isPost } from "./posts.ts";
 import type { ProjectBlocks } from "./project-blocks.ts";
 
 /** A development server's last preview. */
-export type LastPreview = { readonly project: ProjectBlocks; readonly rerun: RerunResult };
+export type LastPreview = {
+  readonly project: ProjectBlocks;
+  readonly rerun: RerunResult;
+  /** The runs of its unaccepted blocks. */
+  readonly entries: readonly Run[];
+};
 
 /**
  * Returns the good results of the last preview that saved posts cannot have changed, by run ID. Returns none if anything

@@ -69,6 +69,7 @@ async function watchRunsAndPosts(directories: readonly string[]): Promise<void> 
       // A preview omits these, because Astro prints them when it compiles a post.
       for (const line of (await readProjectBlocks()).warnings) printLine(line);
       if (last.error !== undefined) printLine(last.error);
+      last.prepare?.();
     } catch (error) {
       printError(getErrorMessage(error));
     }

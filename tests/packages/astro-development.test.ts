@@ -37,6 +37,8 @@ const { Content } = await render(Astro.props.post);
 <main><Content components={{ ...components }} /></main>
 `,
   "src/posts/first.mdx": "The first post.\n",
+  "src/posts/unopened.mdx": "---\nreceipt: unopened\n---\nIt has `{sh} cat count.txt` birds.\n",
+  "unopened/count.txt": "1\n",
   "total.sh": "echo 41 >total.txt\n",
   "time.sh": "echo 7\n",
   "sum.mjs": "console.log(1 + 2);\n",
@@ -98,7 +100,8 @@ beforeAll(async () => {
     receipts add time --recorded -- sh time.sh
     receipts add days --reads 'days/*.txt' -- sh -c 'cat days/*.txt | wc -l'
     receipts add notes -- sh notes.sh
-    receipts accept`,
+    receipts accept
+    echo 2 >unopened/count.txt`,
   );
   const args = ["node_modules/astro/bin/astro.mjs", "dev", "--port", "0"];
   const started = spawn(process.execPath, args, { cwd: project, env: userEnvironment });
@@ -236,6 +239,12 @@ test("a reader can rerun a draft's block, even after another command has cleared
   await page?.getByRole("button", { name: "Run in your browser" }).click();
   await page?.waitForSelector(".receipts-verdict");
   expect(await page?.textContent(".receipts-outputs")).toContain("as published4242\n");
+});
+
+test("a notebook is checked when its page is first opened, which shows its current result", async () => {
+  expect(output).not.toContain("unopened/count.txt");
+  expect(await read("posts/unopened")).toBe("It has 2 birds.");
+  await expect.poll(() => output).toContain("unopened/count.txt");
 });
 
 test("a saved notebook shows its new value, or the line of its failed cell", async () => {

@@ -17,7 +17,7 @@ import { createSettlement, type Settlement } from "./settlement.ts";
 
 type SettleOptions = Pick<
   RerunOptions,
-  "provider" | "extraRuns" | "unsaved" | "revise" | "named" | "onCompared"
+  "provider" | "extraRuns" | "unsaved" | "revise" | "named" | "onCompared" | "verified"
 > & {
   readonly only: (id: string) => boolean;
   /** Does not execute a run whose cached result, inputs and entry are the accepted ones. */

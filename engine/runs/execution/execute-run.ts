@@ -6,6 +6,8 @@ import type { Executor, ExecutorContext } from "./executor.ts";
 import { repeatedSettings, variedSettings } from "./settings.ts";
 
 export type ExecutionContext = ExecutorContext & {
+  /** A traced run's isolated execution, if it has happened already. */
+  readonly first?: Execution | undefined;
   /** Repeats each run in another directory. Both executions must agree. */
   readonly repeat?: boolean;
   /** Like `repeat`, but with another time zone and locale too. */
@@ -44,7 +46,8 @@ export async function executeRun(
   executor: Executor,
   context: ExecutionContext,
 ): Promise<ExecutedRun> {
-  if (getRunOptions(run).isTraced) return { run, execution: await executor.isolate(run) };
+  if (getRunOptions(run).isTraced)
+    return { run, execution: context.first ?? (await executor.isolate(run)) };
   const varied = context.elsewhere ? await executor.isolate(run, variedSettings) : undefined;
   if (varied && isAsDeclared(run, varied) && isDeepStrictEqual(withDigests(run, varied), run)) {
     return { run, execution: varied };

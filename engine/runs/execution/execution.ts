@@ -32,6 +32,8 @@ export type Execution = RunOutputs &
     /** The inputs that the command deleted or moved in its workspace. A cached execution does not have them. */
     readonly deletedInputs?: readonly string[];
     readonly traced?: TracedAccesses;
+    /** Whether the process was started before the inputs were saved. Only a development server uses such a result. */
+    readonly isPrepared?: true;
     /** Whether the command failed under the tracer, and this execution is the one without it. */
     readonly failsWhenTraced?: boolean;
     /** The repositories inside the project that the command could not see, if that matters or may matter. */

@@ -1,13 +1,22 @@
 import { escapeHtml } from "@receipts/formats/text/escape-html.ts";
-import type { MiddlewareHandler } from "astro";
-import { hasOutdatedRuns, isOutdatedRunError } from "./outdated-runs.ts";
+import type { MiddlewareHandler, MiddlewareNext } from "astro";
+import {
+  getDeferredNotebooks,
+  hasOutdatedRuns,
+  isOutdatedRunError,
+  listRequiredNotebooks,
+} from "./outdated-runs.ts";
 
 /**
  * Replaces a page that uses an outdated run with the reason, under `astro dev`. Astro's own overlay would not do: it is
- * sent separately, and a browser that connects late misses it.
+ * sent separately, and a browser that connects late misses it. A page that uses an unchecked notebook is rendered
+ * again after the check.
  */
-export const onRequest: MiddlewareHandler = async (_context, next) => {
-  if (!hasOutdatedRuns()) return next();
+export const onRequest: MiddlewareHandler = (_context, next) => render(next);
+
+async function render(next: MiddlewareNext): Promise<Response> {
+  const notebooks = getDeferredNotebooks();
+  if (!hasOutdatedRuns() && !notebooks?.list().size) return next();
   try {
     const response = await next();
     if (!response.body || !response.headers.get("content-type")?.startsWith("text/html"))
@@ -15,11 +24,16 @@ export const onRequest: MiddlewareHandler = async (_context, next) => {
     // Components render while the body is read.
     return new Response(await response.arrayBuffer(), response);
   } catch (error) {
+    const required = listRequiredNotebooks(error);
+    if (required.length > 0) {
+      await notebooks?.check(required);
+      return render(next);
+    }
     if (!isOutdatedRunError(error)) throw error;
     const headers = { "content-type": "text/html; charset=utf-8" };
     return new Response(renderFailure(error.message), { status: 503, headers });
   }
-};
+}
 
 /** Vite's client reloads the page after the next rerun. */
 function renderFailure(message: string): string {
