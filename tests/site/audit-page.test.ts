@@ -272,13 +272,14 @@ test("the audit detects a reader's edit to a published result and attributes it 
   expect(await field.evaluate((element) => element === document.activeElement)).toBe(true);
 });
 
-test("a manifest that cannot be read is the audit's only problem", async () => {
+test("if the manifest cannot be read, the audit says only that, and that it has changed", async () => {
   editSiteFiles(["deploy-manifest.json"], (text) => text.slice(0, 1000));
   await openAuditPage();
   await page.locator("audit-here button.go").press("Enter");
   await getStatus().getByText("The manifest could not be read").waitFor();
   expect(await page.locator("audit-here .found > *").allTextContents()).toEqual([
     expect.stringContaining("deploy-manifest.json is not a JSON object"),
+    expect.stringContaining("deploy-manifest.json"),
   ]);
 });
 
