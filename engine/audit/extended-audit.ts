@@ -10,6 +10,7 @@ import {
 } from "@receipts/formats/engine/manifest.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
+import { listNamedTools } from "../presentation/tool-archives.ts";
 import { runInDependencyOrder } from "../runs/inputs/run-graph.ts";
 import { sortLongestFirst } from "../runs/manifest/selection.ts";
 import { loadPrograms, type ProgramSet, type RunProvider } from "../runs/programs/provider.ts";
@@ -256,8 +257,9 @@ async function auditRerun(
     return { ...noFindings, problems: [problem] };
   }
   const unpublished = findUnpublishedRequirement(run);
-  if (unpublished !== undefined) return auditWithoutLibraries(run, unpublished, context, log);
   try {
+    if (unpublished !== undefined)
+      return await auditWithoutLibraries(run, unpublished, context, log);
     return reportRerun(run, await rerunInScratch(run, context), log);
   } catch (error) {
     if (!(error instanceof UnavailableError)) throw error;
@@ -274,11 +276,18 @@ async function auditWithoutLibraries(
 ): Promise<RunFindings> {
   const reduced = withoutUnpublishedLibraries(run);
   if (reduced === undefined) return skip(run, unpublished);
-  // Any failure may be due to the missing libraries.
-  const result = await rerunInScratch(reduced, context).catch(() => undefined);
+  const tools = await describePublishedTools(context.copy, run);
+  const result = await rerunInScratch(reduced, context).catch((error: unknown) => {
+    // Otherwise, the missing libraries or tools may be the cause.
+    if (tools?.areInstalled) throw error;
+    return undefined;
+  });
   if (result?.problems.length === 0) return reportRerun(run, result, log);
-  const skipped = skip(run, (await describePublishedTools(context.copy, run)) ?? unpublished);
-  if (!result?.isExecuted || result.hasStopped) return skipped;
+  const skipped = skip(run, tools?.reason ?? unpublished);
+  // An error of yichus or evenly may be its verdict on the published inputs, so it never excuses the run.
+  const hasUsedTool = tools?.areInstalled || listNamedTools(run).includes(run.command[0]);
+  if (!result?.isExecuted || (result.hasStopped && !hasUsedTool))
+    return { ...skipped, unavailable: Number(tools?.areInstalled === false) };
   const problems = result.problems.map((each) => toUnconfirmed(withToolChanges(each, run), run));
   return { ...reportRerun(run, { ...result, problems }, log), notChecked: skipped.notChecked };
 }

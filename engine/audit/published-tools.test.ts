@@ -20,7 +20,7 @@ test.for([
 ] as const)(
   "a skipped run of the copy at %s gets the commands that install its published tool",
   async ([address, url]) => {
-    expect((await describeRun(address, "yichus", "admit"))?.replaceAll("'", "")).toContain(
+    expect((await describeRun(address, "yichus", "admit"))?.reason.replaceAll("'", "")).toContain(
       `curl -fL --create-dirs -o tools/yichus.tgz ${url} && npm install --global --prefix tools ./tools/yichus.tgz && export PATH=`,
     );
   },

@@ -8,15 +8,18 @@ import {
   getArchiveName,
   listNamedTools,
 } from "../presentation/tool-archives.ts";
-import { getInstalledVersion } from "../runs/programs/tools.ts";
+import { findProgram } from "../runs/programs/program.ts";
 import type { PublishedCopy } from "./standalone/index.ts";
 import { sumsName } from "./standalone/names.ts";
 
-/** Explains why a run was skipped, and how to install its tools. Undefined if the copy has no archive for the run. */
+/** The tools of a run that a copy has archives of. `reason` explains why it was not reproduced, and how to install them. */
+type PublishedTools = { readonly areInstalled: boolean; readonly reason: string };
+
+/** Describes the published tools of a run. Undefined if the copy has no archive for the run. */
 export async function describePublishedTools(
   copy: PublishedCopy,
   run: Run,
-): Promise<string | undefined> {
+): Promise<PublishedTools | undefined> {
   const named = listNamedTools(run);
   if (named.length === 0) return undefined;
   const sums = new TextDecoder()
@@ -27,10 +30,12 @@ export async function describePublishedTools(
   const files = tools.map(getArchiveName);
   const commands = formatAuditInstallCommands(files, (file) => quoteArgument(getUrl(copy, file)));
   const names = joinWithAnd(tools);
-  const cause = tools.every((name) => getInstalledVersion(name) !== undefined)
+  const areInstalled = tools.every((name) => findProgram(name) !== undefined);
+  const cause = areInstalled
     ? `it did not give the published result with this machine's ${names}. It may need other libraries, or the published`
     : `it needs ${names}, which the site publishes as`;
-  return `${cause} ${joinWithAnd(files)}. Run \`${commands.join(" && ")}\`, and audit again`;
+  const reason = `${cause} ${joinWithAnd(files)}. Run \`${commands.join(" && ")}\`, and audit again`;
+  return { areInstalled, reason };
 }
 
 function getUrl({ address, site }: PublishedCopy, file: string): string {

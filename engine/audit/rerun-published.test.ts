@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
@@ -6,6 +6,8 @@ import { afterAll, expect, test } from "vitest";
 import { runReceipts } from "../command-line.testing.ts";
 import { publishCopy } from "../publish/copy.testing.ts";
 import { withDigests } from "../runs/execution/execution.ts";
+import { hasBubblewrap } from "../runs/execution/sandbox/bubblewrap.ts";
+import { findProgram, splitSearchPath } from "../runs/programs/program.ts";
 
 const scratch = mkdtempSync(path.join(os.tmpdir(), "receipts-partial-"));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
@@ -22,10 +24,20 @@ const kinds = {
   "optional-libraries": { ...libraries, command: ["echo", "other"] },
   "unpublished-program": { ...libraries, command: [".venv/bin/python"] },
   secret: { ...libraries, environment: [{ name: "TOKEN", inherit: true }] },
+  tool: { ...libraries, command: ["yichus"] },
+  "tool-in-shell": { ...libraries, command: ["sh", "-c", "yichus"] },
+  "tool-with-server": { ...libraries, command: ["yichus"], requires: ["postgres"] },
+  listing: { observed: true, command: ["sh", "-c", "ls -A; echo done"], directory: "." },
 } as const satisfies Record<string, Partial<Run>>;
 
+type Kind = keyof typeof kinds;
+
 /** Publishes one run of each kind, and audits the copy with the command line. */
-async function auditRuns(names: readonly (keyof typeof kinds)[], ...flags: readonly string[]) {
+async function auditRuns(names: readonly Kind[], ...flags: readonly string[]) {
+  return runReceipts(scratch, ["audit", await publishRuns(names), ...flags]);
+}
+
+async function publishRuns(names: readonly Kind[]): Promise<string> {
   const execution = {
     exitCode: 0,
     stdout: Buffer.from("done\n"),
@@ -54,8 +66,30 @@ async function auditRuns(names: readonly (keyof typeof kinds)[], ...flags: reado
   await publishCopy(
     copy,
     runs.map((run) => [run, execution]),
+    new Map([["tools/yichus.tgz", Buffer.of()]]),
   );
-  return runReceipts(scratch, ["audit", copy, ...flags]);
+  return copy;
+}
+
+/** Audits a copy that has an archive of yichus, from a project that has `script` installed as yichus in a subdirectory. */
+async function auditWithTool(kind: Kind, script: string | undefined, ...flags: readonly string[]) {
+  const copy = await publishRuns(["repeatable", kind]);
+  const project = mkdtempSync(path.join(scratch, "project-"));
+  const write = (file: string, text: string) => {
+    mkdirSync(path.dirname(file), { recursive: true });
+    writeFileSync(file, text, { mode: 0o755 });
+  };
+  write(`${project}/deploy-manifest.json`, '{"schema":"receipts.manifest/1","runs":[]}');
+  write(`${project}/notes/private.txt`, "");
+  write(`${project}/tools/lib/main.sh`, script ?? "");
+  if (script !== undefined)
+    write(
+      `${project}/tools/bin/yichus`,
+      `#!/bin/sh\n[ "$1" = --version ] && exec echo 1.0\n. '${project}/tools/lib/main.sh'\n`,
+    );
+  const others = splitSearchPath().filter((each) => !findProgram("yichus", each));
+  const PATH = [`${project}/tools/bin`, ...others].join(path.delimiter);
+  return runReceipts(`${project}/notes`, ["audit", copy, "--rerun", ...flags], { PATH });
 }
 
 test.for([
@@ -101,6 +135,45 @@ test.for([[[]], [["--allow-partial"]]] as const)(
     );
     expect(status, stdout).toBe(2);
     expect(stdout).toMatch(/test\/optional-libraries rerun output differs .* pass --against DIR/);
+  },
+);
+
+test.for(["tool", "tool-in-shell", "listing"] as const)(
+  "a program that is installed in the auditor's own project is visible, and the run %s is reproduced",
+  async (kind) => {
+    const { stdout } = await auditWithTool(kind, "echo done");
+    expect(stdout).toContain("reruns   passed    2 of 2 runs");
+  },
+);
+
+test.skipIf(!hasBubblewrap())("the rest of the auditor's project stays hidden", async () => {
+  const script = 'ls "$(dirname "$0")/../.." | grep -vx tools; echo done';
+  expect((await auditWithTool("tool", script)).stdout).toContain("passed    2 of 2 runs");
+});
+
+test.for([
+  ["tool", []],
+  ["tool", ["--allow-partial"]],
+  ["tool-in-shell", []],
+] as const)(
+  "an error of the published tool in the run %s is shown, and makes audit --rerun %j incomplete",
+  async ([kind, flags]) => {
+    const { stdout, status } = await auditWithTool(kind, "echo overdrawn >&2; exit 1", ...flags);
+    expect(status, stdout).toBe(2);
+    expect(stdout).toMatch(/exited with code 1 when rerun.* ends with: overdrawn/);
+  },
+);
+
+test.for([
+  ["tool", undefined, "it needs yichus, which the site publishes"],
+  ["tool-in-shell", undefined, "it needs yichus, which the site publishes"],
+  ["tool-with-server", "echo done", "postgres"],
+] as const)(
+  "the run %s, whose published tool or server is missing, is skipped only with --allow-partial",
+  async ([kind, script, reason]) => {
+    const { stdout, status } = await auditWithTool(kind, script);
+    expect([status, stdout]).toEqual([2, expect.stringContaining(reason)]);
+    expect((await auditWithTool(kind, script, "--allow-partial")).status).toBe(0);
   },
 );
 

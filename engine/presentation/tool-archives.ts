@@ -85,7 +85,7 @@ export function formatInstallCommands(
   ];
 }
 
-/** Returns the same commands for an audit, whose sandbox hides the directory in which it starts. */
+/** Returns the same commands for an audit, which leave nothing in the directory in which it starts. */
 export function formatAuditInstallCommands(
   ...args: Parameters<typeof formatInstallCommands>
 ): readonly string[] {

@@ -23,12 +23,18 @@ const own: ProjectFiles = {
 export async function publishCopy(
   directory: string,
   runs: readonly (readonly [Run, Execution])[],
+  extraFiles: ProjectFiles["files"] = new Map(),
 ): Promise<Manifest> {
   const after: Manifest = { schema: "receipts.manifest/1", runs: runs.map(([run]) => run) };
   const executions = new Map(runs.map(([{ id }, execution]) => [id, execution]));
   const executed = { executions, unavailable: new Map(), after };
   const since = await compareWithPreviousDeploy(undefined, executed);
   const builders = describeThisBuilder({ before: after, comparisons: [] });
-  await publish(directory, executed, { startedOn: new Date(0), since, builders, own });
+  await publish(directory, executed, {
+    startedOn: new Date(0),
+    since,
+    builders,
+    own: { ...own, files: new Map([...own.files, ...extraFiles]) },
+  });
   return after;
 }
