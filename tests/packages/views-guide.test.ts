@@ -122,7 +122,7 @@ describe("in a browser, under a policy without inline scripts or styles", () => 
   const readText = async (page: Page, selector: string) =>
     (await page.innerText(selector)).replaceAll(/\s+/g, " ");
 
-  test("after the first run, the views follow each edit, and the published ones stay intact", async () => {
+  test("the views follow each edit, from the first one on, and the published ones stay intact", async () => {
     const { page, errors } = await open();
     const published = await page.innerHTML(".receipts-published");
     const orders = await page.inputValue("textarea");
@@ -131,9 +131,7 @@ describe("in a browser, under a policy without inline scripts or styles", () => 
       await page.waitForSelector(`receipts-rerun[data-state=${state}]`);
       return readText(page, "receipts-rerun");
     };
-    await page.getByRole("button", { name: "Run in your browser" }).press("Enter");
-    await page.waitForSelector("receipts-rerun[data-state=same]");
-
+    await page.waitForSelector("receipts-rerun[data-state=idle]");
     const own = await edit(orders.replace("o3,Saturday,2", "<i>o3,Saturday,1"), "edited");
     expect(own).toContain("<i>o3 Saturday 1 admitted");
     expect(own.match(/own result/g)).toHaveLength(1);
@@ -151,6 +149,8 @@ describe("in a browser, under a policy without inline scripts or styles", () => 
     expect(await readText(page, "receipts-rerun")).toContain("o3 Saturday 2 deferred");
     expect(await page.isVisible(".receipts-own")).toBe(false);
     expect(await page.innerHTML(".receipts-published")).toBe(published);
+    await page.getByRole("button", { name: "Run in your browser" }).press("Enter");
+    await page.waitForSelector("receipts-rerun[data-state=same]");
     expect(errors).toEqual([]);
   });
 
