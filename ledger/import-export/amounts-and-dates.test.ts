@@ -34,10 +34,20 @@ test.each([
   );
 });
 
-test.each(["\\98,000", "¥98,000", "98,000"])(
+test.each([
+  ["£1240.10", '"£" stands for several currencies', "GBP"],
+  ["$5", '"$" stands for several currencies', "USD"],
+  ["50 kr", '"kr" stands for several currencies', "DKK"],
+  ["\\98,000", "stands for several currencies", "JPY"],
+  ["¥98,000", '"¥" stands for several currencies', "JPY"],
+  ["98,000", "does not name the group's currency", "EUR"],
+])(
   "the cell %s without a currency is refused with the command that names one",
-  async (cell) => {
-    expect(await convert([`2026-10-01;${cell}`])).toMatch(/^exit 2: .*--currency CODE\n$/s);
+  async (cell, problem, example) => {
+    const message = await convert([`2026-10-01;${cell}`]);
+    expect(message).toMatch(/^exit 2: .*--currency CODE\n$/s);
+    expect(message).toContain(problem);
+    expect(message).toContain(`such as --currency ${example}`);
   },
 );
 

@@ -35,7 +35,7 @@ describe("reading a plain sheet", () => {
 
   test.each([
     [sheet, undefined, "--currency EUR"],
-    [`${header}2026-10-15,Bus,$5,Ann`, undefined, "--currency EUR"],
+    [`${header}2026-10-15,Bus,$5,Ann`, undefined, "--currency USD"],
     [`${sheet}2026-10-15,Bus,$5,Ann`, "EUR", 'row 4: "$" does not identify one currency'],
     [`${sheet}2026-10-15,Sofa,1.200,Ann`, "EUR", 'row 4: "1.200" is ambiguous'],
     [`${sheet}2026-10-15,Bus,5,`, "EUR", "row 4: a payer is missing"],
