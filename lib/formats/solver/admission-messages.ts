@@ -73,7 +73,9 @@ export function explainOperation(
         `${operation.id} is refused regardless of balances: it fails the requirement "${operation.rule}".`,
       ];
     case "inconclusive":
-      return [`${operation.id} is inconclusive: ${explainInconclusive(operation, admission)}.`];
+      return [
+        `${operation.id} is inconclusive: ${explainInconclusive(operation, admission)}.${formatSimilarKeys(operation.about.near)}`,
+      ];
   }
 }
 
@@ -267,7 +269,7 @@ function explainInconclusive(
     case "no implementing write":
       return `the specification has rows for ${details.operation}, but its handler writes nothing`;
     case "unknown key":
-      return `there is no key ${joinWithAnd(details.keys ?? [])}${formatSimilarKeys(details.near)}`;
+      return `there is no key ${joinWithAnd(details.keys ?? [])}`;
     case "search bound exhausted":
       return `${details.size} operations must be searched together, but the search bound is ${details.bound}`;
     case "model drift":
@@ -278,7 +280,7 @@ function explainInconclusive(
 }
 
 function formatSimilarKeys(similarKeys: readonly string[] | undefined): string {
-  return similarKeys === undefined ? "" : `; the state has ${joinWithAnd(similarKeys)}`;
+  return similarKeys === undefined ? "" : ` Did you mean ${similarKeys.join(" or ")}?`;
 }
 
 /** Summarizes in one sentence the replay, which runs the admitted operations through the real handlers. */

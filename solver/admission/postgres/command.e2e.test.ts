@@ -294,7 +294,7 @@ test("with a case-insensitive key column, a key matches a row only if it has the
   await admin.query("create extension if not exists citext");
   const db = await createDatabase(accountsTableSql.replace("text primary", "citext primary"));
   const run = await db.admit(createCsvBatch("a,ann,bo,150", "b,Ann,bo,150"), { explain: true });
-  expect(run.stdout).toContain("b is inconclusive: there is no key Ann; the state has ann.");
+  expect(run.stdout).toContain("b is inconclusive: there is no key Ann. Did you mean ann?");
   expect(await db.readBalances()).toEqual(balancesAfterRent);
   expect((await db.admit({ ...batch, ...withNewKeys })).stderr).toContain("cannot create rows");
 });

@@ -201,7 +201,7 @@ test("an unknown key is reported with similar keys, or created if the program de
   const batch = [transfer("a", "ana", "bert", 1), transfer("b", "anna", "Cleo", 5)];
   const strict = await admitAndVerify({ sources: ledger, batch, state });
   expect(strict.decisions.flatMap(({ reasons }) => reasons)).toEqual([
-    "a is inconclusive: there is no key ana; the state has anna.",
+    "a is inconclusive: there is no key ana. Did you mean anna?",
     "b is inconclusive: there is no key Cleo.",
   ]);
   const withDefault = ledger.map(({ path, text }) => ({
