@@ -320,7 +320,7 @@ const messages = {
   ledger: "Current ledger",
   balances: "Balances",
   sum: "Sum",
-  journals: "Journals, oldest first",
+  journals: "Journals, in the order of recording",
   reversedBy: (sequence: number) => `reversed by journal ${sequence}`,
   outbox: "Outbox and relay",
   event: "Event",

@@ -302,7 +302,7 @@ export const messages: LiveLedgerMessages = {
   ledger: "いまの台帳",
   balances: "残高",
   sum: "合計",
-  journals: "仕訳（新しいものが下）",
+  journals: "仕訳（追記された順）",
   reversedBy: (sequence) => `逆仕訳は仕訳${sequence}`,
   outbox: "アウトボックスとリレー",
   event: "イベント",

@@ -99,7 +99,8 @@ export function createEnglishText(translateTitle: Translate) {
     translateTitle,
     formatDate: formatEnglishDate,
     ...kinds,
-    journalTable: (group: string) => `Journals for ${translateTitle(group)}, oldest first`,
+    journalTable: (group: string) =>
+      `Journals for ${translateTitle(group)}, in the order of recording`,
     journalsTitle: (group: string) => `Journals for ${translateTitle(group)}`,
     balanceTable: (group: string) =>
       `Balances for ${translateTitle(group)} (positive: is owed, negative: owes)`,
