@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
+import { withAcceptRefusal } from "../accept/decision/advice.ts";
 import { isPost, listPostDirectories } from "../blocks/posts.ts";
 import { readProjectBlocks } from "../blocks/project-blocks.ts";
 import { rerunForPreview } from "../preview.ts";
@@ -11,6 +12,7 @@ import { isNeverInput, isSearchable } from "../runs/inputs/project-view.ts";
 import { readManifest, readProjectManifest } from "../runs/manifest/manifest-file.ts";
 import { loadProjectProvider } from "../runs/programs/provider.ts";
 import { formatExplanation, formatProgressLine, needsExplanation } from "../runs/report/report.ts";
+import type { RerunResult } from "../runs/report/rerun-result.ts";
 import { printError, printLine } from "../terminal.ts";
 import { findReaders, findStaleRuns, rerunEdited } from "../watch/rerun-edited.ts";
 import { watchFiles } from "../watch/watch-files.ts";
@@ -24,10 +26,10 @@ export async function dev(): Promise<number> {
 
 async function watchRuns(): Promise<void> {
   const provider = await loadProjectProvider();
-  const printComparison = (comparison: RunComparison) => {
+  const printComparison = (comparison: RunComparison, summarize: () => RerunResult) => {
     printLine(
       needsExplanation(comparison)
-        ? `\n${formatExplanation(comparison)}\n`
+        ? `\n${formatExplanation(withAcceptRefusal(comparison, summarize()))}\n`
         : formatProgressLine(comparison),
     );
   };

@@ -1,11 +1,12 @@
-import { existsSync, renameSync } from "node:fs";
+import { existsSync, renameSync, rmSync } from "node:fs";
 import { expect, test } from "vitest";
 import { isPublic, newPayroll, row } from "../accept/decision/payroll.testing.ts";
 import { readResult, receipts } from "../accept/pipeline.testing.ts";
 import { runReceipts } from "../command-line.testing.ts";
-import { editRuns, git, newRepository } from "../git/repository.testing.ts";
-import { inRoot, root } from "../project.ts";
-import { runNamed, write } from "../runs/discovery/project.testing.ts";
+import { commit, editRuns, git, newRepository } from "../git/repository.testing.ts";
+import { inRoot, manifestPath, root } from "../project.ts";
+import { runInProject } from "../runs/discovery/machines.testing.ts";
+import { read, runNamed, shareProject, write } from "../runs/discovery/project.testing.ts";
 import { followAdvice } from "./advice.testing.ts";
 import { createDecisionTest } from "./new-inputs.ts";
 
@@ -19,8 +20,6 @@ test("a private file that is renamed, edited and tracked stays private after its
   git("add", "--all");
   expect(await receipts("add people -- cat people.bak")).toContain("--withhold people.bak");
   await followAdvice(await receipts("accept", 1), "If it is private");
-  git("rm", "--cached", "people.bak");
-  write(".gitignore", ".receipts/\npeople.bak\n");
   expect(await isPublic(row)).toBe(false);
   expect(existsSync(inRoot("../site/deploy-manifest.json"))).toBe(true);
 });
@@ -63,6 +62,86 @@ test.for([
     expect(files.map((name) => existsSync(inRoot(name)))).toEqual([isOpen, isOpen]);
   },
 );
+
+/** Adds a public run with the inferred glob `data/*.csv`. */
+const newTowns = shareProject(async () => {
+  await newPayroll();
+  write("data/towns-1.csv", town);
+  write("data/towns-2.csv", town);
+  write("towns.sh", "cat data/towns-*.csv | wc -l >towns.txt");
+  await receipts("add towns --publish data/towns-1.csv --publish data/towns-2.csv -- sh towns.sh");
+  await receipts("accept");
+  write("towns.txt", "2\n");
+  commit();
+});
+
+test.for([
+  ["If it is public", true],
+  ["If it is private", false],
+] as const)(
+  "a renamed input stops accept despite an unchanged result, and %j works",
+  async ([label, isOpen]) => {
+    await newTowns();
+    git("mv", "data/towns-2.csv", "data/towns-3.csv");
+    await followAdvice(await receipts("accept towns", 1), label);
+    await receipts("publish ../site");
+    expect(existsSync(inRoot("../site/sources/data/towns-3.csv"))).toBe(isOpen);
+    expect(read("accepted/towns/towns.txt")).toBe("2\n");
+  },
+);
+
+test("a new match that the command skips is no input, and a later one that it reads needs a decision", async () => {
+  await newTowns();
+  write("data/rain.csv", row);
+  await followAdvice(await receipts("rerun towns", 1), "To accept this change");
+  expect(read(manifestPath)).not.toContain("rain.csv");
+  await receipts("rerun");
+  write("data/towns-3.csv", town);
+  expect(await receipts("accept towns", 1)).toContain("towns reads the new data/towns-3.csv.");
+});
+
+test("a skipped match whose name changes the result needs a decision", async () => {
+  await newTowns();
+  write("towns.sh", "cat data/towns-*.csv | wc -l >towns.txt; echo data/*");
+  write("data/rain.csv", row);
+  expect(await receipts("accept towns", 1)).toContain("towns reads the new data/rain.csv.");
+});
+
+test("the command for a private input keeps it and its tracked result out of git", async () => {
+  await newTowns();
+  write(".gitignore", read(".gitignore").trimEnd());
+  write("data/towns-[3] b.csv", row);
+  await followAdvice(await receipts("accept towns", 1), "If it is private");
+  git("add", "--all");
+  expect(git("ls-files")).not.toMatch(/towns\.txt|b\.csv|pay\.csv|\.receipts/);
+});
+
+test("accept names a newly withheld input that git would commit, and its command prevents that", async () => {
+  await newTowns();
+  write("data/towns-3.csv", "");
+  const output = await receipts("accept towns --withhold data/towns-3.csv");
+  runInProject(/would commit the withheld data\/towns-3.*run: (.*)/.exec(output)?.[1] ?? "false");
+  expect(git("status", "--short")).not.toContain("towns-3");
+  expect(await receipts("accept towns")).not.toContain("would commit");
+});
+
+test("add replaces a run whose withheld match is gone, if its result is unchanged", async () => {
+  await newTowns();
+  write("data/towns-3.csv", "");
+  await receipts("accept towns --withhold data/towns-3.csv");
+  rmSync(inRoot("data/towns-3.csv"));
+  expect(await receipts("accept towns", 1)).toContain("repeat `receipts add towns`");
+  await receipts("add towns -- sh towns.sh");
+  await receipts("accept towns");
+});
+
+test("a recording with a new match that it skips is not refused as an old build", async () => {
+  await newTowns();
+  await receipts("accept towns --as recorded");
+  write("data/rain.csv", town);
+  await followAdvice(await receipts("accept towns --record --preview"), "If it is public");
+  await receipts("rerun");
+});
 
 test("add refuses an output that is named after a new input, until that is published", async () => {
   await newPayroll();

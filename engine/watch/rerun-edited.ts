@@ -2,7 +2,7 @@ import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
 import { isWithin, matchesGlob } from "../paths/globs.ts";
 import { acceptedDirectory, artifactsDirectory } from "../project.ts";
 import { isPassing, type RunComparison } from "../runs/comparison/compare.ts";
-import { compareRun } from "../runs/comparison/compare-run.ts";
+import { compareRun, type RunResult } from "../runs/comparison/compare-run.ts";
 import type { RunOutputs } from "../runs/execution/execution.ts";
 import type { ExecutionControl } from "../runs/execution/executor.ts";
 import { resolveRun } from "../runs/inputs/resolve-run.ts";
@@ -17,7 +17,7 @@ import { openPipeline, processRun } from "../runs/pipeline.ts";
 import type { RunProvider } from "../runs/programs/provider.ts";
 import { checkRecordedRun } from "../runs/recorded/check-recorded.ts";
 import { readLastReport, writeArtifacts, writeVerdicts } from "../runs/report/artifacts.ts";
-import { toRunReport } from "../runs/report/rerun-result.ts";
+import { createRerunResult, type RerunResult, toRunReport } from "../runs/report/rerun-result.ts";
 import type { RerunOptions } from "../runs/rerun-all.ts";
 import { printLine } from "../terminal.ts";
 import { superviseRuns } from "./supervise-runs.ts";
@@ -30,7 +30,7 @@ import { superviseRuns } from "./supervise-runs.ts";
 export async function rerunEdited(
   ids: ReadonlySet<string>,
   provider: RunProvider,
-  onCompared: (comparison: RunComparison) => void,
+  onCompared: PassOptions["onCompared"],
   signal?: AbortSignal,
 ): Promise<void> {
   const openPass = superviseRuns(printLine);
@@ -43,16 +43,20 @@ export async function rerunEdited(
   } while (remaining.size > 0 && !signal?.aborted);
 }
 
-type PassOptions = Required<Pick<RerunOptions, "provider" | "onCompared" | "supervise">> & {
+type PassOptions = Required<Pick<RerunOptions, "provider" | "supervise">> & {
+  /** `summarize` returns the results of the pass so far. */
+  readonly onCompared: (comparison: RunComparison, summarize: () => RerunResult) => void;
   readonly signal: AbortSignal | undefined;
 };
 
 async function rerunOnce(
   ids: ReadonlySet<string>,
-  { text: manifestText, manifest }: ManifestFile,
+  file: ManifestFile,
   { provider, onCompared, signal, supervise }: PassOptions,
 ): Promise<void> {
+  const { text: manifestText, manifest } = file;
   const graph = createRunGraph(manifest.runs);
+  const results: RunResult[] = [];
   const affected = withReaders(ids, graph);
   const pipeline = await openPipeline(graph, provider, affected, { isPreview: true });
   const requirements = provider.requirements();
@@ -66,9 +70,11 @@ async function rerunOnce(
     if (signal?.aborted) return;
     const cached = affected.has(run.id) ? undefined : pipeline.cache.get(resolveRun(run, graph));
     if (cached !== undefined) return graph.setOutputs(run, cached.execution.products);
-    const comparison = asEdited((await processRun(run, { ...context, ...control })).comparison);
+    const result = await processRun(run, { ...context, ...control });
+    const comparison = asEdited(result.comparison);
+    results.push(result);
     save([comparison]);
-    onCompared(comparison);
+    onCompared(comparison, () => createRerunResult(results, file));
   };
   const start = (run: Run) => supervise(run, graph, (control) => work(run, control));
   await runInDependencyOrder(pipeline.runs, graph, start, 1).finally(requirements.close);

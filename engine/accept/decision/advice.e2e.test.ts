@@ -1,11 +1,16 @@
 import { rmSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { newRepository } from "../../git/repository.testing.ts";
+import { rerunForPreview } from "../../preview.ts";
 import { followAdvice } from "../../privacy/advice.testing.ts";
 import { artifactsDirectory, inRoot } from "../../project.ts";
 import { read, shareProject, write } from "../../runs/discovery/project.testing.ts";
+import { emptyProvider } from "../../runs/programs/provider.ts";
+import { formatExplanation } from "../../runs/report/report.ts";
+import { rerunEdited } from "../../watch/rerun-edited.ts";
 import { receipts } from "../pipeline.testing.ts";
-import { newPayroll, row } from "./payroll.testing.ts";
+import { withAcceptRefusal } from "./advice.ts";
+import { isPublic, newPayroll, row } from "./payroll.testing.ts";
 
 /** A recording selects withheld rows, and another one publishes their count. */
 const newRecordings = shareProject(async () => {
@@ -48,6 +53,60 @@ test("rerun advises to record a private result as a preview, and then to consent
   await followAdvice(report, "To record it again");
   await followAdvice(report, "then consent");
   expect(read("accepted/count/stdout.txt")).toBe("2\n");
+});
+
+test.for([
+  ["", "its results need your consent", 1],
+  [" --withhold rows.txt", "its results need your consent", 1],
+  [" --publish count.txt", "To withhold them", 1],
+  [" --preview", "its results need your consent", 0],
+] as const)(
+  "after accept%s, one command publishes a changed result and withholds a new one",
+  async ([flags, label, status]) => {
+    await newPayroll();
+    write("count.sh", "cat pay.csv pay.csv | tee rows.txt | wc -l >count.txt");
+    await followAdvice(await receipts(`accept count${flags}`, status), label);
+    expect(read("accepted/count/count.txt")).toBe("2\n");
+    expect(await isPublic(row)).toBe(false);
+  },
+);
+
+test("--publish after a change of a previewed recording's input reports that change", async () => {
+  await newRecordings();
+  await receipts("accept rows --record --preview");
+  write("hr/pay.csv", row.repeat(2));
+  const report = await receipts("accept rows --publish rows.csv", 2);
+  expect(report).toContain("hr/pay.csv");
+  await followAdvice(report, "To record it again");
+});
+
+test("the development servers advise a preview and consent for a private recording", async () => {
+  await newRecordings();
+  write("count.sh", "cat rows.csv rows.csv | wc -l");
+  const reports = [(await rerunForPreview({})).outdated.get("count")];
+  await rerunEdited(new Set(["count"]), emptyProvider, (it, summarize) => {
+    if (it.run.id === "count") reports.push(formatExplanation(withAcceptRefusal(it, summarize())));
+  });
+  expect(reports).toEqual(Array(2).fill(expect.stringContaining("then consent")));
+  await followAdvice(reports[1] ?? "", "To record it again");
+  await followAdvice(reports[1] ?? "", "then consent");
+});
+
+test("the development server advises consent for an edited notebook with private data", async () => {
+  await newPayroll();
+  const edit = (code: string) =>
+    write("posts/a.mdx", `---\nreceipt: pay\n---\n\n\`\`\`{sh}\n${code} <../pay.csv\n\`\`\`\n`);
+  write("receipts.config.mjs", 'export const codeBlocks = ["posts"];');
+  edit("wc -l");
+  await receipts("accept pay --publish stdout.txt");
+  edit("wc -c");
+  await followAdvice((await rerunForPreview({})).report.join("\n"), "has changed");
+  expect(read("accepted/pay/stdout.txt")).toContain(String(row.length));
+});
+
+test("add promises no digest for the .env file of an ordinary run", async () => {
+  newRepository({ ".gitignore": ".env\n", ".env": "TOKEN=1\n" });
+  expect(await receipts("add size -- wc -l .env")).not.toContain("will contain its digest");
 });
 
 test("rerun does not promise that accept restores a withheld output", async () => {

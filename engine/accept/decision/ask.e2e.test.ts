@@ -83,3 +83,13 @@ test("a scheduled job's --publish is not refused twice in a row", async () => {
   write("pay.csv", row.repeat(4));
   await receipts("accept count --publish count.txt");
 });
+
+test("a new input is shown and asked about, although the result is unchanged", async () => {
+  await newPayroll();
+  write("data/a.csv", "Ashby,1250\n");
+  await receipts("add towns --publish data/a.csv -- grep -rh , data");
+  await receipts("accept");
+  write("data/b.csv", "none\n");
+  expect(acceptAtTerminal("y\n").stdout).toContain("data/b.csv (5 bytes) is a new input");
+  expect(runNamed("towns").materials.map(({ publish }) => publish)).not.toContain("name");
+});

@@ -183,7 +183,9 @@ test.for(["cat pay.csv", "true"])(
     await newPipeline({ show: "echo hi" });
     write("pay.csv", row);
     editScripts({ show: `echo hi; ${step}; cp pay.csv pay-2.csv` });
-    expect(await receipts("accept", 1)).toMatch(/accept show --publish stdout.txt$/m);
+    expect(await receipts("accept", 1)).toMatch(
+      /accept show --publish stdout.txt --withhold pay-2.csv$/m,
+    );
     expect(readResult("show")).toBe("hi");
     await receipts("accept show --withhold stdout.txt");
   },

@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { listRunOutputs } from "../../paths/outputs.ts";
+import { formatIgnoreCommands } from "../../privacy/accept-command.ts";
 import { checkOtherReaders } from "../../privacy/newly-private.ts";
 import { hasGitFailed, noGitAdvice } from "../../privacy/private-files.ts";
 import { inRoot, root } from "../../project.ts";
@@ -28,7 +29,7 @@ export function checkExposure({
   if (hasGitFailed(exposed, root))
     throw new CannotRunError(`accept: ${noGitAdvice}\nNothing was accepted.`);
   throw new CannotRunError(
-    `accept: git would commit the withheld ${exposed.join(", ")}. Delete that copy, or make git ignore it and stop tracking it. If it may be public, name it with --publish. Nothing was accepted.`,
+    `accept: git would commit the withheld ${exposed.join(", ")}. If it may be public, name it with --publish. Otherwise delete that copy, or run this and accept again: ${formatIgnoreCommands(exposed).join(" && ")}\nNothing was accepted.`,
   );
 }
 

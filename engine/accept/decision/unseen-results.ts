@@ -1,6 +1,7 @@
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { sha256 } from "../../bytes.ts";
 import { listPublicOutputs, listRunOutputs } from "../../paths/outputs.ts";
+import type { GivenChoices } from "../../privacy/accept-command.ts";
 import { artifactsDirectory } from "../../project.ts";
 import { type LastExecutions, markAsNamed } from "../../runs/cache/run-cache.ts";
 import { type Execution, getOutputFiles } from "../../runs/execution/execution.ts";
@@ -8,11 +9,12 @@ import { getContentDigest } from "../../runs/inputs/content.ts";
 
 // `accept --publish` executes a run again, so it could publish another version than the one that its author has read.
 
-/** A run as it would be saved, its manifest entry, and the private sources that it reads. */
+/** A run as it would be saved, its manifest entry, the private sources that it reads, and the flags of the command. */
 export type Candidate = {
   readonly run: Run;
   readonly entry: Run;
   readonly sources: readonly string[];
+  readonly given: GivenChoices;
 };
 
 export type TypedConsent = {

@@ -24,6 +24,9 @@ export function findEntryChanges(entry: Run, current: Run): readonly Finding[] {
     ...without(before, after).map((name) =>
       createFinding("missing-output", "product", name, "is no longer written"),
     ),
+    ...without(entry.globs ?? [], current.globs ?? []).map((glob) =>
+      createFinding("missing-input", "process", entry.id, `no longer needs the glob ${glob}`),
+    ),
     ...lists.flatMap(([key, noun]) =>
       without(current[key] ?? [], entry[key] ?? []).map((name) =>
         createFinding(

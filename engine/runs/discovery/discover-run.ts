@@ -2,6 +2,7 @@ import { type ExecutedRun, type ExecutionContext, repeatRun } from "../execution
 import { isAsDeclared } from "../execution/execution.ts";
 import type { Executor } from "../execution/executor.ts";
 import { getRunOptions } from "../manifest/run-options.ts";
+import { withoutSkippedMatches } from "./skipped-matches.ts";
 
 /** Brings the inputs and outputs of an observed run up to date. Returns a declared run unchanged. */
 export async function discoverRun(
@@ -11,7 +12,8 @@ export async function discoverRun(
 ): Promise<ExecutedRun> {
   if (!getRunOptions(executed.run).isTraced) return executed;
   const { confirmInputs } = await import("./confirm.ts");
-  const confirmed = await confirmInputs(executed.run, executed.execution, executor);
+  const { run, execution } = await withoutSkippedMatches(executed, executor);
+  const confirmed = await confirmInputs(run, execution, executor);
   const hasFailed =
     confirmed.differences.length > 0 || !isAsDeclared(confirmed.run, confirmed.execution);
   return hasFailed ? confirmed : repeatRun(confirmed, executor, context);

@@ -1,17 +1,23 @@
 import path from "node:path";
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
+import { sha256 } from "../../bytes.ts";
 import { everyFile, isGlob, isWithin, matchesGlob } from "../../paths/globs.ts";
-import { getOutputPath } from "../../paths/outputs.ts";
+import { getOutputPath, listRunOutputs } from "../../paths/outputs.ts";
 import type { Accesses } from "../execution/tracing/accesses.ts";
 import { findOwningDatabase } from "../inputs/databases.ts";
+import { hasDigest, isBlank } from "../inputs/digest-keys.ts";
 import { listOpenErrors } from "../inputs/missed-inputs.ts";
 import { getKindOnDisk } from "../inputs/project-view.ts";
 import type { RunGraph } from "../inputs/run-graph.ts";
+import { normalizeOutput } from "../variation.ts";
+import type { Observation } from "./observe.ts";
 
 // The manifest says that a withheld file exists elsewhere. Without it, many commands exit with 0 and a wrong result.
 
 /** What a command did. Without a trace, only its complaints show what it looked for. */
-type Evidence = { readonly accesses: Accesses | undefined; readonly stderr: Buffer };
+type Evidence = { readonly accesses: Accesses | undefined; readonly stderr: Buffer } & Partial<
+  Pick<Observation, "stdout" | "written">
+>;
 
 /** Describes a withheld file of any run that a command has looked for in vain. The command is the subject. */
 export function describeMissedWithheld(
@@ -75,15 +81,18 @@ function createSearchTest(run: Run, { accesses, stderr }: Evidence): (file: stri
 
 /**
  * Returns a missing file that the run's glob used to match, if the command still lists its directory. Another private or
- * new match shows that this is no clone, and that the file was deleted or renamed.
+ * new match shows that this is no clone, and that the file was deleted or renamed. An unchanged result does not depend on it.
  */
 function findLostMatch(
   run: Run,
-  { accesses }: Evidence,
+  { accesses, stdout, written }: Evidence,
   graph: RunGraph,
   missing: readonly string[],
 ): string | undefined {
-  const { globs = [], materials = [] } = graph.runs.find(({ id }) => id === run.id) ?? {};
+  const entry = graph.runs.find(({ id }) => id === run.id);
+  if (entry === undefined || (stdout && written && isAccepted(entry, stdout, written)))
+    return undefined;
+  const { globs = [], materials } = entry;
   const inputs = new Set(materials.map(({ name }) => name));
   const withheld = new Set(
     graph.runs.flatMap((each) => each.materials.filter(isWithheld).map(({ name }) => name)),
@@ -99,4 +108,11 @@ function findLostMatch(
       accesses?.project.get(path.posix.dirname(file))?.uses.has("list") &&
       globs.some((it) => it !== everyFile && matchesGlob(it, file) && hasOnlyPublicMatches(it)),
   );
+}
+
+function isAccepted(entry: Run, stdout: Buffer, written: Observation["written"]): boolean {
+  return listRunOutputs(entry).every(({ part, file, path: name, digest }) => {
+    const bytes = part === "product" ? written.get(name) : file === "stdout.txt" && stdout;
+    return bytes && !isBlank(digest) && hasDigest(digest, sha256(normalizeOutput(entry, bytes)));
+  });
 }
