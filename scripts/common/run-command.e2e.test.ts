@@ -5,10 +5,10 @@ import { includesNightly, nightly } from "../../tests/support/nightly.ts";
 import { inRoot } from "./paths.ts";
 
 const { scripts } = JSON.parse(readFileSync(inRoot("package.json"), "utf8"));
-const launcher = "node scripts/start.mjs ";
+const launcher = /^(?:node|tsx) scripts\/start\.mjs /;
 const ownScripts = Object.entries<string>(scripts)
-  .filter(([, command]) => command.startsWith(launcher))
-  .map(([name, command]) => ({ name, file: inRoot(command.slice(launcher.length)) }));
+  .filter(([, command]) => launcher.test(command))
+  .map(([name, command]) => ({ name, file: inRoot(command.replace(launcher, "")) }));
 
 test.each([
   ["--unheard-of", "unknown option --unheard-of"],

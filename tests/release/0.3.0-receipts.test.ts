@@ -18,7 +18,9 @@ describe("a project created by release 0.3.0", () => {
       const { inProject, receipts } = openProject();
       writeFileSync(inProject(name), text);
       receipts("rerun", 1);
-      receipts("accept");
+      // The project has a private file, so a new input needs a decision.
+      receipts("accept", 1);
+      receipts(`accept --publish ${name}`);
       const files = readTree(inProject("."));
       expect(files["accepted/sales/total/total.json"]).toContain(total);
       expect(files["README.md"]).toContain(`-->${total}<`);

@@ -18,7 +18,7 @@ describe("a project created by release 0.4.0", () => {
     rmSync(inProject("data/latest.csv"));
     symlinkSync("2025.csv", inProject("data/latest.csv"));
     receipts("rerun", 1);
-    receipts("accept");
+    receipts("accept --publish data/2025.csv");
     expect(readFileSync(inProject("docs/sales.txt"), "utf8")).toBe("- North: 1200\n");
   });
 });

@@ -256,6 +256,7 @@ describe("the live ledger", () => {
       await press("Record a payment");
       expect(await press("Write off 500 yen")).toContain("Jonas owes Mika nothing");
       expect(await press("Start over")).toContain("reset to its initial state");
+      await form("Payment or write-off").getByLabel("Debtor").selectOption({ label: "Asha" });
     });
   });
 
