@@ -45,8 +45,10 @@ test("the components' examples in the reference and in the guide to showing resu
   );
   const shell = { directory, environment: userEnvironment };
   followGuide([...listExamples("receipts/markdown"), ...data], shell);
+  // The starter has no runs of yichus or evenly. views-guide.test.ts covers their components.
   const body = listExamples("receipts/components")
     .map(({ text }) => text)
+    .filter((text) => !/run="(?:tickets|last-seat|costs\/ledger|credits)"/.test(text))
     .join("\n");
   writeFileSync(
     `${directory}/src/posts/all.mdx`,
