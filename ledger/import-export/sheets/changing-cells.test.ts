@@ -38,6 +38,8 @@ test.each([
   ["Statut", "Validé", "Annulé", canceled],
   ["状態", "完了", "取引キャンセル", canceled],
   ["Cancelled", "FALSE", "TRUE", canceled],
+  ["Fee", "0.00", "4.00", "a fee"],
+  ["Amount (fee)", "", "$0.25", "a fee"],
 ])("the column %j with %j and %j is refused for %s", async (headers, first, second, meaning) => {
   expect(await convert(headers, [`10,${first}`, `7,${second}`])).toMatchObject({
     status: 2,
@@ -61,7 +63,7 @@ test.each([
   },
 );
 
-test("a column of shops is refused if one cell is another member", async () => {
+test("an unknown column is refused if a cell has the name of a member other than the payer", async () => {
   expect(await convert("To", ["10,Rosa", "7,Ann"])).toMatchObject({
     status: 2,
     err: expect.stringContaining('the column "To" names members, as in "Ann"'),
@@ -75,6 +77,7 @@ test("a row without an amount is told what to do", async () => {
 
 test.each([
   ["Type", "10,Sale", "-7,Return"],
+  ["Fee", "10,0.00", "7,waived"],
   ["Method", "10,Cash", "-7,Debit"],
   ["To", "10,Rosa", "7,Ann's Bakery"],
   ["State", "10,COMPLETED", "7,Pending"],
