@@ -61,7 +61,7 @@ test.for<[FailureKind, string, string]>([
     "t.n = 2 instead of 1",
   ],
 ])("the worst failure is of the kind %s for `%s`", async ([kind, sql, difference]) => {
-  const race = await raceSql(sql, { stopsAtWrongData: true });
+  const race = await raceSql(sql, { stopsAt: "wrong data" });
   expect(getWorstKind(race)).toBe(kind);
   expect(race.levels[0]?.undecidedCode).toBe(kind === "data" ? "first_violation" : undefined);
   expect(renderRaceText(race, 100)).toContain(difference);
@@ -123,7 +123,7 @@ test.for<[string, string[], FailureKind?]>([
   async ([sql, ignoredTables, kind]) => {
     const race = await raceSql(`${sql} ${writeToken}`, {
       ignoredTables,
-      stopsAtWrongData: true,
+      stopsAt: "wrong data",
       mode: { preemptionsMax: 1 },
     });
     expect([getWorstKind(race), isPassingRace(race)]).toEqual([kind, kind === undefined]);

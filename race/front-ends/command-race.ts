@@ -119,7 +119,7 @@ function getCommonOptions(
     },
     runsMax: options.runs,
     stepsMax: options.steps,
-    stopsAtFirst: options.first,
+    stopsAt: options.first ? ("violation" as const) : undefined,
     failsOnErrors: options.strict,
     onRun: (level: IsolationLevel, runs: number) => progress(`${level}: ${runs} interleavings run`),
   };

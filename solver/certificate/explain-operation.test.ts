@@ -43,3 +43,13 @@ test.each([
       expect(getReasons(compact, id)).toEqual(getReasons(full, id));
   },
 );
+
+test("the compact form of a result that does not list a changed key throws", async () => {
+  const sources = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"].map(read);
+  const result = await admit({ sources, batch: read("batch-sample.json") });
+  if (!result.ok) throw new Error(result.printed);
+  const full = decodeAdmission(result.document);
+  expect(() => [...streamCompactJson({ ...full, keys: full.keys.slice(1) })]).toThrow(
+    'the result does not list the key "A"',
+  );
+});

@@ -64,7 +64,7 @@ test.for(faults)("the passing race %s fails %s", async ([name, , protection, rep
     source: { path: `${name}.sql`, sha256: "0".repeat(64) },
     levels: ["read committed"],
     runsMax: 2000,
-    stopsAtFirst: true,
+    stopsAt: "violation",
   });
   expect(levels[0]?.outcomes[0]).toMatchObject({
     broken: expect.arrayContaining([0]),

@@ -9,14 +9,15 @@ import { findEnclosingDependency } from "./dependencies.ts";
 import { isNeverInput } from "./project-view.ts";
 
 // A symbolic link between two places in the project stays a link in a workspace, and the file behind it is an input
-// under its real name. Any other link is replaced by the file or directory that it leads to.
+// under its real name, because privacy is decided by that name. Any other link is replaced by the file or directory that
+// it leads to, because a workspace does not have its target.
 
 export type Link = NonNullable<Run["links"]>[number];
 
 /** A path without links, and the links that led to it. */
 export type ResolvedPath = { readonly name: string; readonly links: readonly Link[] };
 
-/** Linux gives up on a longer chain too. */
+/** A longer chain is left unresolved, which ends a cycle of links. Linux gives up on it too. */
 const chainLengthMax = 40;
 
 /** Follows the links in a path. `getTarget` returns undefined for a name that is no link. */
@@ -25,20 +26,20 @@ export function followLinks(
   getTarget: (name: string) => string | undefined,
 ): ResolvedPath {
   const links: Link[] = [];
-  let parts = start.split("/");
-  for (let count = 1; count <= parts.length && links.length < chainLengthMax; count += 1) {
-    const name = parts.slice(0, count).join("/");
-    const target = getTarget(name);
-    if (target === undefined) continue;
-    links.push({ name, target });
-    [parts, count] = [[...target.split("/"), ...parts.slice(count)], 0];
+  let name = start;
+  while (links.length < chainLengthMax) {
+    // A target may itself lead through a link, so each search starts at the project's root.
+    const link = findFirstLink(name, getTarget);
+    if (link === undefined) break;
+    links.push(link);
+    name = link.target + name.slice(link.name.length);
   }
-  return { name: parts.join("/"), links };
+  return { name, links };
 }
 
 /**
  * Follows the project's links in a path, as a run sees them. A link stays replaced if the run lists files at or below
- * its name, as runs of earlier releases do.
+ * its name, as runs of earlier releases do, because the run's digests are stored under those names.
  */
 export function resolveLinks(name: string, run: Run): ResolvedPath {
   const isReplaced = (link: string) =>
@@ -49,11 +50,12 @@ export function resolveLinks(name: string, run: Run): ResolvedPath {
       ...(run.directories ?? []),
       ...(run.temporary ?? []),
     ].some((each) => isWithin(each, link));
-  let replaced: string | undefined;
+  // The links behind a replaced one are replaced too, because the workspace has a copy there.
+  let isInCopy = false;
   return followLinks(name, (each) => {
-    if (replaced !== undefined || !isLink(each)) return undefined;
+    if (isInCopy || !isLink(each)) return undefined;
     const target = isReplaced(each) ? undefined : readProjectLink(each);
-    if (target === undefined) replaced = each;
+    isInCopy = target === undefined;
     return target;
   });
 }
@@ -72,6 +74,20 @@ export function withCurrentLinks({ links = [], ...run }: Run): Run {
     return target === undefined ? [] : [{ name, target }];
   });
   return withLinks(run, current);
+}
+
+/** Finds the outermost link in a path. */
+function findFirstLink(
+  start: string,
+  getTarget: (name: string) => string | undefined,
+): Link | undefined {
+  const parts = start.split("/");
+  for (const index of parts.keys()) {
+    const name = parts.slice(0, index + 1).join("/");
+    const target = getTarget(name);
+    if (target !== undefined) return { name, target };
+  }
+  return undefined;
 }
 
 function isLink(name: string): boolean {

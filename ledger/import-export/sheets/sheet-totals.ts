@@ -5,7 +5,7 @@ type SummedRow = {
   /** Empty if the row has no date. */
   readonly day: string;
   readonly title: string;
-  readonly currency: string;
+  readonly currency: string | undefined;
   readonly total: bigint;
   readonly payerKey: string;
   readonly receiver: string;

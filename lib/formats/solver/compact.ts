@@ -56,12 +56,13 @@ export const compactSchema = z.strictObject({
 
 export type CompactAdmission = z.infer<typeof compactSchema>;
 
+type KeyIndexes = ReadonlyMap<string, number>;
+
 /** Yields the compact form in chunks, one operation per line. */
 export function* streamCompactJson(admission: LazyAdmission): Generator<string> {
   const { state, handlers, scale, sources, batch, carried, searchBound, mode } = admission;
   const { database, components, order, price, replay } = admission;
-  const { bounds, keys } = indexBounds(admission.keys);
-  const keyIndexes = new Map(keys.map(([key], index) => [key, index]));
+  const { bounds, keys, keyIndexes } = indexKeys(admission.keys);
   const leadingFields = {
     schema: "yichus.compact/1",
     state,
@@ -79,7 +80,7 @@ export function* streamCompactJson(admission: LazyAdmission): Generator<string> 
   let separator = "\n";
   for (const operation of admission.operations) {
     const changes = (isSerial ? [] : operation.effects).flatMap(({ key, delta }) => [
-      keyIndexes.get(key) ?? 0,
+      getKeyIndex(keyIndexes, key),
       delta,
     ]);
     const verdict = isSerial ? omitInput(operation) : toCompactVerdict(operation);
@@ -114,8 +115,10 @@ function omitInput({ input: _, ...withoutInput }: AdmissionOperation): unknown {
   return withoutInput;
 }
 
-/** Lists each distinct bound once, and lets keys refer to bounds by index. */
-function indexBounds(keys: Iterable<AdmissionKey>): Pick<CompactAdmission, "bounds" | "keys"> {
+/** Lists each distinct bound once, and lets keys refer to bounds by index. A result lists a sum after its keys. */
+function indexKeys(
+  keys: Iterable<AdmissionKey>,
+): Pick<CompactAdmission, "bounds" | "keys"> & { readonly keyIndexes: KeyIndexes } {
   const bounds: CompactAdmission["bounds"] = [];
   const boundIndexes = new Map<string, number>();
   const keyIndexes = new Map<string, number>();
@@ -128,14 +131,21 @@ function indexBounds(keys: Iterable<AdmissionKey>): Pick<CompactAdmission, "boun
       return boundIndex;
     });
     keyIndexes.set(key, compactKeys.length);
-    const summedKeyIndexes = sumOf?.map((summedKey) => keyIndexes.get(summedKey) ?? 0);
+    const summedKeyIndexes = sumOf?.map((summedKey) => getKeyIndex(keyIndexes, summedKey));
     compactKeys.push(
       summedKeyIndexes === undefined
         ? [key, initial, keyBoundIndexes]
         : [key, initial, keyBoundIndexes, summedKeyIndexes],
     );
   }
-  return { bounds, keys: compactKeys };
+  return { bounds, keys: compactKeys, keyIndexes };
+}
+
+function getKeyIndex(keyIndexes: KeyIndexes, key: string): number {
+  const index = keyIndexes.get(key);
+  if (index === undefined)
+    throw new Error(`the result does not list the key ${JSON.stringify(key)}`);
+  return index;
 }
 
 /**

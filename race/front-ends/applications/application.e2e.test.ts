@@ -175,7 +175,10 @@ test.for([
 
 test("a table that looked read-only is included in the race once an interleaving writes to it", async () => {
   const rule = ["select count(*) <= 1 from flags"];
-  const result = await raceRoute("rare/users", { rule, stopsAtFirst: !includesNightly });
+  const result = await raceRoute("rare/users", {
+    rule,
+    stopsAt: includesNightly ? undefined : "violation",
+  });
   expect(result.levels[0]?.notes?.join()).toContain("took no step");
   expect(result.levels[0]?.outcomes[0]?.broken).toEqual([0]);
   if (includesNightly)
@@ -200,7 +203,7 @@ test("when an in-memory cache hides a write, the race throws an error that sugge
   const result = await raceRoute("cached", {
     rule: [soldOnceRule],
     restart: true,
-    stopsAtFirst: true,
+    stopsAt: "violation",
   });
   expect(result.levels[0]?.outcomes[0]?.broken).toEqual([0]);
 });

@@ -39,7 +39,7 @@ function raceStore(flags: Partial<ApplicationFlags>): Promise<RaceResult> {
     source: { path: "store", sha256: "0".repeat(64) },
     levels: ["read committed"],
     runsMax: 2000,
-    stopsAtFirst: true,
+    stopsAt: "violation",
     directory: fileURLToPath(new URL("fixture", import.meta.url)),
     watchMs: 20,
   });

@@ -29,7 +29,7 @@ export type CallsRaceResult = RaceRun & {
 };
 
 export type RaceCallsOptions = RaceOptions &
-  Pick<RaceSettings, "onViolation" | "stopsAtEarlyReport" | "purpose"> & {
+  Pick<RaceSettings, "onViolation" | "stopsAt" | "purpose"> & {
     readonly mode?: RaceMode;
   };
 
@@ -72,8 +72,7 @@ export async function runRacePass(
     source: labels?.source ?? { path: callNames.join(", "), sha256: "0".repeat(64) },
     levels: [isolation],
     runsMax: request.runs ?? runsMaxDefault,
-    stopsAtFirst: request.first,
-    stopsAtEarlyReport: request.stopsAtEarlyReport,
+    stopsAt: request.first ? "violation" : request.stopsAt,
     purpose: request.purpose,
     failsOnErrors: request.strict,
     onViolation: request.onViolation,

@@ -201,7 +201,7 @@ async function runRequests(
     {
       ...options,
       source: { ...options.source, path: formatRequests(requests) },
-      stopsAtWrongData: true,
+      stopsAt: "wrong data",
       sharedWatch: watch === "shared" ? createSharedWatch(copies, watched, numbers) : undefined,
       adaptBackend: (backend) =>
         adaptToRecording(

@@ -38,7 +38,7 @@ async function runRace({ ana, ben = ana, rule, setup = "" }: Case, stopsAtFirst 
     source: { path: "race.sql", sha256: "0".repeat(64) },
     levels: ["read committed"],
     runsMax: 200,
-    stopsAtFirst,
+    stopsAt: stopsAtFirst ? "violation" : undefined,
     sources,
   });
   return { race, sources };

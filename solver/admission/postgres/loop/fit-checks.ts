@@ -13,6 +13,7 @@ import type { BalanceTable } from "../table/table.ts";
 import type { FitChecks } from "./loop-sql.ts";
 import { createLoopSql, createsRows, getValue } from "./operation-sql.ts";
 import { formatIf, type Lines, undoIf } from "./plpgsql.ts";
+import { variables } from "./variables.ts";
 
 // The checks of the operation loop. They pass only if a step of `runSerially` would admit the operation without a warning.
 // They may fail in any other case, because the solver judges each operation that is undone.
@@ -46,7 +47,7 @@ export function buildFitChecks(
     reach.hasChildTables ||
     summedKeys.size > 0 ||
     createsRows(target);
-  const hasMisfit = `exists (select ${fromRows("yichus_keys")} and (${fits}) is not true)`;
+  const hasMisfit = `exists (select ${fromRows(variables.keys)} and (${fits}) is not true)`;
   const statements = [
     ...inputChecks,
     ...undoIf(hasMisfit, "misfit"),
@@ -54,7 +55,7 @@ export function buildFitChecks(
   ];
   const isIntended = `a.${quoteColumns(table).balance} = ${balanceBefore} + ${delta}`;
   const verifyBalances = undoIf(
-    `(select count(*) ${fromRows("yichus_scope")} and ${isIntended}) <> cardinality(yichus_names)`,
+    `(select count(*) ${fromRows(variables.scope)} and ${isIntended}) <> cardinality(${variables.names})`,
     "doubt",
   );
   return {
@@ -73,8 +74,8 @@ export function buildFitChecks(
 function formatInputChecks(table: BalanceTable, legCount: number): Lines {
   if (!hasInputConditions(table)) return [];
   return [
-    `yichus_failed := ${selectInputFailures(table, getValue("legs"), legCount)};`,
-    ...undoIf("json_array_length(yichus_failed) > 0", "misfit"),
+    `${variables.failed} := ${selectInputFailures(table, getValue("legs"), legCount)};`,
+    ...undoIf(`json_array_length(${variables.failed}) > 0`, "misfit"),
   ];
 }
 
@@ -87,11 +88,11 @@ function formatSumCheck({ kind, limit, sumOf }: RuleBound, scale: number): Lines
   if (sumOf === undefined || isRowExpression(limit)) return [];
   const members = `${formatKeys(sumOf)}::text[]`;
   const beyond = kind === "at_least" ? ">" : "<";
-  const fits = `select sum(delta) ${beyond} 0 or sum((yichus_before ->> name)::numeric + delta) ${beyond}= ${formatUnits(fromBigInt(limit), scale)}
+  const fits = `select sum(delta) ${beyond} 0 or sum((${variables.before} ->> name)::numeric + delta) ${beyond}= ${formatUnits(fromBigInt(limit), scale)}
       from (select name, coalesce(credits, 0) - coalesce(debits, 0) as delta
-        from unnest(yichus_names, yichus_debits, yichus_credits) as n (name, debits, credits)) as changes
+        from unnest(${variables.names}, ${variables.debits}, ${variables.credits}) as n (name, debits, credits)) as changes
       join unnest(${members}) as name using (name)`;
-  const isTouched = `yichus_names[1:cardinality(yichus_keys)] && ${members}`;
+  const isTouched = `${variables.names}[1:cardinality(${variables.keys})] && ${members}`;
   return formatIf(isTouched, undoIf(`(${fits}) is not true`, "misfit"));
 }
 
@@ -111,9 +112,11 @@ function formatLaterCheck(
     { formatKeys, bounds, row, testsConditions: false },
   );
   const check = undoIf(
-    `exists (select ${fromRows("yichus_keys")} and (${holds}) is not true)`,
+    `exists (select ${fromRows(variables.keys)} and (${holds}) is not true)`,
     "misfit",
-    [`yichus_after := ${selectRows("yichus_scope")};`],
+    [`${variables.after} := ${selectRows(variables.scope)};`],
   );
-  return serialCause === undefined ? formatIf("cardinality(yichus_new) > 0", check) : check;
+  return serialCause === undefined
+    ? formatIf(`cardinality(${variables.newNames}) > 0`, check)
+    : check;
 }

@@ -6,14 +6,14 @@ declare
   yichus_scope text[];
   yichus_names text[];
   yichus_new text[];
-  yichus_inserted text[];
   yichus_before jsonb;
+  yichus_after json;
+  yichus_failed json;
+  yichus_inserted text[];
   yichus_is_recorded boolean;
   yichus_had_misfit boolean;
   yichus_read json;
   yichus_preview json;
-  yichus_after json;
-  yichus_failed json;
   yichus_forecast json;
   yichus_pg_exception_detail text;
   yichus_pg_exception_hint text;

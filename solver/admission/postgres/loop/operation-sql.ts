@@ -1,6 +1,7 @@
 import type { CommitTarget } from "../commit/target.ts";
 import { formatSelectItems } from "../table/row-expressions.ts";
 import * as sql from "../table/statements.ts";
+import { variables } from "./variables.ts";
 
 // SQL for the values and the rows of the operation that the loop is running.
 
@@ -24,18 +25,19 @@ export const loopValueNames = [
 export function createLoopSql({ table }: CommitTarget) {
   const { key, balance } = sql.quoteColumns(table);
   // Subscripts are cheaper than a join with the arrays, because the plan is initialized for each operation.
-  const pick = (array: string) => `${array}[array_position(yichus_names, ${key.text} collate "C")]`;
+  const pick = (array: string) =>
+    `${array}[array_position(${variables.names}, ${key.text} collate "C")]`;
   const totals = {
-    key: pick("yichus_names"),
-    debits: pick("yichus_debits"),
-    credits: pick("yichus_credits"),
+    key: pick(variables.names),
+    debits: pick(variables.debits),
+    credits: pick(variables.credits),
   };
   const fromRows = (keys: string) => `from ${table.sql} as a where ${key.isAnyOf(keys)}`;
   const items = `${key.text}, a.${balance}::text${formatSelectItems(table.rowExpressions)}`;
   return {
     totals,
     delta: `(coalesce(${totals.credits}, 0) - coalesce(${totals.debits}, 0))`,
-    balanceBefore: `(yichus_before ->> ${key.text})::numeric`,
+    balanceBefore: `(${variables.before} ->> ${key.text})::numeric`,
     fromRows,
     /** Selects the rows as `readRows` does, as JSON. */
     selectRows: (keys: string) =>
