@@ -93,6 +93,13 @@ describe("a service without writesPer", () => {
     expect(await admitThree("", { writes: toWrites(rest) })).toMatchObject({ commits: 1 });
   });
 
+  test("that groups by ordinal runs beside a trigger on the balance table", async () => {
+    const setup = `${createFunction("null")};
+    create trigger run after update on accounts for each row execute function run()`;
+    const writes = toWrites("count(*) from admitted group by operation_id, ordinal");
+    expect(await admitThree(setup, { writes })).toMatchObject({ log: "2,2,2" });
+  });
+
   test.for([
     "ordinal from admitted on conflict do nothing",
     "(select max(n) from log) + ordinal from admitted order by ordinal",

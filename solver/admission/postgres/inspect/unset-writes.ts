@@ -6,12 +6,7 @@ import type { WriteIsolation } from "./write-isolation.ts";
 
 type Write = { readonly label: string; readonly sql: string; readonly plan: PlanNode | undefined };
 
-type Schedule = WriteIsolation & { readonly hasBalanceTriggers: boolean };
-
-/** Matches `order by ordinal` and `order by account desc, a.ordinal`. */
-const sortPattern = /\border\s+by\s+(?:[\w."]+(?:\s+(?:asc|desc))?\s*,\s*)*(?:\w+\.)?ordinal\b/gi;
-
-/** Also matches `group by operation_id, a.ordinal` and `order by min(ordinal)`. */
+/** Matches `order by account desc, a.ordinal`, `group by operation_id, ordinal` and `order by min(ordinal)`, whose results are the same either way. */
 const sortOrGroupPattern =
   /\b(?:order|group)\s+by\s+(?:[\w."]+(?:\s+(?:asc|desc))?\s*,\s*)*(?:(?:min|max)\s*\(\s*)?(?:\w+\.)?ordinal\b/gi;
 
@@ -25,33 +20,30 @@ const wholeRowPattern = /ROW\(+\w+\.leg ->> 0\)|\.\*[,)]/;
 /** Throws an `AdmissionError` if one of the writes needs `writesPer`. */
 export function checkUnsetWrites(
   writes: readonly Write[],
-  { isBatchable, isGroupable, hasBalanceTriggers }: Schedule,
+  { isBatchable, isGroupable }: WriteIsolation,
   isService: boolean,
 ): void {
-  // A service that groups by `ordinal` may rely on a transaction for each operation, which these triggers would notice.
-  const harmlessUses = isService && hasBalanceTriggers ? sortPattern : sortOrGroupPattern;
   for (const [index, write] of writes.entries()) {
     if (isBatchable[index]) continue;
     if (!isService && !isGroupable[index]) {
       throw new AdmissionError(
         "setup",
-        `The result of ${write.label} may depend on how often it runs. Add "writesPer": "operation" to the rules to run the writes for each operation, or "writesPer": "batch" to run them once for the batch. To keep the result of yichus 0.17, choose "batch", unless a write is right only for one operation at a time, as "set n = n + 1" is.`,
+        `The result of ${write.label} may depend on how often it runs. Add "writesPer": "operation" to the rules to run the writes for each operation, or "writesPer": "batch" to run them once for the batch. A write such as "set n = n + 1" is right only with "operation".`,
       );
     }
-    if (readsOrdinal(write, harmlessUses)) {
-      const setting = isService ? '"operation", and set batchMax: 1' : '"batch"';
+    if (readsOrdinal(write)) {
       throw new AdmissionError(
         "setup",
-        `The result of ${write.label} may depend on "ordinal". Add "writesPer": "operation" to the rules, with which it is always 1, or "writesPer": "batch", with which it counts the operations of a batch. To keep the result of yichus 0.17, choose ${setting}.`,
+        `The result of ${write.label} may depend on "ordinal". Add "writesPer": "operation" to the rules, with which it is always 1, or "writesPer": "batch", with which it counts the operations of a batch.`,
       );
     }
   }
 }
 
-/** Returns whether a statement reads `ordinal` other than in the `harmlessUses`. */
-function readsOrdinal({ sql, plan }: Write, harmlessUses: RegExp): boolean {
+/** Returns whether a statement reads `ordinal` other than to sort or to group. */
+function readsOrdinal({ sql, plan }: Write): boolean {
   const isRanked = /\b(?:row_number|rank|dense_rank)\s*\(/i.test(sql);
-  if (/\bordinal\b/i.test(isRanked ? sql : sql.replaceAll(harmlessUses, ""))) return true;
+  if (/\bordinal\b/i.test(isRanked ? sql : sql.replaceAll(sortOrGroupPattern, ""))) return true;
   const planText = JSON.stringify(plan ?? "");
   return (
     planText.includes("->> 0)") && (allColumnsPattern.test(sql) || wholeRowPattern.test(planText))
