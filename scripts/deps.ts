@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
-import { tryParseJson } from "receipts/runs/index.ts";
+import { tryParseJson } from "@receipts/formats/json/try-parse-json.ts";
 import * as z from "zod";
 import { inRoot } from "./common/paths.ts";
 import { runAsScript } from "./common/run-command.ts";

@@ -1,6 +1,7 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { findJsonDifferences } from "@receipts/formats/json/json-difference.ts";
-import { sha256, tryParseJson } from "../bytes.ts";
+import { tryParseJson } from "@receipts/formats/json/try-parse-json.ts";
+import { sha256 } from "../bytes.ts";
 import { listPublicOutputs } from "../paths/outputs.ts";
 import { isSecret } from "../privacy/credentials.ts";
 import { findChangedOutputs, findFailures } from "../runs/comparison/compare.ts";

@@ -1,6 +1,7 @@
 import type { CorrectedValue } from "@receipts/formats/engine/corrections.ts";
 import { splitPointer } from "@receipts/formats/json/json-pointer.ts";
-import { isText, sha256, tryParseJson } from "../bytes.ts";
+import { tryParseJson } from "@receipts/formats/json/try-parse-json.ts";
+import { isText, sha256 } from "../bytes.ts";
 import { findAnnouncements } from "../results/announcements.ts";
 import { isReadAsCsv } from "../results/csv.ts";
 import { decodeResultText, decodeTerminalText, isStreamName } from "../results/result-text.ts";

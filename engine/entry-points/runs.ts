@@ -2,7 +2,7 @@
 
 // Executing runs and comparing their outputs.
 
-export { sha256, tryParseJson } from "../bytes.ts";
+export { sha256 } from "../bytes.ts";
 export { readAcceptedOutputs } from "../runs/comparison/accepted-files.ts";
 export type { RunComparison } from "../runs/comparison/compare.ts";
 export { execute } from "../runs/execution/execute.ts";

@@ -1,12 +1,9 @@
 // Compares JSON texts regardless of their formatting.
 
+import { tryParseJson } from "@receipts/formats/json/try-parse-json.ts";
+
 export function isJson(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
+  return tryParseJson(text) !== undefined;
 }
 
 /** Returns the tokens of a JSON text on separate lines. Parsing it instead would round large numbers. */

@@ -1,7 +1,8 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
+import { tryParseJson } from "@receipts/formats/json/try-parse-json.ts";
 import { z } from "zod";
-import { sha256, tryParseJson } from "../bytes.ts";
+import { sha256 } from "../bytes.ts";
 import { UnusableFileError } from "../unusable-file.ts";
 import { readInside } from "./files.ts";
 import {

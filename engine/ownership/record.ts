@@ -1,7 +1,7 @@
 import { appendFileSync, lstatSync, mkdirSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { tryParseJson } from "@receipts/formats/json/try-parse-json.ts";
 import { z } from "zod";
-import { tryParseJson } from "../bytes.ts";
 
 // The record of the files that receipts wrote into one directory. It is a log with one JSON array per line. A file
 // is logged as `writing` before it appears and as `written` afterwards, so a killed process leaves no file

@@ -1,6 +1,7 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { tryParseJson } from "@receipts/formats/json/try-parse-json.ts";
 import { z } from "zod";
-import { sha256, tryParseJson } from "../bytes.ts";
+import { sha256 } from "../bytes.ts";
 import { listRunOutputs } from "../paths/outputs.ts";
 import {
   acceptedDirectory,

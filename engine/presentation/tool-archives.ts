@@ -1,6 +1,7 @@
 import { hash } from "node:crypto";
 import { posix, relative } from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { tryParseJson } from "@receipts/formats/json/try-parse-json.ts";
 import { publishedTools } from "@receipts/formats/site/published-tools.ts";
 import { memoizeByBytes } from "./memoize.ts";
 import type { ReadBytes } from "./results.ts";
@@ -17,13 +18,7 @@ export type UsedTool = {
   readonly archive: ToolArchive | undefined;
 };
 
-const parseJson = memoizeByBytes((bytes): unknown => {
-  try {
-    return JSON.parse(new TextDecoder().decode(bytes));
-  } catch {
-    return undefined;
-  }
-});
+const parseJson = memoizeByBytes((bytes) => tryParseJson(new TextDecoder().decode(bytes)));
 
 const getIntegrity = memoizeByBytes((bytes) => `sha512-${hash("sha512", bytes, "base64")}`);
 

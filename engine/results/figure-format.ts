@@ -1,3 +1,5 @@
+import { formatThousands } from "@receipts/formats/text/thousands.ts";
+
 export type NumberFormat = Intl.NumberFormatOptions & {
   /** The power of ten by which the number is multiplied first: 3 turns seconds into milliseconds. */
   readonly scale?: number | undefined;
@@ -36,7 +38,7 @@ export function formatFigureValue(
     return new Intl.NumberFormat(language, format).format(scaleNumber(text, format.scale));
   }
   // A number with a leading zero, such as a postal code, is not grouped.
-  const digits = format === "grouped" ? text.replace(/(?<=^-?)[1-9]\d*/, groupThousands) : text;
+  const digits = format === "grouped" ? text.replace(/(?<=^-?)[1-9]\d*/, formatThousands) : text;
   return digits.replace(/^-/, "\u2212");
 }
 
@@ -61,9 +63,4 @@ export function applyFormatDefaults(format: FigureFormat | undefined): FigureFor
     notation !== "standard" ||
     given.some(([name]) => /(?:Fraction|Significant)Digits$|^rounding/.test(name));
   return { signDisplay: "negative", ...(!rounds && defaultRounding), ...Object.fromEntries(given) };
-}
-
-function groupThousands(digits: string): string {
-  const first = digits.length % 3 || 3;
-  return digits.slice(0, first) + digits.slice(first).replaceAll(/\d{3}/g, ",$&");
 }

@@ -6,8 +6,9 @@ import {
   type RunEnvironment,
   sandboxesFileName,
 } from "@receipts/formats/engine/sandboxes.ts";
+import { tryParseJson } from "@receipts/formats/json/try-parse-json.ts";
 import { z } from "zod";
-import { sha256, tryParseJson } from "../bytes.ts";
+import { sha256 } from "../bytes.ts";
 import { changeFiles } from "../ownership/owned-directory.ts";
 import { findWithheldFiles } from "../privacy/withheld-files.ts";
 import { root } from "../project.ts";

@@ -1,8 +1,8 @@
 import type { IncomingHttpHeaders } from "node:http";
 import { setTimeout as wait } from "node:timers/promises";
 import { HttpClient } from "@actions/http-client";
+import { tryParseJson } from "@receipts/formats/json/try-parse-json.ts";
 import * as z from "zod";
-import { tryParseJson } from "../bytes.ts";
 
 /** Returns the invisible first line of a project's comment, by which the next push finds it. */
 export function getCommentMarker(projectPath: string): string {
@@ -171,9 +171,7 @@ function toGitHubError(
 }
 
 function parseErrorMessage(responseText: string): string {
-  try {
-    return z.object({ message: z.string() }).parse(JSON.parse(responseText)).message;
-  } catch {
-    return "";
-  }
+  return (
+    z.object({ message: z.string() }).safeParse(tryParseJson(responseText)).data?.message ?? ""
+  );
 }

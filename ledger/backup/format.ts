@@ -1,3 +1,4 @@
+import { tryParseJson } from "@receipts/formats/json/try-parse-json.ts";
 import * as z from "zod";
 import { BackupError, createDamageError } from "./problem.ts";
 import { OLDEST_BACKUP_SCHEMA } from "./tables.ts";
@@ -39,7 +40,7 @@ const headerSchema = z.strictObject({
 
 /** Returns the schema that the first line names. Throws unless it is among `knownSchemas`. */
 export function decodeHeader(file: string, line: string, knownSchemas: readonly string[]): string {
-  const json = parseJson(line);
+  const json = tryParseJson(line);
   const format = formatSchema.safeParse(json).data?.format;
   if (format === undefined) throw createNotBackupError(file);
   if (format !== FORMAT)
@@ -70,18 +71,10 @@ export function createNotBackupError(file: string): BackupError {
 
 /** Returns whether a line is an array of `width` strings and nulls. */
 export function isRow(line: string, width: number): boolean {
-  const row = parseJson(line);
+  const row = tryParseJson(line);
   return (
     Array.isArray(row) &&
     row.length === width &&
     row.every((value) => value === null || typeof value === "string")
   );
-}
-
-function parseJson(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    return undefined;
-  }
 }

@@ -1,4 +1,5 @@
 import { formatDecimal } from "@receipts/formats/ledger/minor.ts";
+import { formatThousands } from "@receipts/formats/text/thousands.ts";
 import { getCurrencyExponent } from "./currency.ts";
 
 /**
@@ -8,6 +9,5 @@ import { getCurrencyExponent } from "./currency.ts";
 export function formatAmount(minor: bigint, currency: string): string {
   const exponent = getCurrencyExponent(currency);
   if (exponent === undefined) throw new Error(`${currency} is not an ISO 4217 currency`);
-  const [integerPart = "", ...fraction] = formatDecimal(minor, exponent).split(".");
-  return [integerPart.replaceAll(/\B(?=(?:\d{3})+$)/g, ","), ...fraction].join(".");
+  return formatThousands(formatDecimal(minor, exponent));
 }

@@ -3,6 +3,8 @@
 // key. In addition, `/keys` marks an object that has random keys, and `/stable-key "name"` marks a key of that object
 // that is not random.
 
+import { tryParseJson } from "@receipts/formats/json/try-parse-json.ts";
+
 /** A parsed value. A leaf is its source text, so that no digit of a number is lost. */
 type ValueNode = string | readonly ValueNode[] | ReadonlyMap<string, ValueNode>;
 
@@ -23,7 +25,7 @@ export function findVaryingPaths(one: string, other: string): readonly string[] 
 export function maskPaths(value: string, isVarying: (path: string) => boolean): string {
   const root = parse(value);
   if (root === undefined) return value;
-  const isJson = isJsonText(value);
+  const isJson = tryParseJson(value) !== undefined;
   const print = (node: ValueNode, path: string): string => {
     if (isVarying(path)) return variesMarker;
     if (typeof node === "string") return node;
@@ -97,19 +99,10 @@ function isList(node: ValueNode): node is readonly ValueNode[] {
 function parse(text: string): ValueNode | undefined {
   if (!/^\s*[[{]/.test(text)) return undefined;
   const tokens = text.match(/"(?:[^"\\]|\\[\s\S])*"|[[\]{}]|[^\s[\]{},:"]+/g) ?? [];
-  if (isJsonText(text)) return takeValue(tokens.reverse());
+  if (tryParseJson(text) !== undefined) return takeValue(tokens.reverse());
   const inner = /^\{([\s\S]*)\}$/.exec(text)?.[1];
   const items = inner?.match(/"(?:[^"\\]|\\[\s\S])*"|[^{},"]+/g);
   return items?.join() === inner && items ? [...items] : undefined;
-}
-
-function isJsonText(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 /** Takes one value from the end of a reversed list of valid tokens. */

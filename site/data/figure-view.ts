@@ -1,7 +1,7 @@
 import type { FigureRenderer } from "@receipts/astro/views/admission/rounds.ts";
-import { element } from "@receipts/astro/views/markup.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Language } from "@receipts/formats/site/languages.ts";
+import { element } from "@receipts/markup/markup.ts";
 import {
   type FigureRequest,
   type FigureView,

@@ -1,5 +1,5 @@
-import type { Attributes } from "@receipts/astro/views/markup.ts";
 import type { Language } from "@receipts/formats/site/languages.ts";
+import type { Attributes } from "@receipts/markup/markup.ts";
 import { spellNumber } from "../i18n/format.ts";
 import { failBuild } from "./fail-build.ts";
 import { loadFigure } from "./figure-view.ts";

@@ -1,5 +1,5 @@
 import { getMemberName } from "@receipts/astro/views/book/ledger-text.ts";
-import type { Attributes } from "@receipts/astro/views/markup.ts";
+import type { Attributes } from "@receipts/markup/markup.ts";
 import { findForgedBillIndex } from "../views/forged-bill.ts";
 import { formatSignedYen } from "../views/yen.ts";
 import { failBuild } from "./fail-build.ts";

@@ -1,6 +1,6 @@
 import { getMemberName } from "@receipts/astro/views/book/ledger-text.ts";
-import type { Attributes } from "@receipts/astro/views/markup.ts";
 import type { SnapshotGroup } from "@receipts/formats/ledger/snapshot.ts";
+import type { Attributes } from "@receipts/markup/markup.ts";
 import { formatSignedYen } from "../views/yen.ts";
 import { failBuild } from "./fail-build.ts";
 import { findGroup, loadRebuild, loadSnapshot } from "./ledger.ts";

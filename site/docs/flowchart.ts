@@ -1,5 +1,5 @@
 import { Graph, layout } from "@dagrejs/dagre";
-import { element, type Markup, type MarkupElement } from "@receipts/astro/views/markup.ts";
+import { element, type Markup, type MarkupElement } from "@receipts/markup/markup.ts";
 import type { Flowchart, FlowchartEdge } from "./parse-flowchart.ts";
 
 // Mermaid itself needs a browser and writes inline styles, which the content security policy forbids.

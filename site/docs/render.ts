@@ -1,6 +1,6 @@
 import { createMarkdownProcessor, type MarkdownHeading } from "@astrojs/markdown-remark";
-import { renderHtml } from "@receipts/astro/views/html.ts";
 import { defaultLanguage, type Language } from "@receipts/formats/site/languages.ts";
+import { renderHtml } from "@receipts/markup/html.ts";
 import remarkCjkFriendly from "remark-cjk-friendly";
 import { codeLanguages, codeTheme, codeTransformers } from "../highlight/code.ts";
 import { scrollableTables } from "../markdown/scrollable-tables.ts";

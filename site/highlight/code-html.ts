@@ -1,5 +1,5 @@
 import { createShikiHighlighter } from "@astrojs/markdown-remark/shiki";
-import { renderHtml } from "@receipts/astro/views/html.ts";
+import { renderHtml } from "@receipts/markup/html.ts";
 import { bosatsuTokens } from "../../lib/grammar/bosatsu-tokens.ts";
 import { codeTheme, codeTransformers, getCodeLanguage, lineNumbers } from "./code.ts";
 import { renderCodeMarkup } from "./code-markup.ts";

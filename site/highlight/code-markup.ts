@@ -1,4 +1,4 @@
-import { element, type Markup } from "@receipts/astro/views/markup.ts";
+import { element, type Markup } from "@receipts/markup/markup.ts";
 import type { Grammar } from "../../lib/grammar/tokens.ts";
 import { type HighlightRole, roleByTokenClass } from "./roles.ts";
 import { type HighlightToken, type OpenRules, tokenizeLine } from "./tokenize.ts";

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { renderAnyOrderCost } from "@receipts/astro/views/admission/rounds.ts";
-import { renderHtml } from "@receipts/astro/views/html.ts";
-import { element } from "@receipts/astro/views/markup.ts";
-import { emphasise, type RichText, renderRichText } from "@receipts/astro/views/rich-text.ts";
 import { decodeAdmission } from "@receipts/formats/solver/admission.ts";
 import { explainOperation } from "@receipts/formats/solver/admission-messages.ts";
+import { renderHtml } from "@receipts/markup/html.ts";
+import { element } from "@receipts/markup/markup.ts";
+import { emphasise, type RichText, renderRichText } from "@receipts/markup/rich-text.ts";
 import { expect, test } from "vitest";
 import { admissionMessages } from "./en/admission.ts";
 

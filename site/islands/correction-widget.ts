@@ -1,4 +1,4 @@
-import { formatThousands } from "@receipts/astro/views/thousands.ts";
+import { formatThousands } from "@receipts/formats/text/thousands.ts";
 import { forgeryMessages } from "../i18n/en/forgeries.ts";
 import { type CorrectedBill, renderCorrection } from "../views/correction.ts";
 import { defineWidget, pageLanguage, queryRequired } from "./widget/define.ts";

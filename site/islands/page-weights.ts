@@ -1,4 +1,4 @@
-import { element, type Markup } from "@receipts/astro/views/markup.ts";
+import { element, type Markup } from "@receipts/markup/markup.ts";
 import {
   columnHead,
   numberCell,
@@ -7,7 +7,7 @@ import {
   rowHead,
   scrollable,
   table,
-} from "@receipts/astro/views/table.ts";
+} from "@receipts/markup/table.ts";
 import { accessibilityMessages } from "../i18n/en/accessibility.ts";
 import { defineWidget, pageLanguage } from "./widget/define.ts";
 import { setContent } from "./widget/elements.ts";

@@ -1,12 +1,7 @@
 import type { FigureRenderer } from "@receipts/astro/views/admission/rounds.ts";
-import {
-  element,
-  type Markup,
-  type MarkupElement,
-  withSources,
-} from "@receipts/astro/views/markup.ts";
-import { renderRichText } from "@receipts/astro/views/rich-text.ts";
 import type { Admission } from "@receipts/formats/solver/admission.ts";
+import { element, type Markup, type MarkupElement, withSources } from "@receipts/markup/markup.ts";
+import { renderRichText } from "@receipts/markup/rich-text.ts";
 import type { AdmissionMessages } from "../i18n/en/admission.ts";
 
 /**

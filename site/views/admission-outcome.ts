@@ -1,6 +1,6 @@
-import { createVerdictBadge, type Markup } from "@receipts/astro/views/markup.ts";
-import { renderRichText } from "@receipts/astro/views/rich-text.ts";
 import type { Admission } from "@receipts/formats/solver/admission.ts";
+import { createVerdictBadge, type Markup } from "@receipts/markup/markup.ts";
+import { renderRichText } from "@receipts/markup/rich-text.ts";
 import type { AdmissionMessages } from "../i18n/en/admission.ts";
 
 /**

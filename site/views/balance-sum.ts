@@ -1,4 +1,4 @@
-import { formatThousands } from "@receipts/astro/views/thousands.ts";
+import { formatThousands } from "@receipts/formats/text/thousands.ts";
 import { formatSignedYen } from "./yen.ts";
 
 /** A posting in yen. The amount is a string, so that a page can store it as JSON. */

@@ -1,7 +1,7 @@
-import { element, type Markup, type MarkupElement } from "@receipts/astro/views/markup.ts";
 import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
 import { compareWithBaseline } from "@receipts/formats/site/benchmark-format.ts";
 import { type Language, localize } from "@receipts/formats/site/languages.ts";
+import { element, type Markup, type MarkupElement } from "@receipts/markup/markup.ts";
 import {
   type Headline,
   type MeasuredFigure,

@@ -1,5 +1,5 @@
-import { renderHtml } from "@receipts/astro/views/html.ts";
 import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
+import { renderHtml } from "@receipts/markup/html.ts";
 import { expect, test } from "vitest";
 import { benchmarkMessages } from "../i18n/en/benchmark.ts";
 import { renderBenchmarkTable } from "./benchmark-table.ts";

@@ -1,13 +1,13 @@
+import type { BenchmarkFigure, UnavailableMeasurement } from "@receipts/formats/site/benchmark.ts";
+import { formatWithUnit, isCountUnit } from "@receipts/formats/site/benchmark-format.ts";
+import { type Language, localize } from "@receipts/formats/site/languages.ts";
 import {
   createVerdictBadge,
   element,
   type Markup,
   type MarkupElement,
-} from "@receipts/astro/views/markup.ts";
-import { scrollable } from "@receipts/astro/views/table.ts";
-import type { BenchmarkFigure, UnavailableMeasurement } from "@receipts/formats/site/benchmark.ts";
-import { formatWithUnit, isCountUnit } from "@receipts/formats/site/benchmark-format.ts";
-import { type Language, localize } from "@receipts/formats/site/languages.ts";
+} from "@receipts/markup/markup.ts";
+import { scrollable } from "@receipts/markup/table.ts";
 import { type BenchmarkMessages, translateUnit } from "../i18n/en/benchmark.ts";
 import { formatVerdict } from "./benchmark-ratio.ts";
 import { renderInlineCode } from "./inline-code.ts";

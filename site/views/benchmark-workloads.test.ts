@@ -1,4 +1,4 @@
-import { renderHtml } from "@receipts/astro/views/html.ts";
+import { renderHtml } from "@receipts/markup/html.ts";
 import { expect, test } from "vitest";
 import { createRate } from "../data/benchmark.testing.ts";
 import { benchmarkMessages } from "../i18n/en/benchmark.ts";

@@ -1,14 +1,7 @@
-import { element, type Markup } from "@receipts/astro/views/markup.ts";
-import {
-  columnHead,
-  numberCell,
-  numberHead,
-  row,
-  rowHead,
-  table,
-} from "@receipts/astro/views/table.ts";
 import type { BenchmarkFigure, BenchmarkMeasurement } from "@receipts/formats/site/benchmark.ts";
 import { compareWithBaseline, formatMeasurement } from "@receipts/formats/site/benchmark-format.ts";
+import { element, type Markup } from "@receipts/markup/markup.ts";
+import { columnHead, numberCell, numberHead, row, rowHead, table } from "@receipts/markup/table.ts";
 import { selectWorkloads, type WorkloadRow } from "../data/benchmark-workloads.ts";
 import type { BenchmarkMessages } from "../i18n/en/benchmark.ts";
 import { formatGain, verdictClasses } from "./benchmark-ratio.ts";

@@ -1,4 +1,4 @@
-import { formatThousands } from "@receipts/astro/views/thousands.ts";
+import { formatThousands } from "@receipts/formats/text/thousands.ts";
 import { splitAmount } from "evenly/money/split.ts";
 import { expect, test } from "vitest";
 import { computeCorrectionJournals, priceRange } from "./correction.ts";

@@ -1,5 +1,5 @@
-import type { Markup } from "@receipts/astro/views/markup.ts";
 import type { Language } from "@receipts/formats/site/languages.ts";
+import type { Markup } from "@receipts/markup/markup.ts";
 import { forgeryMessages } from "../i18n/en/forgeries.ts";
 import { accumulate, renderJournalPicture } from "./journal-picture.ts";
 

@@ -1,4 +1,4 @@
-import { element, type Markup } from "@receipts/astro/views/markup.ts";
+import { element, type Markup } from "@receipts/markup/markup.ts";
 import type { TamperMessages } from "../i18n/en/tamper-file.ts";
 
 /** A text and the accepted text, each with its hex SHA-256 digest. */

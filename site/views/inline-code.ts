@@ -1,5 +1,5 @@
-import { element, type Markup } from "@receipts/astro/views/markup.ts";
 import { splitAtFlags } from "@receipts/formats/text/command-lines.ts";
+import { element, type Markup } from "@receipts/markup/markup.ts";
 
 /** Renders the parts between backticks as code. */
 export function renderInlineCode(text: string): Markup {

@@ -1,5 +1,5 @@
-import { element, type Markup, withSources } from "@receipts/astro/views/markup.ts";
-import { row, rowHead, table } from "@receipts/astro/views/table.ts";
+import { element, type Markup, withSources } from "@receipts/markup/markup.ts";
+import { row, rowHead, table } from "@receipts/markup/table.ts";
 import { formatSignedYen } from "./yen.ts";
 
 /** Journals side by side, oldest first, above the totals that they change. Amounts are in yen. */

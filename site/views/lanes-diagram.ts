@@ -1,11 +1,11 @@
-import { element, type Markup, type MarkupElement } from "@receipts/astro/views/markup.ts";
-import { row } from "@receipts/astro/views/table.ts";
 import type { CellValue } from "@receipts/formats/solver/interleaving.ts";
 import type {
   LaneMark,
   LaneValue,
   ScheduleLanes,
 } from "@receipts/formats/solver/interleaving-lanes.ts";
+import { element, type Markup, type MarkupElement } from "@receipts/markup/markup.ts";
+import { row } from "@receipts/markup/table.ts";
 import type { InterleavingMessages } from "../i18n/en/interleaving.ts";
 import { formatCellValue } from "./value-text.ts";
 

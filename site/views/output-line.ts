@@ -1,11 +1,11 @@
-import { element, type Markup } from "@receipts/astro/views/markup.ts";
 import { getAtPointer } from "@receipts/formats/json/json-pointer.ts";
 import {
   findSourceLine,
   getLinesAround,
-  parseOutput,
   type SourceLine,
 } from "@receipts/formats/json/source-line.ts";
+import { tryParseJson } from "@receipts/formats/json/try-parse-json.ts";
+import { element, type Markup } from "@receipts/markup/markup.ts";
 import escapeRegExp from "escape-string-regexp";
 
 /** The lines of a run's output that contain a number, split around the number. */
@@ -66,7 +66,7 @@ export function findOutputLine(
 ): OutputLine | undefined {
   const line = findSourceLine(name, text, pointer);
   if (line === undefined) return undefined;
-  const document = parseOutput(text);
+  const document = tryParseJson(text);
   const value = getAtPointer(document, pointer);
   const number = String(Array.isArray(value) ? value.length : value);
   const buildPattern = printedPatterns.find(([pointerPattern]) =>

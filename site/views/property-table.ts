@@ -1,14 +1,14 @@
+import type {
+  InterleavingProperty,
+  InterleavingResult,
+} from "@receipts/formats/solver/interleaving.ts";
 import {
   createVerdictBadge,
   element,
   type Markup,
   type MarkupElement,
-} from "@receipts/astro/views/markup.ts";
-import { cell, columnHead, row, rowHead, scrollable, table } from "@receipts/astro/views/table.ts";
-import type {
-  InterleavingProperty,
-  InterleavingResult,
-} from "@receipts/formats/solver/interleaving.ts";
+} from "@receipts/markup/markup.ts";
+import { cell, columnHead, row, rowHead, scrollable, table } from "@receipts/markup/table.ts";
 import type { InterleavingMessages } from "../i18n/en/interleaving.ts";
 
 /** The badge style for each verdict. */

@@ -1,4 +1,4 @@
-import { formatThousands } from "@receipts/astro/views/thousands.ts";
+import { formatThousands } from "@receipts/formats/text/thousands.ts";
 
 /** Formats an amount without decimals, in groups of three digits, with its sign: `+54,000`, `−1,800`, `0`. */
 export function formatSignedYen(amount: bigint): string {

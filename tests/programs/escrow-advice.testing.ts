@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
-import { renderHtml } from "@receipts/astro/views/html.ts";
 import { decodeAdmission } from "@receipts/formats/solver/admission.ts";
+import { renderHtml } from "@receipts/markup/html.ts";
 import { extractBatch, type Transfer } from "../../site/views/escrow/decide.ts";
 import { getSliderRange, renderEscrowStatus } from "../../site/views/escrow/lock-free-figure.ts";
 import {

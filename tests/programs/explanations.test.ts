@@ -1,14 +1,14 @@
 import { readFileSync } from "node:fs";
 import { reasonNames } from "@receipts/astro/views/admission/japanese.ts";
 import { renderVerdictTable } from "@receipts/astro/views/admission/verdict-table.ts";
-import { renderHtml } from "@receipts/astro/views/html.ts";
-import type { RichText } from "@receipts/astro/views/rich-text.ts";
 import {
   type Admission,
   type AdmissionOperation,
   decodeAdmission,
 } from "@receipts/formats/solver/admission.ts";
 import { streamAdmissionJson } from "@receipts/formats/solver/encode-admission.ts";
+import { renderHtml } from "@receipts/markup/html.ts";
+import type { RichText } from "@receipts/markup/rich-text.ts";
 import { expect, test } from "vitest";
 import { type AdmissionMessages, admissionMessages } from "../../site/i18n/en/admission.ts";
 import { toJapaneseName } from "../../site/i18n/ja/model-names.ts";

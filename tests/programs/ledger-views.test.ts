@@ -3,11 +3,11 @@ import { createEnglishText } from "@receipts/astro/views/book/english.ts";
 import { renderJournalTable } from "@receipts/astro/views/book/journal-table.ts";
 import { selectGroups } from "@receipts/astro/views/book/select.ts";
 import { renderVerifyReport } from "@receipts/astro/views/book/verify-report.ts";
-import { renderHtml } from "@receipts/astro/views/html.ts";
-import type { Markup } from "@receipts/astro/views/markup.ts";
 import { minorSchema } from "@receipts/formats/ledger/minor.ts";
 import { decodeLedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
 import { type Verification, verificationSchema } from "@receipts/formats/ledger/verification.ts";
+import { renderHtml } from "@receipts/markup/html.ts";
+import type { Markup } from "@receipts/markup/markup.ts";
 import { expect, test } from "vitest";
 import { runLedgerCommand } from "../../site/workers/ledger-commands.ts";
 

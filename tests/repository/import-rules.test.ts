@@ -24,6 +24,7 @@ const violations = [
   ["lib/formats/text/sync-digest.ts", "@receipts/disk/read.ts", "imports no other part"],
   ["lib/grammar/a.ts", "../../site/highlight/roles.ts", "imports no other part"],
   ["site/highlight/a.ts", "../../integrations/astro/chart/chart-data.ts", "through its exports"],
+  ["lib/markup/a.ts", "@receipts/astro/views/names.ts", "imports no program"],
   ["lib/disk/a.ts", "@receipts/formats/text/digest.ts", "imports no other part"],
   ["lib/command-line/a.ts", "yichus", "imports no program"],
   ["lib/command-line/b.ts", "node:fs", "runs in a browser"],

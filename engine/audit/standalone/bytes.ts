@@ -1,3 +1,5 @@
+import { tryParseJson } from "@receipts/formats/json/try-parse-json.ts";
+
 export type Bytes = Uint8Array<ArrayBuffer>;
 export type JsonObject = Record<string, unknown>;
 
@@ -17,12 +19,8 @@ export function withoutCarriageReturns(bytes: Uint8Array): Bytes {
 
 /** Parses a JSON object. Returns `undefined` for anything else. */
 export function parseObject(bytes: Uint8Array): JsonObject | undefined {
-  try {
-    const value = JSON.parse(new TextDecoder().decode(bytes));
-    return typeof value === "object" && value !== null ? value : undefined;
-  } catch {
-    return undefined;
-  }
+  const value = tryParseJson(new TextDecoder().decode(bytes));
+  return typeof value === "object" && value !== null ? (value as JsonObject) : undefined;
 }
 
 /** Returns the items of an array as objects, and an empty list for any other value. */

@@ -1,6 +1,6 @@
 import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { findJsonDifferences } from "@receipts/formats/json/json-difference.ts";
-import { tryParseJson } from "../../bytes.ts";
+import { tryParseJson } from "@receipts/formats/json/try-parse-json.ts";
 
 /** The first line in which two texts differ and, for JSON, the differing values. */
 export type OutputDifferences = Pick<RerunFinding, "differences" | "differing"> & {

@@ -1,8 +1,8 @@
 import { getAtPointer } from "@receipts/formats/json/json-pointer.ts";
 import type { Admission } from "@receipts/formats/solver/admission.ts";
+import { setContent } from "@receipts/markup/dom.ts";
+import { element, type Markup } from "@receipts/markup/markup.ts";
 import { type AdmissionDrawing, drawAdmission } from "../views/admission/draw.ts";
-import { setContent } from "../views/dom.ts";
-import { element, type Markup } from "../views/markup.ts";
 import type { FinishedJob } from "./rerun-job.ts";
 import type { Format } from "./rerun-report.ts";
 

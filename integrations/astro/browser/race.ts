@@ -1,5 +1,5 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
-import { queryRequired, setContent } from "../views/dom.ts";
+import { queryRequired, setContent } from "@receipts/markup/dom.ts";
 import { type BlogViewOptions, createBlogView } from "../views/race/blog-view.ts";
 import { listenToControls } from "../views/race/player/control-events.ts";
 import { playRace, type RacePlayer } from "../views/race/player/play-race.ts";

@@ -1,6 +1,6 @@
+import { renderHtml } from "@receipts/markup/html.ts";
+import { element } from "@receipts/markup/markup.ts";
 import type { AdmissionDrawing } from "../views/admission/draw.ts";
-import { renderHtml } from "../views/html.ts";
-import { element } from "../views/markup.ts";
 
 // Marks the views that a browser can redraw, so that `Rerun` finds them in the HTML of its children.
 

@@ -1,9 +1,9 @@
 import { escapePointerToken } from "@receipts/formats/json/json-pointer.ts";
+import { renderHtml } from "@receipts/markup/html.ts";
+import { type Attributes, element, type Markup } from "@receipts/markup/markup.ts";
 import type { LoadedFile } from "receipts/presentation/results.ts";
 import { markAttribute, markInteger } from "receipts/results/marks.ts";
 import { parseJsonResult } from "receipts/results/result-value.ts";
-import { renderHtml } from "./html.ts";
-import { type Attributes, element, type Markup } from "./markup.ts";
 
 /** Adds the audit's marks to the numbers that a view took from one document. */
 export type NumberMarker = {

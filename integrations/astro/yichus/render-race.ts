@@ -1,5 +1,7 @@
-import { hash } from "node:crypto";
 import { raceSchema } from "@receipts/formats/solver/race.ts";
+import { sha256 } from "@receipts/formats/text/sync-digest.ts";
+import { renderHtml } from "@receipts/markup/html.ts";
+import { element } from "@receipts/markup/markup.ts";
 import { failBuild } from "receipts/presentation/fail-build.ts";
 import { interpolate } from "receipts/presentation/language/messages.ts";
 import type { RacePlan } from "../browser/race.ts";
@@ -7,8 +9,6 @@ import { getFileUrl } from "../context/page.ts";
 import { readSourceText, type View } from "../context/view.ts";
 import { findBoardObstacle, listRaceNotes } from "../reading/race-board.ts";
 import { loadDocument } from "../views/documents.ts";
-import { renderHtml } from "../views/html.ts";
-import { element } from "../views/markup.ts";
 import { createBlogView } from "../views/race/blog-view.ts";
 import { renderChoices, renderFrame } from "../views/race/frame.ts";
 import { listStatementTemplates } from "../views/race/parameters.ts";
@@ -31,7 +31,7 @@ export function renderRace(request: View, levelName: string | undefined, isPuzzl
     document: page.getRunUrl(run, file.name),
     templates: listStatementTemplates(readSourceText(request, race.source.sha256)),
     url: getFileUrl(`artifacts/${run}/${file.name}`),
-    integrity: `sha256-${hash("sha256", file.bytes, "base64")}`,
+    integrity: `sha256-${sha256(file.bytes, "base64")}`,
     missing: interpolate(page.messages.rerunMissing, { name: file.name }),
   };
   const frame = { view: createBlogView(race, plan), level, isPuzzle };

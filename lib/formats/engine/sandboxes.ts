@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { encodeWith } from "../json/encode-with.ts";
+import { tryParseJson } from "../json/try-parse-json.ts";
 
 /**
  * The isolation that a run had. `node` is Node's permission model. With `none`, the only isolation is that the run has
@@ -58,9 +59,5 @@ export function decodeEnvironments(text: string | undefined): ReadonlyMap<string
 }
 
 function decodeRuns(text: string | undefined): z.infer<typeof sandboxesSchema>["runs"] {
-  try {
-    return sandboxesSchema.parse(JSON.parse(text ?? "")).runs;
-  } catch {
-    return [];
-  }
+  return sandboxesSchema.safeParse(tryParseJson(text ?? "")).data?.runs ?? [];
 }

@@ -1,5 +1,6 @@
 import { locateJsonPointer } from "./json-location.ts";
 import { getAtPointer } from "./json-pointer.ts";
+import { tryParseJson } from "./try-parse-json.ts";
 
 /** The lines of an output that contain a figure, split around it. */
 export type SourceLine = {
@@ -22,17 +23,8 @@ export function findSourceLine(
     const line = getAtPointer(text.split(/\r?\n/), pointer);
     if (typeof line === "string") return { before: "", value: line, after: "" };
   }
-  const value = getAtPointer(parseOutput(text), pointer);
+  const value = getAtPointer(tryParseJson(text), pointer);
   return value === undefined ? undefined : getJsonLines(text, pointer, Array.isArray(value));
-}
-
-/** Parses a JSON output. Returns undefined for any other text. */
-export function parseOutput(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 /** Returns the lines of a JSON value and the fields just before it. For a list, returns only its first line. */

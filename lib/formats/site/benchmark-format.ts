@@ -1,3 +1,4 @@
+import { formatThousands } from "../text/thousands.ts";
 import type { BenchmarkFigure, BenchmarkMeasurement, BenchmarkTarget } from "./benchmark.ts";
 
 const countUnits: ReadonlySet<BenchmarkFigure["unit"]> = new Set([
@@ -20,9 +21,7 @@ export function formatMeasurement(amount: number): string {
     const [mantissa, exponent = ""] = amount.toExponential(2).split("e+");
     return `${mantissa} × 10${exponent.replaceAll(/\d/g, (digit) => "⁰¹²³⁴⁵⁶⁷⁸⁹".charAt(Number(digit)))}`;
   }
-  const [integerPart = "", fraction] = roundToSignificant(amount).split(".");
-  const grouped = integerPart.replaceAll(/\B(?=(\d{3})+$)/g, ",");
-  return fraction === undefined ? grouped : `${grouped}.${fraction}`;
+  return formatThousands(roundToSignificant(amount));
 }
 
 /** Formats an amount as in `128 ms`. */

@@ -1,5 +1,7 @@
 // Reads the named values in the body of a request.
 
+import { tryParseJson } from "@receipts/formats/json/try-parse-json.ts";
+
 type Field = readonly [name: string, value: string];
 
 /** A string or a number after a name, as in GraphQL or a line of JSON. */
@@ -17,11 +19,8 @@ export function readFields(body: string | Buffer = ""): readonly Field[] {
 
 /** Returns the object or array in a text, if it is one. */
 export function parseJsonContainer(text: string): object | undefined {
-  try {
-    return /^\s*[[{]/.test(text) ? JSON.parse(text) : undefined;
-  } catch {
-    return undefined;
-  }
+  // Most values are plain text, for which a failed parse is slow.
+  return /^\s*[[{]/.test(text) ? (tryParseJson(text) as object | undefined) : undefined;
 }
 
 function listFields(name: string, value: unknown, depth: number): readonly Field[] {

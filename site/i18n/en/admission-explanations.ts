@@ -1,5 +1,4 @@
 import { explainUndecided } from "@receipts/astro/views/admission/english.ts";
-import { emphasise, type RichText } from "@receipts/astro/views/rich-text.ts";
 import type { Admission, AdmissionOperation } from "@receipts/formats/solver/admission.ts";
 import {
   explainOperation,
@@ -7,6 +6,7 @@ import {
   formatExcess,
   formatReplay,
 } from "@receipts/formats/solver/admission-messages.ts";
+import { emphasise, type RichText } from "@receipts/markup/rich-text.ts";
 
 /**
  * Explains why an operation was not admitted, using the same messages as the CLI. Returns an empty array for an

@@ -1,4 +1,4 @@
-import { formatEnglishDate } from "@receipts/astro/views/dates.ts";
+import { formatEnglishDate } from "@receipts/formats/text/long-date.ts";
 import { importTranslations } from "../catalogues.ts";
 import { withFallback } from "../fallback.ts";
 

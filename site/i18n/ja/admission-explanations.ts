@@ -1,5 +1,4 @@
 import { explainUndecided, joinIds } from "@receipts/astro/views/admission/japanese.ts";
-import { type RichText, strong } from "@receipts/astro/views/rich-text.ts";
 import type {
   Admission,
   AdmissionOperation,
@@ -11,6 +10,7 @@ import {
   findOrderDependences,
   formatRangeLimits,
 } from "@receipts/formats/solver/admission-messages.ts";
+import { type RichText, strong } from "@receipts/markup/rich-text.ts";
 import { toJapaneseName } from "./model-names.ts";
 
 /** Explains why an operation was not admitted. Returns nothing for an admitted one. */

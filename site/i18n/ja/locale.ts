@@ -1,4 +1,4 @@
-import { formatJapaneseDate } from "@receipts/astro/views/dates.ts";
+import { formatJapaneseDate } from "@receipts/formats/text/long-date.ts";
 import type { Locale } from "../en/locale.ts";
 
 export const messages: Locale = {

@@ -1,5 +1,5 @@
-import { createVerdictBadge } from "@receipts/astro/views/markup.ts";
-import { columnHead, scrollAttributes, table } from "@receipts/astro/views/table.ts";
+import { createVerdictBadge } from "@receipts/markup/markup.ts";
+import { columnHead, scrollAttributes, table } from "@receipts/markup/table.ts";
 import type { Problem } from "receipts/audit/standalone/index.ts";
 import { auditMessages } from "../../i18n/en/audit.ts";
 import { runLink } from "../../i18n/links.ts";

@@ -1,4 +1,3 @@
-import { element as markup } from "@receipts/astro/views/markup.ts";
 import {
   decodeExecutedSchedules,
   type ExecutedSchedules,
@@ -11,6 +10,7 @@ import {
 import { findConnectionConflict } from "@receipts/formats/solver/open-transactions.ts";
 import { parseScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
+import { element as markup } from "@receipts/markup/markup.ts";
 import { type InterleavingMessages, interleavingMessages } from "../../i18n/en/interleaving.ts";
 import type { InterleavingWidgetMessages } from "../../i18n/en/interleaving-widget.ts";
 import { renderPropertyTable } from "../../views/property-table.ts";

@@ -1,6 +1,6 @@
-import { createVerdictBadge } from "@receipts/astro/views/markup.ts";
 import type { JournalKind } from "@receipts/formats/ledger/ledger-values.ts";
 import type { SnapshotJournal } from "@receipts/formats/ledger/snapshot.ts";
+import { createVerdictBadge } from "@receipts/markup/markup.ts";
 import { type Content, element, line } from "../widget/elements.ts";
 import {
   type CorruptionName,

@@ -1,4 +1,4 @@
-import { scrollAttributes } from "@receipts/astro/views/table.ts";
+import { scrollAttributes } from "@receipts/markup/table.ts";
 import { type Content, element, verdictLine } from "../widget/elements.ts";
 import { messages } from "./messages.ts";
 

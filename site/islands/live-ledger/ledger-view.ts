@@ -1,4 +1,4 @@
-import { type Markup, element as markup } from "@receipts/astro/views/markup.ts";
+import { type Markup, element as markup } from "@receipts/markup/markup.ts";
 import {
   cell,
   columnHead,
@@ -6,7 +6,7 @@ import {
   row,
   scrollAttributes,
   table,
-} from "@receipts/astro/views/table.ts";
+} from "@receipts/markup/table.ts";
 import { element, setContent } from "../widget/elements.ts";
 import { createScrollBox, createTableSection } from "./layout.ts";
 import { messages } from "./messages.ts";

@@ -1,15 +1,8 @@
 import { renderJournalTable } from "@receipts/astro/views/book/journal-table.ts";
 import { formatLedgerAmount } from "@receipts/astro/views/book/ledger-text.ts";
-import { element, type Markup } from "@receipts/astro/views/markup.ts";
-import {
-  columnHead,
-  numberCell,
-  numberHead,
-  row,
-  rowHead,
-  table,
-} from "@receipts/astro/views/table.ts";
 import type { LedgerSnapshot, SnapshotGroup } from "@receipts/formats/ledger/snapshot.ts";
+import { element, type Markup } from "@receipts/markup/markup.ts";
+import { columnHead, numberCell, numberHead, row, rowHead, table } from "@receipts/markup/table.ts";
 import { ledgerTerms, messages } from "./messages.ts";
 
 /** Renders each member's balance in each currency, and the sum for each currency, which should be zero. */

@@ -1,5 +1,5 @@
-import { type Markup, element as markup } from "@receipts/astro/views/markup.ts";
-import { cell, columnHead, row, table } from "@receipts/astro/views/table.ts";
+import { type Markup, element as markup } from "@receipts/markup/markup.ts";
+import { cell, columnHead, row, table } from "@receipts/markup/table.ts";
 import type { LedgerResponses } from "../../workers/live-ledger.messages.ts";
 import { buttonRow, createStatusArea, element, line, setContent } from "../widget/elements.ts";
 import { field, select } from "../widget/fields.ts";

@@ -2,6 +2,7 @@ import {
   findJsonDifferences,
   type JsonDifference,
 } from "@receipts/formats/json/json-difference.ts";
+import { tryParseJson } from "@receipts/formats/json/try-parse-json.ts";
 import { sha256Hex } from "@receipts/formats/text/digest.ts";
 
 /**
@@ -59,17 +60,10 @@ function findFirstDifference(left: Uint8Array, right: Uint8Array): number | unde
 }
 
 function findJsonDifference(left: Uint8Array, right: Uint8Array): JsonDifference | undefined {
-  const before = tryParseJson(left);
-  const after = tryParseJson(right);
+  const [before, after] = [left, right].map((bytes) =>
+    tryParseJson(new TextDecoder().decode(bytes)),
+  );
   return before === undefined || after === undefined
     ? undefined
-    : findJsonDifferences(before.value, after.value)[0];
-}
-
-function tryParseJson(bytes: Uint8Array): { readonly value: unknown } | undefined {
-  try {
-    return { value: JSON.parse(new TextDecoder().decode(bytes)) };
-  } catch {
-    return undefined;
-  }
+    : findJsonDifferences(before, after)[0];
 }

@@ -1,5 +1,5 @@
-import { createVerdictBadge, type Markup } from "@receipts/astro/views/markup.ts";
 import { findJsonDifferences } from "@receipts/formats/json/json-difference.ts";
+import { createVerdictBadge, type Markup } from "@receipts/markup/markup.ts";
 import { workbenchMessages } from "../../i18n/en/workbench.ts";
 import { compareBytes } from "../rerun/compare-bytes.ts";
 import { pageLanguage } from "../widget/define.ts";

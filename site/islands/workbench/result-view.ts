@@ -5,8 +5,8 @@ import {
   renderWriteRounds,
 } from "@receipts/astro/views/admission/rounds.ts";
 import { renderVerdictTable } from "@receipts/astro/views/admission/verdict-table.ts";
-import { createVerdictBadge, element, type Markup } from "@receipts/astro/views/markup.ts";
-import { renderRichText } from "@receipts/astro/views/rich-text.ts";
+import { createVerdictBadge, element, type Markup } from "@receipts/markup/markup.ts";
+import { renderRichText } from "@receipts/markup/rich-text.ts";
 import {
   columnHead,
   numberCell,
@@ -15,7 +15,7 @@ import {
   rowHead,
   scrollable,
   table,
-} from "@receipts/astro/views/table.ts";
+} from "@receipts/markup/table.ts";
 import { admissionMessages } from "../../i18n/en/admission.ts";
 import { workbenchMessages } from "../../i18n/en/workbench.ts";
 import { renderIndependenceHints, renderWitnesses } from "../../views/admission-figures.ts";

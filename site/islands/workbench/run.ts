@@ -1,4 +1,4 @@
-import { createVerdictBadge } from "@receipts/astro/views/markup.ts";
+import { createVerdictBadge } from "@receipts/markup/markup.ts";
 import { workbenchMessages } from "../../i18n/en/workbench.ts";
 import type { AdmitResponse } from "../../workers/editor-messages.ts";
 import { pageLanguage, queryRequired } from "../widget/define.ts";

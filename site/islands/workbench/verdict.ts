@@ -1,5 +1,5 @@
-import { createVerdictBadge, type Markup } from "@receipts/astro/views/markup.ts";
 import type { Admission } from "@receipts/formats/solver/admission.ts";
+import { createVerdictBadge, type Markup } from "@receipts/markup/markup.ts";
 import { workbenchMessages } from "../../i18n/en/workbench.ts";
 import type { AdmissionView } from "../../workers/admission-view.ts";
 import { pageLanguage } from "../widget/define.ts";

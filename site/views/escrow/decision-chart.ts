@@ -21,7 +21,7 @@ import {
   layOutOvershoot,
   noteY,
 } from "@receipts/astro/views/admission/band-layout.ts";
-import { element, type Markup, withSources } from "@receipts/astro/views/markup.ts";
+import { element, type Markup, withSources } from "@receipts/markup/markup.ts";
 import type { EscrowChartMessages } from "../../i18n/en/escrow-chart.ts";
 import type { EscrowAccount, TransferDecision } from "./decide.ts";
 

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { renderBands } from "@receipts/astro/views/admission/bands.ts";
-import { renderHtml } from "@receipts/astro/views/html.ts";
-import type { Markup } from "@receipts/astro/views/markup.ts";
 import { languages } from "@receipts/formats/site/languages.ts";
 import { admissionSchema } from "@receipts/formats/solver/admission.ts";
+import { renderHtml } from "@receipts/markup/html.ts";
+import type { Markup } from "@receipts/markup/markup.ts";
 import { describe, expect, test } from "vitest";
 import { admit } from "yichus";
 import { admissionMessages } from "../../i18n/en/admission.ts";

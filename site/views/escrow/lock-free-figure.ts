@@ -1,10 +1,5 @@
-import {
-  createVerdictBadge,
-  element,
-  type Markup,
-  withSources,
-} from "@receipts/astro/views/markup.ts";
 import type { Language } from "@receipts/formats/site/languages.ts";
+import { createVerdictBadge, element, type Markup, withSources } from "@receipts/markup/markup.ts";
 import { escrowChartMessages } from "../../i18n/en/escrow-chart.ts";
 import { type LockFreeMessages, lockFreeMessages } from "../../i18n/en/lock-free.ts";
 import {

@@ -1,11 +1,6 @@
 import { renderLabel } from "@receipts/astro/views/admission/band-chart.ts";
 import { createLinearScale } from "@receipts/astro/views/admission/scale.ts";
-import {
-  createVerdictBadge,
-  element,
-  type Markup,
-  withSources,
-} from "@receipts/astro/views/markup.ts";
+import { createVerdictBadge, element, type Markup, withSources } from "@receipts/markup/markup.ts";
 import type { FailedTransferMessages } from "../../i18n/en/failed-transfer.ts";
 import type { BalanceStep } from "./balance-steps.ts";
 

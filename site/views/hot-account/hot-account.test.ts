@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { renderHtml } from "@receipts/astro/views/html.ts";
+import { renderHtml } from "@receipts/markup/html.ts";
 import { expect, test } from "vitest";
 import { hotAccountMessages } from "../../i18n/en/hot-account.ts";
 import { runCommand } from "../../workers/run-command.ts";

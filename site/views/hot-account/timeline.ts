@@ -1,4 +1,4 @@
-import { element, type Markup } from "@receipts/astro/views/markup.ts";
+import { element, type Markup } from "@receipts/markup/markup.ts";
 import type { HotAccountMessages } from "../../i18n/en/hot-account.ts";
 import { hotAccount, listPayouts, type PayoutOutcome, type PayoutSettings } from "./payouts.ts";
 

@@ -1,5 +1,6 @@
-import { element, type Markup } from "@receipts/astro/views/markup.ts";
 import { type RedeliverySender, redeliverySenders } from "@receipts/formats/site/redelivery.ts";
+import { formatThousands } from "@receipts/formats/text/thousands.ts";
+import { element, type Markup } from "@receipts/markup/markup.ts";
 import type { RedeliveryMessages } from "../../i18n/en/redelivery.ts";
 import { type Attempt, getReason, getVerdict, type Ledgers, type Step } from "./attempt.ts";
 
@@ -66,8 +67,7 @@ function renderBalance(ledgers: Ledgers, sender: RedeliverySender): Markup {
 }
 
 function formatYen(minor: string): string {
-  return minor
-    .replace(/\B(?=(\d{3})+$)/g, ",")
+  return formatThousands(minor)
     .replace(/^(?=[1-9])/, "+")
     .replace("-", "\u2212");
 }

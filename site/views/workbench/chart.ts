@@ -18,8 +18,8 @@ import {
   noteY,
 } from "@receipts/astro/views/admission/band-layout.ts";
 import { findRange } from "@receipts/astro/views/admission/scale.ts";
-import { element, type Markup, withSources } from "@receipts/astro/views/markup.ts";
 import type { AdmissionOperation, ModelDrift } from "@receipts/formats/solver/admission.ts";
+import { element, type Markup, withSources } from "@receipts/markup/markup.ts";
 import type { AdmissionMessages } from "../../i18n/en/admission.ts";
 import type { WorkbenchMessages } from "../../i18n/en/workbench.ts";
 import { type AdmissionView, listDeferringKeys } from "../../workers/admission-view.ts";

@@ -1,7 +1,7 @@
 import { columnFrame, narrowFrame } from "@receipts/astro/views/admission/band-frame.ts";
-import { createVerdictBadge, element, type Markup } from "@receipts/astro/views/markup.ts";
-import { renderRichText } from "@receipts/astro/views/rich-text.ts";
 import type { AdmissionOperation } from "@receipts/formats/solver/admission.ts";
+import { createVerdictBadge, element, type Markup } from "@receipts/markup/markup.ts";
+import { renderRichText } from "@receipts/markup/rich-text.ts";
 import { renderWorkbenchChart, type Scene } from "./chart.ts";
 import { listObstacles, type Obstacle } from "./selection.ts";
 

@@ -7,6 +7,7 @@ import type {
   InterleavingStep,
 } from "@receipts/formats/solver/interleaving.ts";
 import { pluralize } from "@receipts/formats/text/plural.ts";
+import { formatThousands } from "@receipts/formats/text/thousands.ts";
 
 /** Renders a result as text: the verdicts, the size of the search, and each violation step by step. */
 export function formatInterleavingReport(interleaving: InterleavingResult): string {
@@ -35,7 +36,7 @@ function formatProperty(property: InterleavingProperty, { explored }: Interleavi
   if (interleavings !== null && explored !== null && explored.interleavings !== null) {
     const countLabel = expect === "always" ? "broken by" : "reached by";
     countDetails.push(
-      `${countLabel} ${groupDigits(interleavings)} of ${groupDigits(explored.interleavings)}`,
+      `${countLabel} ${formatThousands(interleavings)} of ${formatThousands(explored.interleavings)}`,
     );
   }
   const details = [...(reason === null ? [] : [reason]), ...countDetails];
@@ -45,11 +46,11 @@ function formatProperty(property: InterleavingProperty, { explored }: Interleavi
 
 function formatExploration(explored: NonNullable<InterleavingResult["explored"]>): string {
   const { states, steps, interleavings, bound, reduction } = explored;
-  const size = `${formatGroupedCount(states, "state")}, ${formatGroupedCount(steps, "step")} of at most ${groupDigits(bound)}`;
+  const size = `${formatGroupedCount(states, "state")}, ${formatGroupedCount(steps, "step")} of at most ${formatThousands(bound)}`;
   const coverage =
     interleavings === null
       ? "The search stopped at --bound; raise it to decide the unknown properties."
-      : `They cover all ${groupDigits(interleavings)} interleavings.`;
+      : `They cover all ${formatThousands(interleavings)} interleavings.`;
   return `Explored ${size}. ${coverage}\n${formatReduction(reduction)}`;
 }
 
@@ -117,9 +118,5 @@ function formatValue(value: Json): string {
 }
 
 function formatGroupedCount(count: number, noun: string): string {
-  return `${groupDigits(count)} ${pluralize(count, noun)}`;
-}
-
-function groupDigits(count: number | string): string {
-  return String(count).replaceAll(/\B(?=(\d{3})+$)/g, ",");
+  return `${formatThousands(count)} ${pluralize(count, noun)}`;
 }

@@ -1,9 +1,13 @@
+import { tryParseJson } from "@receipts/formats/json/try-parse-json.ts";
+
 /** The input fields that are amounts, by operation. A result does not say which of its integers have decimals. */
 export type AmountFields = ReadonlyMap<string, readonly string[]>;
 
 /** Lists the amount fields that the text of a rules file declares. A specification in Bosatsu gives none. */
 export function listAmountFields(rules: string): AmountFields {
-  const operations: Readonly<Record<string, unknown>> = Object(parseJson(rules)["operations"]);
+  const operations: Readonly<Record<string, unknown>> = Object(
+    Object(tryParseJson(rules)).operations,
+  );
   return new Map(
     Object.entries(operations).map(([name, operation]) => {
       const legs: readonly unknown[] = [operation, Object(operation).legs].flat();
@@ -11,12 +15,4 @@ export function listAmountFields(rules: string): AmountFields {
       return [name, amounts.filter((amount) => typeof amount === "string")];
     }),
   );
-}
-
-function parseJson(text: string): Readonly<Record<string, unknown>> {
-  try {
-    return Object(JSON.parse(text));
-  } catch {
-    return {};
-  }
 }

@@ -1,6 +1,6 @@
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 import { formatUnits } from "@receipts/formats/solver/admission-messages.ts";
-import { element, type Markup, type MarkupElement, withSources } from "../markup.ts";
+import { element, type Markup, type MarkupElement, withSources } from "@receipts/markup/markup.ts";
 import { type BandFrame, estimateWidth } from "./band-frame.ts";
 import {
   areLabelsLegible,

@@ -1,6 +1,6 @@
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 import { formatUnits } from "@receipts/formats/solver/admission-messages.ts";
-import { element, type Markup, type MarkupElement, withSources } from "../markup.ts";
+import { element, type Markup, type MarkupElement, withSources } from "@receipts/markup/markup.ts";
 import {
   cell,
   columnHead,
@@ -10,8 +10,8 @@ import {
   rowHead,
   scrollable,
   table,
-  viewScroll,
-} from "../table.ts";
+} from "@receipts/markup/table.ts";
+import { viewScroll } from "../view-scroll.ts";
 import { renderBandChart } from "./band-chart.ts";
 import { narrowFrame, wideFrame } from "./band-frame.ts";
 import type { AdmissionText } from "./english.ts";

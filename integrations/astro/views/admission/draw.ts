@@ -1,6 +1,6 @@
 import { failure, type Result, success } from "@receipts/formats/result.ts";
 import type { Admission } from "@receipts/formats/solver/admission.ts";
-import type { Markup } from "../markup.ts";
+import type { Markup } from "@receipts/markup/markup.ts";
 import { lookUp } from "../names.ts";
 import { listAmountFields } from "./amount-fields.ts";
 import { renderBands } from "./bands.ts";

@@ -11,8 +11,8 @@ import {
 } from "@receipts/formats/solver/admission-messages.ts";
 import { joinWithAnd } from "@receipts/formats/text/join-with-and.ts";
 import { pluralize } from "@receipts/formats/text/plural.ts";
+import { emphasise, type RichText, strong } from "@receipts/markup/rich-text.ts";
 import type { Translate } from "../names.ts";
-import { emphasise, type RichText, strong } from "../rich-text.ts";
 import { englishChartText } from "./chart-text.ts";
 
 export type Deferred = Extract<AdmissionOperation, { readonly verdict: "deferred" }>;

@@ -5,8 +5,8 @@ import type {
   PropertyWhyTrace,
 } from "@receipts/formats/solver/admission.ts";
 import { formatRangeLimits, formatUnits } from "@receipts/formats/solver/admission-messages.ts";
+import { type RichText, strong } from "@receipts/markup/rich-text.ts";
 import type { Translate } from "../names.ts";
-import { type RichText, strong } from "../rich-text.ts";
 import { japaneseChartText } from "./chart-text.ts";
 import type { AdmissionText, Deferred, Undecided } from "./english.ts";
 

@@ -1,5 +1,5 @@
 import type { Admission, AdmissionPrice } from "@receipts/formats/solver/admission.ts";
-import { element, type Markup, type MarkupElement } from "../markup.ts";
+import { element, type Markup, type MarkupElement } from "@receipts/markup/markup.ts";
 import type { AdmissionText } from "./english.ts";
 
 /**

@@ -5,10 +5,11 @@ import {
   type Markup,
   type MarkupElement,
   withSources,
-} from "../markup.ts";
+} from "@receipts/markup/markup.ts";
+import { type RichText, renderRichText } from "@receipts/markup/rich-text.ts";
+import { columnHead, scrollable, table } from "@receipts/markup/table.ts";
 import { lookUp } from "../names.ts";
-import { type RichText, renderRichText } from "../rich-text.ts";
-import { columnHead, scrollable, table, viewScroll } from "../table.ts";
+import { viewScroll } from "../view-scroll.ts";
 import { estimateWidth } from "./band-frame.ts";
 import type { AdmissionText } from "./english.ts";
 import { buildOperationTable, type TabulatedBatch } from "./operation-table.ts";

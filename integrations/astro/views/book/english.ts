@@ -1,6 +1,6 @@
 import type { JournalKind, PostingKind } from "@receipts/formats/ledger/ledger-values.ts";
 import type { DeepFindings } from "@receipts/formats/ledger/verification.ts";
-import { formatEnglishDate } from "../dates.ts";
+import { formatEnglishDate } from "@receipts/formats/text/long-date.ts";
 import type { Translate } from "../names.ts";
 
 export type LedgerText = ReturnType<typeof createEnglishText>;

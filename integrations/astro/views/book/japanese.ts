@@ -1,4 +1,4 @@
-import { formatJapaneseDate } from "../dates.ts";
+import { formatJapaneseDate } from "@receipts/formats/text/long-date.ts";
 import type { Translate } from "../names.ts";
 import type { LedgerText } from "./english.ts";
 

@@ -3,8 +3,8 @@ import type {
   SnapshotGroup,
   SnapshotJournal,
 } from "@receipts/formats/ledger/snapshot.ts";
-import { type Attributes, element, type Markup, withSources } from "../markup.ts";
-import { cell, columnHead, numberCell, numberHead, row } from "../table.ts";
+import { type Attributes, element, type Markup, withSources } from "@receipts/markup/markup.ts";
+import { cell, columnHead, numberCell, numberHead, row } from "@receipts/markup/table.ts";
 import type { LedgerText } from "./english.ts";
 import { formatLedgerAmount, getKindLabels, getMemberName } from "./ledger-text.ts";
 

@@ -4,7 +4,7 @@ import type {
   SnapshotGroup,
   SnapshotJournal,
 } from "@receipts/formats/ledger/snapshot.ts";
-import { formatThousands } from "../thousands.ts";
+import { formatThousands } from "@receipts/formats/text/thousands.ts";
 import type { LedgerText } from "./english.ts";
 
 /** Formats minor units with thousands separators and a minus sign as wide as a digit. */
@@ -15,9 +15,7 @@ export function formatLedgerAmount(
 ): string {
   const exponent = snapshot.currencies.find((entry) => entry.currency === currency)?.exponent;
   if (exponent === undefined) throw new Error(`the book does not say how to write ${currency}`);
-  return formatDecimal(minor, BigInt(exponent))
-    .replace(/\d+/, (integer) => formatThousands(BigInt(integer)))
-    .replace(/^-/, "\u2212");
+  return formatThousands(formatDecimal(minor, BigInt(exponent))).replace(/^-/, "\u2212");
 }
 
 /** Returns the labels for the kinds of a journal and its postings. An expense with a negative total is a refund. */

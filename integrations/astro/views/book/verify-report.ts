@@ -1,7 +1,8 @@
 import type { LedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
 import type { Verification } from "@receipts/formats/ledger/verification.ts";
-import { createVerdictBadge, element, type Markup, withSources } from "../markup.ts";
-import { cell, columnHead, scrollable, table, viewScroll } from "../table.ts";
+import { createVerdictBadge, element, type Markup, withSources } from "@receipts/markup/markup.ts";
+import { cell, columnHead, scrollable, table } from "@receipts/markup/table.ts";
+import { viewScroll } from "../view-scroll.ts";
 import type { LedgerText } from "./english.ts";
 import { buildVerificationRows, type VerificationRow } from "./verification-rows.ts";
 

@@ -1,5 +1,5 @@
 import { getCommittedTables } from "@receipts/formats/solver/race-graph.ts";
-import { element, type Markup } from "../markup.ts";
+import { element, type Markup } from "@receipts/markup/markup.ts";
 import { renderReadSegment, traceRead } from "./carried-reads.ts";
 import { getMaxStepsFrom, type PlayerState, type RaceView } from "./race-view.ts";
 import {

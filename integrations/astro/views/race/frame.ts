@@ -1,4 +1,4 @@
-import { type Attributes, element, type Markup } from "../markup.ts";
+import { type Attributes, element, type Markup } from "@receipts/markup/markup.ts";
 import type { RenderMode } from "./board.ts";
 import { type RacePart, renderRacePart } from "./race-parts.ts";
 import { getPlayerState, type RaceView } from "./race-view.ts";

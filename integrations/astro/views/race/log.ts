@@ -1,5 +1,5 @@
 import type { RaceResponse, RaceStatement, RaceValue } from "@receipts/formats/solver/race.ts";
-import { element, type Markup } from "../markup.ts";
+import { element, type Markup } from "@receipts/markup/markup.ts";
 import type { PlayerState } from "./race-view.ts";
 
 /** Renders every statement and every response, in step order. */

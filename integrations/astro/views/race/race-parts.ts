@@ -1,4 +1,4 @@
-import type { Markup } from "../markup.ts";
+import type { Markup } from "@receipts/markup/markup.ts";
 import { type RenderMode, renderBoard } from "./board.ts";
 import { renderControls, renderYourTurn } from "./controls.ts";
 import { renderLog } from "./log.ts";

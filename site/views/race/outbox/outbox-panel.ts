@@ -1,4 +1,4 @@
-import { element, type Markup } from "@receipts/astro/views/markup.ts";
+import { element, type Markup } from "@receipts/markup/markup.ts";
 import type { OutboxScene } from "./outbox-scene.ts";
 import { getSortKey, type OutboxRow } from "./outbox-state.ts";
 import { describeOutbox } from "./outbox-text.ts";

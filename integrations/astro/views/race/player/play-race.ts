@@ -1,4 +1,4 @@
-import { queryRequired } from "../../dom.ts";
+import { queryRequired } from "@receipts/markup/dom.ts";
 import type { StepChoices } from "../interleavings.ts";
 import { racePartNames, renderRacePart } from "../race-parts.ts";
 import type { RaceView } from "../race-view.ts";

@@ -47,6 +47,3 @@ export function scrollable(label: string, content: Markup, className = "scroll")
 export function scrollAttributes(label: string, className: string) {
   return { class: className, tabindex: 0, role: "group", "aria-label": label };
 }
-
-/** The class of a view's scrolling box. `not-content` turns off the prose styles of Starlight. */
-export const viewScroll = "receipts-view scroll not-content";

@@ -1,6 +1,6 @@
 import { type Attributes, type Markup, toAttributePairs } from "./markup.ts";
 
-/** Anything that a widget can show: views from `views/`, live nodes and text. Text is never parsed as HTML. */
+/** Anything that a widget can show: markup, live nodes and text. Text is never parsed as HTML. */
 export type Content = Markup | Node | readonly Content[];
 
 /** Replaces the children of an element. */
