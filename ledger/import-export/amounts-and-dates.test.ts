@@ -24,7 +24,7 @@ test.each([
   ["900,- €", "EUR", " 90000 EUR"],
   ["1.200,-", "EUR", " 120000 EUR"],
   ["5.00-", "EUR", "-500 EUR"],
-  ["¥30,000-", "JPY", "write -30000 or 30000"],
+  ["¥30,000-", "JPY", "write -30,000 or 30,000"],
   ["500- €", "EUR", "write -500 or 500"],
   ["50¢", "USD", "does not identify one currency"],
   ["USD.50", "USD", "is not a valid amount"],

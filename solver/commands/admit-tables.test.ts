@@ -174,7 +174,8 @@ test.each<[Files, string, string]>([
     "",
     'state: row 2: column "balance": "12.000" is ambiguous (12 or 12000); pass --decimal-mark',
   ],
-  [{ batch: toBatchCsv('a,ann,bo,"¥30,000-"') }, "", "write -30000 or 30000"],
+  [{ batch: toBatchCsv('a,ann,bo,"¥30,000-"') }, "", "write -30,000 or 30,000"],
+  [{ state: "account;balance\nann;1,250-\n" }, "", "write -1,250 or 1,250"],
   [{ state: "account,balance\nann,200-\n" }, "", "write -200 or 200"],
   [{ batch: toBatchCsv("a,ann,bo,$12", "b,ann,bo,50¢") }, "--scale 2", '"50¢" is not a number'],
   [
