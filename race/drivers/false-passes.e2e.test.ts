@@ -223,6 +223,15 @@ describe("a number that varies with the clock", () => {
     expect(await judge(schema, sendBack("for update", toQuery))).toMatch(/^passes/);
   });
 
+  test("passes if a call has read only another table's column of that name", async () => {
+    const schema = `${createBuckets("float8")}; create table plans as select 3 as tokens`;
+    const call = inTransaction(async (client) => {
+      await client.query("select tokens from plans");
+      await client.query("update buckets set tokens = $1", [Math.random()]);
+    });
+    expect(await judge(schema, call)).toMatch(/^passes/);
+  });
+
   test("passes if an operand from a stale read is added to the stored value", async () => {
     const call = sendBack("", (n) => [`${set} tokens + $1::numeric / 100`, [n]]);
     expect(await judge(createBuckets("numeric"), call)).toMatch(/^passes/);

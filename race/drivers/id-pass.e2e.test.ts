@@ -1,5 +1,7 @@
+import type pg from "pg";
 import { afterAll, expect, test } from "vitest";
 import { startServer } from "../database/start-server.ts";
+import { expectNoRace } from "../expect-no-race.ts";
 import { raceApplication } from "../front-ends/applications/race-application.ts";
 import { parseSettingsFlags } from "../front-ends/applications/settings.ts";
 import { parseRaceFile } from "../front-ends/files/parse-file.ts";
@@ -85,6 +87,13 @@ test.for<[string, Outbox]>([
     { statements: ["select pg_advisory_xact_lock_shared(1)", update, insert] },
   ],
   [
+    "holds such a lock, while a trigger that does not run would take another",
+    {
+      setup: createTrigger("before insert on claims", "perform pg_advisory_xact_lock(2)"),
+      statements: ["select pg_advisory_xact_lock_shared(1)", update, insert],
+    },
+  ],
+  [
     "updates in a function",
     { setup: createAppend(`${update}; ${insert}`), statements: ["select append()"] },
   ],
@@ -127,10 +136,35 @@ test.for<[string, Outbox]>([
       cy: "update bill set version = version",
     },
   ],
+  [
+    "takes an advisory lock in a trigger, beside another writer of the row",
+    {
+      setup: createTrigger(
+        "before insert on events",
+        `perform pg_advisory_xact_lock(1); ${update} returning version into new.version`,
+      ),
+      statements: ["insert into events default values"],
+      cy: "update bill set version = version",
+    },
+  ],
 ])("an outbox that %s passes without a note on transaction IDs", async ([, outbox]) => {
   const race = await raceOutbox(outbox);
   expect(renderRaceText(race, 100)).not.toContain("transaction ID");
   expect(isPassingRace(race, true)).toBe(true);
+});
+
+test("an outbox whose update cannot be paused passes with a note that says so", async () => {
+  const append = async (pool: pg.Pool) => {
+    const client = await pool.connect();
+    for (const text of [`begin; ${update}`, insert, "commit"]) await client.query(text);
+    client.release();
+  };
+  const result = await expectNoRace({
+    schema: createSchema(),
+    calls: { ana: append, ben: append },
+    rule: async (db) => (await db.query(`${inOrder} as ok`)).rows[0].ok,
+  });
+  expect(JSON.stringify(result)).toContain("cannot be paused");
 });
 
 test("the report names the fix, and its schedule replays the failure", async () => {

@@ -15,18 +15,24 @@ import type { StatementRequest } from "./participant.ts";
 /** Returns whether a statement may be the first write or row lock of its transaction, and has not had its step yet. */
 export async function needsIdStep(
   { observer, schema }: RaceDatabaseState,
-  { hasIdStep, session, query: { text } }: StatementRequest,
+  request: StatementRequest,
 ): Promise<boolean> {
-  const state = session.state();
-  const { kind, commands, mayWriteOrLock } = describeStatement(text);
-  // Only a single query can be put into a transaction without a change of its meaning.
-  const canPause = state === "open" || (state === "none" && kind === "query");
+  const { hasIdStep, session } = request;
+  const { text } = request.query;
+  const { commands, mayWriteOrLock } = describeStatement(text);
   const mayWrite =
     mayWriteOrLock ||
     commands.includes("do") ||
     listCalledNames(text).some((name) => schema.code.ownFunctions.has(name));
-  if (hasIdStep || !canPause || !mayWrite) return false;
+  if (hasIdStep || !canPauseForId(request) || !mayWrite) return false;
   return !(await readLocks(observer, [session.process])).some(isOwnIdLock);
+}
+
+/** Returns whether a statement that has no response yet is in a transaction, or can be put into one. */
+export function canPauseForId({ session, query }: StatementRequest): boolean {
+  const state = session.state();
+  // Only a single query can be put into a transaction without a change of its meaning.
+  return state === "open" || (state === "none" && describeStatement(query.text).kind === "query");
 }
 
 /**
@@ -40,10 +46,15 @@ export async function getsIdBeforeRow(
   locks: readonly ServerLock[],
 ): Promise<boolean> {
   const own = locks.filter(({ process }) => process === session.process);
+  const { onAnyStatement, onRead, onWrite } = schema.code;
+  // A relation's code has run only if the session has locked that relation.
+  const relationCode = own.flatMap(({ relation }) =>
+    relation === null ? [] : [onRead.get(relation), onWrite.get(relation)],
+  );
   // The statement's own code may have taken this lock first, which a pause before the statement would ignore.
   const mayLockFirst =
     own.some(({ kind }) => kind === "advisory") &&
-    [hazards, schema.code.combined].some((each) => each.has("advisory lock"));
+    [hazards, onAnyStatement, ...relationCode].some((each) => each?.has("advisory lock"));
   if (!isRowWait(awaitedLock) || mayLockFirst) return false;
   if (own.some(isOwnIdLock)) return true;
   const tuple = own.find(({ kind }) => kind === "tuple");

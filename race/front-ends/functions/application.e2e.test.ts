@@ -145,6 +145,22 @@ describe("expectNoRace with state outside the database", () => {
     await expect(expectNoRace({ schema, calls, rule })).rejects.toThrow("run in reverse order");
   });
 
+  test("parallel queries that need new connections run only in the order of sending and in reverse", async () => {
+    const orders = new Set<string>();
+    const append = (pool: pg.Pool, part: string) =>
+      pool.query("update words set text = text || $1", [part]);
+    await expectNoRace({
+      schema: "create table words as select '' as text",
+      calls: {
+        ana: (pool) => Promise.all([..."abcdefgh"].map((part) => append(pool, part))),
+        ben: (pool) => pool.query("select 1"),
+      },
+      rule: async (db) => orders.add((await db.query("table words")).rows[0].text).size > 0,
+    });
+    orders.delete("");
+    expect([...orders]).toEqual(["abcdefgh", "hgfedcba"]);
+  });
+
   test("a call that waits for a notification leaves the race undecided", async () => {
     const listen = withClient(async (client) => {
       await client.query("listen jobs");
