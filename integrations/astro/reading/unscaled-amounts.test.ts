@@ -96,3 +96,17 @@ test.for<[keyof typeof documents, string, string[], TableFormat, RegExp]>([
   const failure = findFailure(() => readColumnFormats(toFile(documents[name]), request, "a"));
   expect(failure ?? "accepted").toMatch(expected);
 });
+
+test("the message for an operation's input says that it may be no amount, and how to show it unchanged", () => {
+  expect(() => checkFigureScale(toFile(admission), "/operations/0/input/price", {}, "a")).toThrow(
+    /If that input is an amount, set format=.* set scale: 0 and useGrouping: false/,
+  );
+});
+
+test("the message for a chart says that its baseline needs the scale too", () => {
+  const request = { pointer: "/keys", columns: listColumns(["final"]), format: {} };
+  const check = (baseline?: number) =>
+    findFailure(() => readColumnFormats(toFile(admission), { ...request, baseline }, "a"));
+  expect(check(30000)).toContain("baseline={30000} is not scaled");
+  expect(check()).not.toContain("baseline");
+});

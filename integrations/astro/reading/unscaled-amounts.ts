@@ -15,9 +15,9 @@ import { countHiddenDecimals } from "./hidden-decimals.ts";
 
 type File = Pick<LoadedFile, "name" | "bytes">;
 type Column = { readonly key: string; readonly format: NumberFormat | undefined };
-type Amount = { readonly stored: string; readonly decimals: number };
+type Amount = { readonly stored: string; readonly decimals: number; readonly isInput: boolean };
 
-const keepAdvice = "To show the stored integer, set scale: 0";
+const keepAdvice = "To show the stored integer, set scale: 0 and useGrouping: false";
 
 /** Spares other files a second parse. */
 const namesOurFormat = memoizeByBytes((bytes) =>
@@ -36,14 +36,14 @@ export function checkFigureScale(
   if (amount !== undefined)
     failBuild(
       usage,
-      `${file.name} stores ${describeAmount(amount)}. Set format={${formatLiteral(withScale(format, amount))}}. ${keepAdvice}`,
+      `${file.name} stores ${describeAmount(amount)}. ${formatAdvice(amount, withScale(format, amount))}`,
     );
 }
 
 /** Fails the build if a column of a table or a chart would show amounts without their decimals. */
 export function checkColumnScales(
   file: File,
-  { pointer = "", csv }: TableSelection,
+  { pointer = "", csv, baseline }: TableSelection & { readonly baseline?: number | undefined },
   columns: readonly Column[],
   usage: string | undefined,
 ): void {
@@ -57,7 +57,7 @@ export function checkColumnScales(
     return rows.map((row) => row + (key.startsWith("/") ? key : `/${escapePointerToken(key)}`));
   };
   const formats = new Map<string, NumberFormat>();
-  let problem: string | undefined;
+  let found: { readonly key: string; readonly amount: Amount } | undefined;
   for (const { key, format } of columns) {
     const amounts = format?.scale === undefined ? listAmounts(document, listCells(key)) : [];
     const [first] = amounts;
@@ -72,13 +72,18 @@ export function checkColumnScales(
         `the column ${key} stores ${describeAmount(first)}, but its rows have different decimals, so no one scale fits. Show the values with <Figure>, or convert them in another run. ${keepAdvice}`,
       );
     formats.set(key, withScale(format, first));
-    problem ??= `the column ${key} stores ${describeAmount(first)}`;
+    found ??= { key, amount: first };
   }
-  if (problem !== undefined)
-    failBuild(
-      usage,
-      `${problem}. Set format={${formatLiteral(Object.fromEntries(formats))}}. ${keepAdvice}`,
-    );
+  if (found === undefined) return;
+  const advice = formatAdvice(found.amount, Object.fromEntries(formats));
+  const baselineAdvice =
+    baseline === undefined
+      ? ""
+      : `. baseline={${baseline}} is not scaled, so write it in the unit that the chart shows`;
+  failBuild(
+    usage,
+    `the column ${found.key} stores ${describeAmount(found.amount)}. ${advice}${baselineAdvice}`,
+  );
 }
 
 function readDocument({ name, bytes }: File): unknown {
@@ -93,12 +98,20 @@ function readDocument({ name, bytes }: File): unknown {
 function listAmounts(document: unknown, pointers: readonly string[]): readonly Amount[] {
   return pointers.flatMap((pointer) => {
     const decimals = countHiddenDecimals(document, pointer);
-    return decimals > 0 ? { stored: getValueText(getAtPointer(document, pointer)), decimals } : [];
+    if (decimals === 0) return [];
+    const stored = getValueText(getAtPointer(document, pointer));
+    return { stored, decimals, isInput: /\/operations\/\d+\/input(?:\/|$)/.test(pointer) };
   });
 }
 
 function describeAmount({ stored, decimals }: Amount): string {
   return `the amount ${formatDecimal(BigInt(stored), BigInt(decimals))} as ${stored}`;
+}
+
+function formatAdvice({ isInput }: Amount, format: object): string {
+  // A result does not say which input fields are amounts.
+  const verb = isInput ? "If that input is an amount, set" : "Set";
+  return `${verb} format={${formatLiteral(format)}}. ${keepAdvice}`;
 }
 
 function withScale(format: NumberFormat | undefined, { decimals }: Amount): NumberFormat {
