@@ -14,6 +14,8 @@ const { admin, createDatabase } = await useTestServer({ namesIdsTable: false });
 const idsTable = "yichus_applied_accounts_balance";
 const declare = `create table ${idsTable} (id text primary key, operation text not null, input text not null)`;
 const renameTable = "alter table accounts rename to wallets";
+const restoreFunction = `do $$ declare f oid := (select oid from pg_proc where proname like 'yichus_applied%');
+  text text := pg_get_functiondef(f); begin execute 'drop function ' || f::regprocedure; execute text; end $$`;
 const payment = transfer("rent", "ann", "bo", 10);
 const files = { "batch.csv": "id,source,target,amount\nrent,ann,bo,10\n" };
 
@@ -82,11 +84,35 @@ test("an admitter rejects with setup while a new ids table is empty, and warns o
   expect(notices.at(-1)).toContain("has been replaced");
 });
 
-test("a retry is recognized at another scale after the comment of the ids table is lost", async () => {
-  const db = await createDatabase(accountsTableSql.replace("bigint", "numeric"));
-  await db.admit(files, { scale: "2" });
-  await db.sql(`comment on table ${idsTable} is null`);
-  expect((await db.admit(files, { scale: "4" })).stdout).toContain("Already applied");
+test.for([
+  ["with its comment", "select"],
+  ["without its comment", `comment on table ${idsTable} is null`],
+  ["restored without comments", `comment on table ${idsTable} is null; ${restoreFunction}`],
+])(
+  "an ids table %s stores minor units of its first scale, and recognizes retries at another",
+  async ([, change = ""]) => {
+    const db = await createDatabase(accountsTableSql.replace("bigint", "numeric"));
+    await db.admit(files, { scale: "2" });
+    await db.sql(change);
+    expect((await db.admit(files, { scale: "4" })).stdout).toContain("Already applied");
+    for (const scale of ["2", "4"])
+      await db.admit({ "batch.csv": `id,source,target,amount\n${scale},ann,bo,1\n` }, { scale });
+    expect(await db.sql(`select id, input::json ->> 'amount' from ${idsTable} order by 1`)).toEqual(
+      [
+        ["2", "100"],
+        ["4", "1.0000"],
+        ["rent", "1000"],
+      ],
+    );
+  },
+);
+
+test("the marker has the body that release 0.18.0 looks for", async () => {
+  const db = await createDatabase();
+  await db.admit(files);
+  const sql = "select prosrc, oid::text from pg_proc where proname like 'yichus_applied%'";
+  const [[body, oid] = []] = await db.sql(sql);
+  expect(body).toMatch(new RegExp(`^select /[*] [0-9.]+ ${oid} [*]/$`));
 });
 
 test("after the manual's move of the ids table, retries are recognized without a warning", async () => {
@@ -124,8 +150,6 @@ test.for([
 
 describe("a dropped ids table", () => {
   const drop = `drop table ${idsTable}`;
-  const restoreFunction = `do $$ declare f oid := (select oid from pg_proc where proname like 'yichus_applied%');
-    text text := pg_get_functiondef(f); begin execute 'drop function ' || f::regprocedure; execute text; end $$`;
   const recreateBalances =
     "alter table accounts rename to old; create table accounts (like old including all); insert into accounts table old; drop table old";
 
@@ -154,7 +178,7 @@ describe("a dropped ids table", () => {
     },
   );
 
-  const markAsReleased = `do $$ begin execute (select regexp_replace(pg_get_functiondef(oid), ' [0-9]+ [0-9]+ [*]/', ' */')
+  const markAsReleased = `do $$ begin execute (select format('alter function %s reset all', oid::regprocedure)
     from pg_proc where proname like 'yichus_applied%'); end $$`;
   const recreate = `${drop}; ${declare}`;
 

@@ -66,6 +66,15 @@ export async function checkRecreatedTable(
   return `The table of applied ids of ${target.table.sql} was dropped, and ${sql} is empty, so retries would be applied twice. Restore its rows from a backup. If no earlier id can recur, run: ${formatDropMarkers(markers)};`;
 }
 
+/** Returns the scale of the rows in an ids table that has lost its comment, if the marker has recorded it. */
+export async function recoverScale(
+  target: IdentifiedTable,
+  sql: string,
+): Promise<number | undefined> {
+  const scale = (await listMarkers(target, sql)).find((marker) => marker.scale !== null)?.scale;
+  return typeof scale === "number" && !(await isEmpty(target.session, sql)) ? scale : undefined;
+}
+
 function formatOwnIds({ table }: Target, own: TableName, sql: string, statement: string): string {
   return `${table.sql} already has applied ids in ${quoteIdentifier(own.schema, own.name)}, and the new table ${sql} would apply their retries twice. Pass --ids-table ${formatName(own)} (idsTable). If none of them can recur, run: ${statement};`;
 }
