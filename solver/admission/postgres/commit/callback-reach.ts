@@ -1,6 +1,7 @@
 import { findChanges, type Writer } from "../inspect/changes.ts";
 import { mayChangeBalance } from "../inspect/hidden-writes.ts";
 import { findTriggerEffects } from "../inspect/trigger-effects.ts";
+import { quoteIdentifier } from "../table/catalog.ts";
 import { type InspectedObjects, readCatalogVersion } from "../table/catalog-version.ts";
 import { readLockedReach } from "../table/reach.ts";
 import type { Dependencies } from "./dependencies.ts";
@@ -18,7 +19,12 @@ type Finding = {
 /** The most findings that are kept. A callback whose SQL keeps changing is inspected in each batch. */
 const findingsMax = 100;
 
-const hiddenNamePattern = /\b(?:execute|search_path)\b|u&"/i;
+const hiddenNamePattern = /\bexecute\b|u&"/i;
+
+const searchPathPattern = /\b(?:search_path|set\s+(?:(?:local|session)\s+)?schema)\b/i;
+
+const schemasSql =
+  "select nspname::text from pg_namespace where nspname !~ '^pg_(toast|temp)' order by 1";
 
 /** The findings by the callback's SQL and the tables that it has written. */
 const findings = new WeakMap<Dependencies, Map<string, Finding>>();
@@ -32,11 +38,18 @@ export async function isHarmlessCallback(transaction: Transaction): Promise<bool
   if (hiddenNamePattern.test(sql)) return false;
   const known = findings.get(dependencies) ?? new Map<string, Finding>();
   findings.set(dependencies, known);
-  const subject = `${written.join()} ${sql}`;
+  // A name may have resolved in any schema. The inspection searches those that its text mentions.
+  const [schemas = []] = searchPathPattern.test(sql) ? await session({ text: schemasSql }) : [];
+  const text = [sql, ...schemas.map(([name]) => quoteIdentifier(name ?? ""))].join("\n;");
+  const subject = `${written.join()} ${text}`;
   let finding = known.get(subject);
   const [version] = finding ? await session(readCatalogVersion(finding.objects)) : [];
   if (finding === undefined || version?.[0]?.[0] !== finding.version) {
-    finding = await inspectCallback(transaction, { label: "the write callback", sql, written });
+    finding = await inspectCallback(transaction, {
+      label: "the write callback",
+      sql: text,
+      written,
+    });
     if (known.size >= findingsMax) known.clear();
     known.set(subject, finding);
   }

@@ -24,9 +24,10 @@ const createTrigger = (event: string, body: string, name = "on_write") =>
 create trigger ${name} ${event} for each row execute function ${name}()`;
 
 const sendEach =
-  (sql: string): WriteCallback =>
+  (...statements: readonly string[]): WriteCallback =>
   async (operations, client) => {
-    for (const { id } of operations) await client.query(sql.replace("ID", `'${id}'`));
+    for (const { id } of operations)
+      for (const sql of statements) await client.query(sql.replace("ID", `'${id}'`));
   };
 
 const insertOrders = sendEach("insert into orders values (ID)");
@@ -59,6 +60,39 @@ describe("without writesPer", () => {
     expect(await countCalls()).toBe(count);
     await db.admit({ "batch.csv": "id,source,target,amount\nc,ann,bo,9\nd,bo,ann,5\n" });
     expect(await countCalls()).toBe(2 * count);
+  });
+
+  const onHistory = "insert into history values (new.account); return null";
+  const historySql = `${accountsTableSql}; create table history (account text, at timestamptz default now(), unique (account, at));
+    ${createTrigger("after update on accounts", onHistory)}`;
+  const step = '"writesPer": "batch"';
+
+  test.for([
+    ["is not set", {}, true],
+    ['is "operation"', { writesPer: "operation" }, false],
+  ] as const)(
+    "a failure beside a repeated trigger names the other setting only by default: writesPer %s",
+    async ([, rules, isNamed]) => {
+      const db = await createDatabase(historySql);
+      const { stderr } = await db.admit({
+        "rules.json": createRulesFile(rules).text,
+        "batch.csv": "id,source,target,amount\na,ann,bo,1\nb,ann,cy,1\n",
+      });
+      expect(stderr).toContain('Operation "b": PostgreSQL rejected');
+      expect(stderr.includes(step)).toBe(isNamed);
+    },
+  );
+
+  test.for([
+    ["a transaction", {}],
+    ["the operation loop", { conditions: { any: { sql: "exists (select from accounts o)" } } }],
+  ] as const)("a trigger's failure in %s of a service names the setting", async ([, rules]) => {
+    const db = await createDatabase(
+      `${accountsTableSql}; ${createTrigger("after update on accounts", "raise 'no'")}`,
+    );
+    const { submit } = await db.open({ sources: [createRulesFile(rules)] });
+    const submitted = ["a", "b"].map((id) => submit(transfer(id, "ann", "bo", 1)));
+    await Promise.all(submitted.map((each) => expect(each).rejects.toThrow(step)));
   });
 
   test("a callback that reads the balances sees them as each operation left them", async () => {
@@ -126,6 +160,14 @@ describe.for([
       { sql: `${viewSql}; ${onOrder(`update ${partition} ${fee}`)}`, rules: writes },
     ],
     [
+      "a callback's delete and insert",
+      {
+        write:
+          sendEach(`with gone as (delete from accounts where account = 'cy' and ID = 'fee' returning account)
+          insert into accounts select account, -1 from gone`),
+      },
+    ],
+    [
       "a before trigger that a callback's update of another column fires",
       {
         sql: createTrigger(
@@ -155,6 +197,23 @@ describe.for([
     const submitted = ["a", "fee"].map((id) => submit(transfer(id, "ann", "bo", 1)));
     expect(await collectOutcomes(submitted)).toEqual(["admitted", "admitted"]);
     expect(await db.sql("select account from accounts where note = 'seen'")).toEqual([["cy"]]);
+  });
+
+  const openAccount = "insert into accounts values (gen_random_uuid(), 0)";
+
+  it("dynamic SQL may insert an account with a generated key", async () => {
+    const sql = onOrder(`${dynamic("set note = 'seen' where account = 'cy'")}; ${openAccount}`);
+    const { db, submit } = await open({ sql, rules: writes });
+    expect(await collectOutcomes([submit(transfer("fee", "ann", "bo", 1))])).toEqual(["admitted"]);
+    expect(await db.sql("select from accounts")).toHaveLength(4);
+  });
+
+  it("a new account does not hide a changed balance that differs between attempts", async () => {
+    const change = dynamic(`${fee} and nextval('attempts') > 1`);
+    const touch = dynamic("set note = 'seen' where account = 'ann'");
+    const sql = `create sequence attempts; ${onOrder(`${touch}; ${change}; ${openAccount}`)}`;
+    const { submit } = await open({ sql, rules: writes });
+    await expect(submit(transfer("fee", "ann", "bo", 1))).rejects.toThrow(/balance of "cy"/);
   });
 
   it("a callback that changes another column runs once, until a migration makes it change a balance", async () => {
@@ -199,6 +258,65 @@ describe.for([
       expect(await db.sql("select n from totals")).toEqual([[1], [1]]);
     },
   );
+});
+
+describe("a role that may not scan the balance table", () => {
+  const touch = "update accounts set note = 'seen' where account = 'ann'";
+  const remove = "delete from accounts where account = 'cy'";
+  const guard = createTrigger(
+    "before update on accounts",
+    "if new.balance < 0 then raise 'overdrawn'; end if; return new",
+  );
+  const open = async ({ sql = "", rules = {}, write }: Setup) => {
+    const db = await createDatabase(`${accountsTableSql}; ${sql};
+      revoke select on accounts from current_user; grant select (account, balance, note) on accounts to current_user`);
+    return { db, ...(await db.open({ sources: [createRulesFile(rules)], write })) };
+  };
+
+  test.for<[string, Setup]>([
+    ["a callback fires a trigger that reads the balance", { sql: guard, write: sendEach(touch) }],
+    [
+      "a write fires a trigger that reads the balance",
+      { sql: guard, rules: { writesPer: "operation", writes: [touch] } },
+    ],
+    ["a callback deletes an account", { write: sendEach(remove) }],
+    [
+      "a callback deletes an account beside a new key",
+      {
+        rules: { newKeys: 0 },
+        sql: "delete from accounts where account = 'bo'",
+        write: sendEach(remove),
+      },
+    ],
+    [
+      "a callback sets the search path",
+      { write: sendEach('set local search_path = "$user"', touch) },
+    ],
+  ])("admits an operation if %s", async ([, setup]) => {
+    const { submit } = await open(setup);
+    expect(await collectOutcomes([submit(transfer("a", "ann", "bo", 1))])).toEqual(["admitted"]);
+  });
+
+  test("is told the grant that a scan needs", async () => {
+    const { db, submit } = await open({
+      write: sendEach(`do $$ begin execute $q$${touch}$q$; end $$`),
+    });
+    const payment = transfer("a", "ann", "bo", 1);
+    const message = await submit(payment).catch(String);
+    expect(message).toContain("grant select");
+    await db.sql(/run: (.*) to ROLE/.exec(String(message))?.[1]?.concat(" to current_user") ?? "");
+    expect(await submit(payment)).toMatchObject({ verdict: "admitted" });
+  });
+});
+
+test("a callback's function is found after the callback has taken it off the search path", async () => {
+  const db = await createDatabase();
+  await admin.query(`create function public.charge() returns void language plpgsql
+    as $$ begin update accounts set balance = -1 where account = 'cy'; end $$`);
+  const { submit } = await db.open({
+    write: sendEach("select charge()", 'set local search_path = "$user"'),
+  });
+  await expect(submit(transfer("a", "ann", "bo", 1))).rejects.toThrow(/balance of "cy"/);
 });
 
 test("a rule's function that catches every error does not decide on its fallback", async () => {

@@ -1,6 +1,7 @@
 import type { QuerySession } from "../session.ts";
 import { mentions, traceCode } from "../table/user-code.ts";
 import { type Changes, mayWrite } from "./changes.ts";
+import { mayEditColumn } from "./row-edits.ts";
 
 /** What the triggers on the balance table can do with a balance. */
 export type TriggerEffects = {
@@ -30,14 +31,14 @@ export async function findTriggerEffects(
   // Each partition has a copy of its parent's triggers.
   const distinct = new Map(triggers.map((trigger) => [JSON.stringify(trigger), trigger]));
   let [observesOperations, editsBalance] = [false, false];
-  for (const { canEditRow, isOnUpdate, isOnInsert, call } of distinct.values()) {
+  for (const { canEditRow, isOnUpdate, isOnInsert, call, sql } of distinct.values()) {
     const { functions, opaque } = await traceCode(session, call);
     const code = [call, ...functions.map(({ definition }) => definition)].join("\n");
     const usesBalance = opaque !== undefined || mentions(code, name);
     const writes = functions.some(mayWrite) || notifyPattern.test(code);
     const fires = isOnUpdate || (isOnInsert && createsRows);
     observesOperations ||= fires && (!canEditRow || usesBalance || writes);
-    editsBalance ||= canEditRow && isOnUpdate && usesBalance;
+    editsBalance ||= canEditRow && isOnUpdate && (opaque !== undefined || mayEditColumn(sql, name));
   }
   return { observesOperations, editsBalance };
 }
