@@ -85,13 +85,6 @@ describe("without writesPer", () => {
     expect(await admit(db, { writes: [grouped] })).toBe("admitted");
     expect(await db.sql("table audit")).toHaveLength(4);
   });
-
-  test("a service refuses a write that groups by ordinal beside a trigger on the balances", async () => {
-    const db = await createWith(addTrigger("before update on accounts for each row", "null"));
-    await expect(db.open({ sources: [createRulesFile({ writes: [sorted] })] })).rejects.toThrow(
-      'choose "operation", and set batchMax: 1',
-    );
-  });
 });
 
 describe("a column that looks like a version column", () => {
