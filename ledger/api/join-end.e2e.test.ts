@@ -125,6 +125,43 @@ test("a joined ledger outlives savepoints, even an earlier one, and new settings
   expect(orThrow(await evenly.entries(ledger, { group }))).toHaveLength(2);
 });
 
+test.for(["pg", "pg-native"])("with %s, join takes no snapshot", async (driver) => {
+  const { client, ledger } = await setUp();
+  await client.query("begin");
+  const joined = await join(driver === "pg" ? client : hideReplies(client));
+  await client.query("set transaction isolation level repeatable read");
+  orThrow(await add(ledger, tea, now()));
+  expect(orThrow(await evenly.entries(joined, { group }))).toHaveLength(1);
+});
+
+test.for([
+  ["select 1", "ok"],
+  ["savepoint step; rollback to step", "ok"],
+  ["commit and chain", "closed"],
+  ["rollback; reset all; begin", "closed"],
+] as const)(
+  "if a client hides its replies, the first call after `%s` and another join returns %s",
+  async ([sql, code]) => {
+    const { client } = await setUp();
+    const native = hideReplies(client);
+    await client.query("begin");
+    const first = await join(native);
+    await client.query(sql);
+    const second = await join(native);
+    expect(getCode(await add(first, tea, now()))).toBe(code);
+    expect(getCode(await add(second, tea, now()))).toBe("ok");
+    await client.query("reset all");
+    expect(getCode(await add(second, tea, now()))).toBe("ok");
+  },
+);
+
+test("a ledger that joined before `begin` is closed", async () => {
+  const { client } = await setUp();
+  const joined = await join(client);
+  await client.query("begin");
+  expect(getCode(await add(joined, tea, now()))).toBe("closed");
+});
+
 test("behind a pipelined commit and begin, join belongs to the new transaction", async () => {
   const { url } = await setUp();
   const client = new pg.Client({ connectionString: url, pipeline: true });
@@ -151,7 +188,17 @@ test("join refuses the pipeline of pg-native before it sends a query", async () 
 test.for([
   ["commit; begin", "ok", []],
   ["savepoint step; rollback to step; commit and chain", "ok", []],
+  ["begin, commit, begin", "ok", []],
+  ["rollback /* one; two */ work to before, commit, begin, savepoint before", "ok", []],
+  ["commit, rollback, begin", "ok", []],
   ["rollback; begin", "closed", ["One", "Two"]],
+  ["commit and chain, savepoint step, rollback and chain", "closed", ["One", "Two"]],
+  [
+    "commit and chain; savepoint step; abort and chain -- rollback to step",
+    "closed",
+    ["One", "Two"],
+  ],
+  ["commit and chain, savepoint step, select 1 / 0, commit and chain", "closed", ["One", "Two"]],
   ["rollback and chain; commit; begin", "closed", ["One", "Two"]],
   ["commit; begin; savepoint step; rollback; reset all; begin", "closed", ["One", "Two"]],
 ] as const)(
@@ -160,11 +207,12 @@ test.for([
     const { client, ledger } = await setUp();
     for (const title of ["One", "Two"]) orThrow(await add(ledger, { ...tea, title }, now()));
     const options = { consumer: "mail", size: 1 };
-    await client.query("begin");
+    await client.query("begin; savepoint before");
     const joined = await join(client);
-    expect(
-      getCode(await consume(joined, options, async () => void (await client.query(end)))),
-    ).toBe(code);
+    const handle = async () => {
+      for (const sql of end.split(", ")) await client.query(sql).catch(() => undefined);
+    };
+    expect(getCode(await consume(joined, options, handle))).toBe(code);
     expect(getCode(await consume(joined, options, async () => undefined))).toBe("closed");
     await client.query("commit");
     const titles: unknown[] = [];
@@ -214,3 +262,8 @@ test("join rejects a controller in place of its signal", async () => {
   const signal = new AbortController() as never;
   await expect(join(client, { signal })).rejects.toThrow("controller.signal");
 });
+
+/** Returns a client that has no `connection`, like that of pg-native. */
+function hideReplies(client: pg.Client) {
+  return { query: client.query.bind(client), connectionParameters: {}, setTypeParser: undefined };
+}
