@@ -66,6 +66,21 @@ test("an event whose statement waits for a lock arrives after those that were co
   expect(await consumeWhile(ledger, waiting)).toEqual(["first", "second"]);
 });
 
+test("a bulk insert reads the uncommitted events of a newer transaction at most once", async () => {
+  const url = server.url("shop", await createLedgerAt(server, "0019"));
+  const [older, newer] = [await connect(url), await connect(url)];
+  const insert = `insert into outbox (event_id, group_id, event_type, payload)
+    select gen_random_uuid(), gen_random_uuid(), 'bill.edited', '{}' from generate_series(1, 50)`;
+  await older.query("begin; select pg_current_xact_id()");
+  await newer.query(`begin; ${insert}`);
+  await older.query(insert);
+  await older.query(insert);
+  const { rows } = await older.query(
+    "select pg_stat_get_xact_tuples_returned('outbox_by_position'::regclass)::integer as count",
+  );
+  expect(rows[0].count).toBeLessThan(100);
+});
+
 async function setUp() {
   const name = await createLedgerAt(server, "0018");
   const url = server.url("shop", name);
