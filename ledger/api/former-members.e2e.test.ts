@@ -88,3 +88,18 @@ test("members finds the group that a member has left, with as many statements fo
   orThrow(await evenly.leave(ledger, { group: "C", member }, now()));
   expect(await list()).toEqual({ left: ["C"], statements });
 });
+
+test("a member who has just joined shares today's expense in any time zone, but no earlier one", async () => {
+  const { ledger } = await setUp();
+  const joining = { ...now(), at: "2026-10-05T00:30:00+09:00" };
+  orThrow(await evenly.addPeople(ledger, { group, members: ["Cy"] }, joining));
+  for (const [at, date, code] of [
+    ["2026-10-04T16:30:00Z", undefined, "ok"],
+    ["2026-10-04T16:30:00Z", "2026-10-04", "ok"],
+    ["2026-10-04T16:30:00Z", "2026-10-03", "late_member"],
+    ["2026-10-04T14:30:00Z", undefined, "late_member"],
+  ] as const) {
+    const result = await evenly.add(ledger, { ...tea, date }, { ...now(), at });
+    expect(getCode(result), `${date} at ${at}`).toBe(code);
+  }
+});

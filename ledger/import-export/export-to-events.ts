@@ -10,7 +10,7 @@ import type { ImportEntry } from "./import-entry.ts";
 import type { ImportProblem, RowProblem } from "./import-problem.ts";
 import type { ParsedExport } from "./parsed-export.ts";
 import { buildRoundingEntries } from "./rounding.ts";
-import { findUnreadColumn } from "./sheets/unread-columns.ts";
+import { listUnreadColumns } from "./sheets/unread-columns.ts";
 
 /**
  * The events of a converted export. `rounding` describes the extra entries that cancel out the errors from rounding
@@ -71,10 +71,10 @@ function checkUnknownColumns({ sheet, people }: ParsedExport) {
   const bills = sheet.bills.map((bill) =>
     bill.sharers.length > 0 ? bill : { ...bill, sharers: everyone },
   );
-  return findUnreadColumn(
+  return listUnreadColumns(
     { ...sheet, bills },
     people.map((name) => ({ id: name, name })),
-  );
+  )[0];
 }
 
 /** Returns a problem for an invalid or duplicate name. */

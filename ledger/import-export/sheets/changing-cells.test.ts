@@ -66,7 +66,7 @@ test.each([
 test("an unknown column is refused if a cell has the name of a member other than the payer", async () => {
   expect(await convert("To", ["10,Rosa", "7,Ann"])).toMatchObject({
     status: 2,
-    err: expect.stringContaining('the column "To" names members, as in "Ann"'),
+    err: expect.stringContaining('the column "To" names members in row 3, as in "Ann"'),
   });
 });
 

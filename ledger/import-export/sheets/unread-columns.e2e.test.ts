@@ -97,6 +97,22 @@ describe("a sheet with a column that has no role", () => {
     expect(await balances()).toEqual(expected);
   });
 
+  test("warns of every cause with its rows when a file is imported again", async () => {
+    const { run } = await createFlat();
+    const rows = ["Shop,Declined,0", "Bea,Sale,2.00", "Shop,Refund,0", "葵,Sale,0"].map(
+      (cells, index) => `2026-10-1${index},Item ${index},30 EUR,Ann,${cells}`,
+    );
+    const file = { csv: ["Date,Description,Amount,Payer,To,Type,Fee", ...rows].join("\n") };
+    await run(`${command} --column To=ignore --column Type=ignore --column Fee=ignore`, file);
+    const { err } = await run(command, file);
+    expect(err.match(/(?<=warning: the column ).*?(?=, as in)/g)).toEqual([
+      '"To" names members in rows 3 and 5',
+      '"Type" shows a canceled payment in row 2',
+      '"Type" shows a credit in row 4',
+      '"Fee" shows a fee in row 3',
+    ]);
+  });
+
   test("only warns while it writes nothing, and --column corrects the earlier import", async () => {
     const { run, balances } = await createFlat();
     await run(`${command} --sheet a --column Teilnehmer=ignore`, { csv });

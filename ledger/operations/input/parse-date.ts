@@ -1,6 +1,10 @@
 import { isCalendarDate } from "@receipts/formats/ledger/ledger-values.ts";
 import { success } from "@receipts/formats/result.ts";
-import { hasPlausibleYear, normalizeDate } from "@receipts/formats/tables/normalize-date.ts";
+import {
+  hasPlausibleYear,
+  isAmbiguousDate,
+  normalizeDate,
+} from "@receipts/formats/tables/normalize-date.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import type { OperationResult } from "../base/result.ts";
 import { apiFailure } from "../base/result.ts";
@@ -91,8 +95,7 @@ function addDays(day: string, count: number): string {
 }
 
 function parseInBothOrders(normalized: string): CandidateDates {
-  const usual = normalizeDate(normalized);
-  if (usual !== undefined) return [usual];
+  if (!isAmbiguousDate(normalized)) return [normalizeDate(normalized)];
   return [normalizeDate(normalized, "day"), normalizeDate(normalized, "month")];
 }
 

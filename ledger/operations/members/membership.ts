@@ -23,6 +23,8 @@ export type MembershipGap = {
   readonly member: string;
   readonly left: string;
   readonly added: string;
+  /** The time of the addition. */
+  readonly at: string;
 };
 
 /**
@@ -67,7 +69,7 @@ export function toMembership(changes: readonly Row[]): Membership {
     const [member, note] = [getText(row, "member"), parseNote(getText(row, "payload"))];
     if (note?.type === "member.added" || (note?.type === "member.returned" && note.date)) {
       const { date = getLocalDay(note.at) } = note;
-      gaps.push({ member, left: absences.get(member)?.date ?? "", added: date });
+      gaps.push({ member, left: absences.get(member)?.date ?? "", added: date, at: note.at });
     }
     if (note?.type === "member.left") absences.set(member, note);
     else absences.delete(member);

@@ -3,7 +3,9 @@ import { apiFailure, type OperationResult } from "../base/result.ts";
 import type { NamedEntity } from "../input/find-name.ts";
 import { type EntryContext, formatOption } from "./record-entry.ts";
 
-type Group = Pick<EntryContext["group"], "name" | "gaps">;
+type ArrivalContext = Pick<EntryContext, "today" | "writeOptions"> & {
+  readonly group: Pick<EntryContext["group"], "name" | "gaps">;
+};
 
 /** `text` says who was added, and when. */
 export type LateArrival = { readonly member: string; readonly text: string };
@@ -14,7 +16,7 @@ export function checkUnnamedSharers(
   date: string,
   context: EntryContext,
 ): OperationResult<never> | undefined {
-  const arrivals = findLateArrivals(context.group, sharers, date);
+  const arrivals = findLateArrivals(context, sharers, date);
   if (arrivals.length === 0) return undefined;
   return apiFailure(
     "late_member",
@@ -24,13 +26,17 @@ export function checkUnnamedSharers(
 
 /** Finds the sharers of an expense who were added after its date. */
 export function findLateArrivals(
-  { name: group, gaps }: Group,
+  { group: { name: group, gaps }, today, writeOptions }: ArrivalContext,
   sharers: readonly NamedEntity[],
   date: string,
 ): readonly LateArrival[] {
+  // In the time zone of the call that added a member, it may already have been this call's tomorrow.
+  const isToday = date >= (writeOptions.localDay ?? today);
+  const hasArrived = (at: string) => isToday && Date.parse(at) <= Date.parse(writeOptions.at);
   return sharers.flatMap(({ id, name }) => {
     const gap = gaps.find(
-      ({ member, left, added }) => member === id && left <= date && date < added,
+      ({ member, left, added, at }) =>
+        member === id && left <= date && date < added && !hasArrived(at),
     );
     return gap ? [{ member: id, text: `${name} was added to ${group} on ${gap.added}` }] : [];
   });
