@@ -66,6 +66,9 @@ function parseRun(run: JsonObject, schema: string): ManifestRun | undefined {
   const [inputs, outputs, streams] = [run["materials"], run["products"], run["byproducts"]];
   if (!Array.isArray(inputs) || !Array.isArray(outputs) || !Array.isArray(streams))
     return undefined;
+  // No reader can check a keyed digest, so `publish` writes none.
+  if ([...inputs, ...outputs, ...streams].some((file) => "key" in Object(Object(file).digest)))
+    return undefined;
   const withheld = schema === manifestSchemas[0] ? [] : inputs.filter(isWithheld);
   const withheldOutputs = schema < manifestSchemas[3] ? [] : outputs.filter(isWithheld);
   const withheldStreams = schema < manifestSchemas[4] ? [] : streams.filter(isWithheld);
