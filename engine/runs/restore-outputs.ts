@@ -1,5 +1,4 @@
-import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
-import type { FileDigest } from "@receipts/formats/engine/run-schema.ts";
+import { isWithheld, type Run, type RunOutput } from "@receipts/formats/engine/manifest.ts";
 import { sha256 } from "../bytes.ts";
 import { readInside } from "../ownership/files.ts";
 import { changeFiles } from "../ownership/owned-directory.ts";
@@ -11,7 +10,7 @@ import { isUnaccepted, type RunComparison } from "./comparison/compare.ts";
 import { findDifferingCopies, isRefreshable, updateCopies } from "./comparison/output-copies.ts";
 import { createPlaceFinder, type Places } from "./comparison/output-places.ts";
 import { getOutputFiles, type RunOutputs } from "./execution/execution.ts";
-import { hasDigest } from "./inputs/digest-keys.ts";
+import { passesAsOutput } from "./inputs/passing-content.ts";
 import { createRunGraph, withProducers } from "./inputs/run-graph.ts";
 import { readManifest } from "./manifest/manifest-file.ts";
 import { withExecutionLock } from "./manifest/manifest-lock.ts";
@@ -29,7 +28,7 @@ export type Restoration = {
 };
 
 /** `name` is relative to the artifacts directory. */
-type StoredOutput = { readonly name: string; readonly digest: FileDigest | undefined };
+type StoredOutput = Pick<RunOutput, "name" | "digest" | "publish"> & { readonly run: Run };
 
 /**
  * Gives the stored outputs and their ignored copies the content that a passing rerun would. Reports no verdict, because
@@ -102,10 +101,10 @@ export function formatLateOutputWarnings(
 function restoreRun(run: Run, getPlaces: () => Places): { readonly needsExecution: boolean } {
   const outputs = run.recorded ? readRecordedOutputs(run, {}).outputs : readKnownOutputs(run);
   if (outputs === undefined) return { needsExecution: false };
-  const unrestored = new Map(listUnrestored(run).map(({ name, digest }) => [name, digest]));
+  const unrestored = new Map(listUnrestored(run).map((output) => [output.name, output]));
   // A rerun empties a recorded stream that this machine lacks. That must happen before a page can load the outdated text.
   const isFinal = (name: string, bytes: Buffer) =>
-    hasDigest(unrestored.get(name), sha256(bytes)) ||
+    passesAsOutput(run, unrestored.get(name), sha256(bytes)) ||
     (run.recorded !== undefined && bytes.length === 0);
   const write = new Map(
     [...getOutputFiles(outputs)]
@@ -122,8 +121,8 @@ function restoreRun(run: Run, getPlaces: () => Places): { readonly needsExecutio
 /** Returns the accepted outputs, and the withheld output files that are stored with their accepted content. */
 function readKnownOutputs(run: Run): RunOutputs | undefined {
   const accepted = readAcceptedOutputs(run);
-  const withheld = run.products.filter(isWithheld).flatMap(({ name, digest }) => {
-    const bytes = readStored({ name: `${run.id}/${name}`, digest });
+  const withheld = run.products.filter(isWithheld).flatMap(({ name, digest, publish }) => {
+    const bytes = readStored({ run, name: `${run.id}/${name}`, digest, publish });
     return bytes === undefined ? [] : [[name, bytes] as const];
   });
   return accepted && { ...accepted, products: new Map([...accepted.products, ...withheld]) };
@@ -131,12 +130,12 @@ function readKnownOutputs(run: Run): RunOutputs | undefined {
 
 function listUnrestored(run: Run): readonly StoredOutput[] {
   return listRunOutputs(run)
-    .map(({ file, digest }) => ({ name: `${run.id}/${file}`, digest }))
+    .map(({ file, digest, publish }) => ({ run, name: `${run.id}/${file}`, digest, publish }))
     .filter((output) => readStored(output) === undefined);
 }
 
 /** Reads a stored output, if it has its accepted content. */
-function readStored({ name, digest }: StoredOutput): Buffer | undefined {
-  const bytes = readInside(inRoot(artifactsDirectory), name);
-  return bytes && hasDigest(digest, sha256(bytes)) ? bytes : undefined;
+function readStored(output: StoredOutput): Buffer | undefined {
+  const bytes = readInside(inRoot(artifactsDirectory), output.name);
+  return bytes && passesAsOutput(output.run, output, sha256(bytes)) ? bytes : undefined;
 }

@@ -21,7 +21,7 @@ import { createRedactor } from "./comparison/withheld-content.ts";
 import { type Execution, getOutputFiles, storedExecutionSchema } from "./execution/execution.ts";
 import { withAssumedInputs } from "./inputs/assumed-inputs.ts";
 import { getContentDigest, type InputContent } from "./inputs/content.ts";
-import { hasDigest } from "./inputs/digest-keys.ts";
+import { passesAsInput } from "./inputs/passing-content.ts";
 import { type OutputReader, readInputs } from "./inputs/read-inputs.ts";
 import { createRunGraph } from "./inputs/run-graph.ts";
 import { readManifest } from "./manifest/manifest-file.ts";
@@ -142,8 +142,8 @@ type SavedRuns = ReadonlyMap<string, SavedRun>;
 
 /** Identifies a withheld input without its digest. A changed input makes its run `bad`, whatever the change is. */
 function getWithheldVersion(run: Run | undefined, name: string, content: InputContent): string {
-  const pinned = run?.materials.find((input) => input.name === name)?.digest;
-  return hasDigest(pinned, getContentDigest(content)) ? "accepted" : "changed";
+  const pinned = run?.materials.find((input) => input.name === name);
+  return run && passesAsInput(run, pinned, getContentDigest(content)) ? "accepted" : "changed";
 }
 
 function createShardError(problem: string): UnusableFileError {

@@ -11,7 +11,6 @@ import {
   shareProject,
   write,
 } from "../../runs/discovery/project.testing.ts";
-import { blankDigest } from "../../runs/inputs/digest-keys.ts";
 import { withSeal } from "../../runs/recorded/seal.ts";
 import { isPublic, row } from "../decision/payroll.testing.ts";
 import { receipts } from "../pipeline.testing.ts";
@@ -208,22 +207,70 @@ test.for(["recorded", "converted"])("a new secret fails no %s run", async (kind)
   for (const command of ["rerun", "status", "publish ../site"]) await receipts(command);
 });
 
-test("an ordinary run commits no digest of its .env file or of a copy, and fails only if a result changes", async () => {
-  const pin = "PIN=4821\n";
-  newRepository({ ".gitignore": ".env\ncopy\n", ".env": pin });
-  await added("doors", "cp .env copy; wc -c <.env");
+/** Creates a run that publishes the size of `.env`, and withholds a copy of its first line. */
+const newDoors = shareProject(async () => {
+  newRepository({ ".gitignore": ".env\ncopy\n", ".env": "PIN=4821\nKEY=1\n" });
+  await added("doors", "head -1 .env >copy; wc -c <.env");
   await receipts("accept doors --publish stdout.txt");
-  const { materials, products } = runNamed("doors");
-  expect([...materials, ...products].map((it) => it.digest)).toEqual([blankDigest, blankDigest]);
-  rmSync(inRoot("copy"));
-  write(".env", "PIN=9137\n");
+});
+
+test("an ordinary run commits nothing that depends on its .env file, and fails only if a result changes", async () => {
+  await newDoors();
+  const manifest = read(manifestPath);
+  write(".env", "PIN=4821\nKEY=2\n");
   await receipts("rerun");
-  write(".env", "PIN=91370\n");
+  write(".env", "PIN=9137\nKEY=2\n");
+  const report = await receipts("rerun", 1);
+  expect(report).toContain("output copy changed");
+  expect(report).not.toContain("historical");
+  await receipts("accept");
+  await receipts("rerun");
+  expect(read(manifestPath)).toBe(manifest);
+  forgetMachine();
+  rmSync(inRoot("copy"));
+  write(".env", "PIN=4821\nKEY=1\n");
+  await receipts("rerun");
+  write(".env", "PIN=48210\nKEY=1\n");
   await receipts("rerun", 1);
-  write(".env", pin);
+});
+
+test("accept backs up an edited output that has a blank digest", async () => {
+  await newDoors();
+  write("copy", "my notes\n");
+  expect(await receipts("accept --all")).toContain("your version of copy");
+});
+
+test("a conversion replaces each blank digest, and needs the accepted .env file for that", async () => {
+  await newDoors();
+  rmSync(inRoot(".env"));
+  expect(await receipts("accept doors --as recorded", 2)).toContain("accepted version of .env");
+  write(".env", "PIN=9137\nKEY=1\n");
+  await receipts("accept doors --as recorded", 2);
+  write(".env", "PIN=4821\nKEY=1\n");
   await receipts("accept doors --as recorded");
-  write(".env", "PIN=9137\n");
+  expect(read(manifestPath)).not.toContain(getDigest("PIN=4821\n"));
+  await receipts("rerun");
+  write("copy", "junk\n");
+  expect(await receipts("rerun", 1)).toContain("copy differs");
+  write(".env", "PIN=9137\nKEY=1\n");
   expect(await receipts("rerun", 1)).toContain(".env differs");
+});
+
+test("a blank digest vouches for no public file", async () => {
+  newRepository({ "a.csv": "1\n" });
+  await added("size", "wc -c <a.csv");
+  await receipts("accept");
+  const blank = <File extends Pick<Run["materials"][number], "digest">>(file: File) => ({
+    ...file,
+    digest: file.digest && { ...file.digest, key: "0".repeat(32) },
+  });
+  await editRuns((run) => ({
+    ...run,
+    materials: run.materials.map(blank),
+    byproducts: run.byproducts.map(blank),
+  }));
+  write("a.csv", "12\n");
+  expect(await receipts("rerun", 1)).toMatch(/a\.csv differs.*stdout changed/s);
 });
 
 test("a recording fails when the withheld output of a run with a .env file changes", async () => {

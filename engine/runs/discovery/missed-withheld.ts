@@ -5,7 +5,7 @@ import { everyFile, isGlob, isWithin, matchesGlob } from "../../paths/globs.ts";
 import { getOutputPath, listRunOutputs } from "../../paths/outputs.ts";
 import type { Accesses } from "../execution/tracing/accesses.ts";
 import { findOwningDatabase } from "../inputs/databases.ts";
-import { hasDigest, isBlank } from "../inputs/digest-keys.ts";
+import { hasDigest } from "../inputs/digest-keys.ts";
 import { listOpenErrors } from "../inputs/missed-inputs.ts";
 import { getKindOnDisk } from "../inputs/project-view.ts";
 import type { RunGraph } from "../inputs/run-graph.ts";
@@ -113,6 +113,6 @@ function findLostMatch(
 function isAccepted(entry: Run, stdout: Buffer, written: Observation["written"]): boolean {
   return listRunOutputs(entry).every(({ part, file, path: name, digest }) => {
     const bytes = part === "product" ? written.get(name) : file === "stdout.txt" && stdout;
-    return bytes && !isBlank(digest) && hasDigest(digest, sha256(normalizeOutput(entry, bytes)));
+    return bytes && hasDigest(digest, sha256(normalizeOutput(entry, bytes)));
   });
 }

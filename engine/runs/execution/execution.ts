@@ -2,7 +2,8 @@ import type { Run, RunOutput } from "@receipts/formats/engine/manifest.ts";
 import type { Sandbox, Software } from "@receipts/formats/engine/sandboxes.ts";
 import { z } from "zod";
 import { getContentDigest, type InputContent } from "../inputs/content.ts";
-import { hasDigest } from "../inputs/digest-keys.ts";
+import { hasDigest, isBlank } from "../inputs/digest-keys.ts";
+import { passesAsInput, passesAsOutput } from "../inputs/passing-content.ts";
 import type { HiddenRepositories } from "./hidden-repositories.ts";
 import type { ProcessResult } from "./process.ts";
 import type { Footprint, TracedAccesses } from "./tracing/footprint.ts";
@@ -68,13 +69,14 @@ export function isAsDeclared(run: Run, { exitCode, undeclared, products }: Execu
 /** The inputs and outputs of a run that this machine has. */
 export type RunContents = RunOutputs & Pick<Execution, "materials">;
 
-type DigestedFile = Pick<Run["materials"][number], "name" | "digest">;
+type DigestedFile = Pick<Run["materials"][number], "name" | "digest" | "publish">;
 
 /** Returns the run with the digests of an execution's inputs and outputs. A keyed digest stays if its file is unchanged. */
 export function withDigests(run: Run, execution: RunContents): Run {
   return mapFiles(run, execution, (file, content) => {
     const plain = getContentDigest(content);
-    if (!hasDigest(file.digest, plain)) return { digest: { sha256: plain }, bytes: content.length };
+    const passes = run.materials.includes(file) ? passesAsInput : passesAsOutput;
+    if (!passes(run, file, plain)) return { digest: { sha256: plain }, bytes: content.length };
     return file.digest?.key ? {} : { bytes: content.length };
   });
 }
@@ -83,7 +85,7 @@ export function withDigests(run: Run, execution: RunContents): Run {
 export function withPlainDigests(run: Run, contents: RunContents): Run {
   return mapFiles(run, contents, ({ digest }, content) => {
     const plain = digest?.key && getContentDigest(content);
-    if (!plain || !hasDigest(digest, plain)) return {};
+    if (!plain || !(isBlank(digest) || hasDigest(digest, plain))) return {};
     return { digest: { sha256: plain }, bytes: content.length };
   });
 }

@@ -3,6 +3,8 @@ import { findChangedInputs, findChangedOutputs, isUnaccepted } from "../comparis
 import type { RunResult } from "../comparison/compare-run.ts";
 import type { Finding, FindingCode } from "../comparison/finding.ts";
 import { hasAssumedInputs } from "../inputs/assumed-inputs.ts";
+import { getContentDigest } from "../inputs/content.ts";
+import { hasDigest, isBlank } from "../inputs/digest-keys.ts";
 import { isPackageEdit, withUpgradableInputs } from "./upgrades.ts";
 
 /** The findings that show a broken or changed result. */
@@ -23,6 +25,12 @@ export function isRetirable(entry: Run, { comparison, execution }: RunResult): b
   const { findings } = comparison;
   if (execution === undefined || !findings.some(({ code }) => symptoms.has(code))) return false;
   if (isUnaccepted(entry) || entry.browser || hasAssumedInputs(entry)) return false;
+  // The edit of a `.env` file is no finding.
+  const mayBeEdited = ({ name, digest }: Run["materials"][number]) => {
+    const content = execution.materials.get(name);
+    return isBlank(digest) && !(content && hasDigest(digest, getContentDigest(content)));
+  };
+  if (entry.materials.some(mayBeEdited)) return false;
   const isUnshowable = findings.some(({ code }) => code === "unshowable-output");
   // No page could show the accepted result either.
   if (isUnshowable && findChangedOutputs(entry, execution).length === 0) return false;
