@@ -89,6 +89,10 @@ function findJoined(runs: readonly Run[], stored: readonly Run[]): ReadonlySet<s
   );
 }
 
+export function isGenerated(name: string): boolean {
+  return generatedName.test(name);
+}
+
 function mayHaveData(name: string): boolean {
-  return !(generatedName.test(name) || isLibraryListName(name) || isCompiledProgram(name));
+  return !(isGenerated(name) || isLibraryListName(name) || isCompiledProgram(name));
 }

@@ -1,0 +1,61 @@
+import { existsSync } from "node:fs";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { isLibraryListName } from "@receipts/formats/engine/package-files.ts";
+import { listRunOutputs } from "../../paths/outputs.ts";
+import { findUndecidedInputs, isGenerated, listAcceptedInputs } from "../../privacy/new-inputs.ts";
+import { emptyDigest } from "../../privacy/newly-private.ts";
+import { getUnreadReason } from "../../privacy/unread-inputs.ts";
+import { inRoot, root } from "../../project.ts";
+import { hasDigest } from "./digest-keys.ts";
+
+// A new script or program needs no decision, so a withheld file must not become one by a new name.
+
+/**
+ * Returns the new inputs of a run that have the content of a withheld file, or that take the place of one that is gone.
+ * `measured` has the digests of the run's inputs, and `stored` are the runs in the manifest.
+ */
+export function findRenamedInputs(measured: Run, stored: readonly Run[]): ReadonlySet<string> {
+  const accepted = stored.flatMap(listAcceptedInputs);
+  const former = stored.find(({ id }) => id === measured.id)?.materials ?? [];
+  const withheld = stored
+    .flatMap((run) => [...run.materials, ...listRunOutputs(run)])
+    .filter(({ publish }) => publish === "name");
+  const marked = new Set(withheld.map(({ name }) => name));
+  const known = new Set([...accepted, ...withheld].map(({ name }) => name));
+  const added = measured.materials.filter(
+    ({ name, from, publish }) =>
+      !(from || publish || known.has(name) || isGenerated(name) || getUnreadReason(name, measured)),
+  );
+  if (added.length === 0) return new Set();
+  const kept = new Set(measured.materials.map(({ name }) => name));
+  const hasLostInput = former.some(
+    ({ name, from }) =>
+      !from &&
+      marked.has(name) &&
+      !(kept.has(name) || isLibraryListName(name) || existsSync(inRoot(name))),
+  );
+  const open = new Set([emptyDigest, ...accepted.map(({ digest }) => digest?.sha256)]);
+  const isRenamed = ({ name, digest }: Run["materials"][number]) =>
+    (hasLostInput && !isLibraryListName(name) && !former.some((it) => it.name === name)) ||
+    (digest !== undefined &&
+      !open.has(digest.sha256) &&
+      withheld.some((it) => hasDigest(it.digest, digest.sha256)));
+  return new Set(added.filter(isRenamed).map(({ name }) => name));
+}
+
+/** Marks the renamed inputs of a measured run that would need no decision. `accept` asks about the others. */
+export function markExemptInputs(run: Run, stored: readonly Run[], runs: readonly Run[]): Run {
+  const renamed = findRenamedInputs(run, stored);
+  if (renamed.size === 0) return run;
+  return markInputs(
+    run,
+    renamed.difference(new Set(findUndecidedInputs([...renamed], runs, root))),
+  );
+}
+
+export function markInputs(run: Run, names: ReadonlySet<string>): Run {
+  const materials = run.materials.map((input): typeof input =>
+    names.has(input.name) ? { ...input, publish: "name" } : input,
+  );
+  return { ...run, materials };
+}
