@@ -79,6 +79,14 @@ test.for(["a clone", "a submodule"])(
   },
 );
 
+test("a submodule that is not fetched follows the project's rules, and affects no other file", () => {
+  newRepository({ ".gitignore": "*.db\n", "a.csv": "", "forced.db": "" });
+  git("add", "--force", "forced.db");
+  git("update-index", "--add", "--cacheinfo", `160000,${"1".repeat(40)},lib`);
+  const names = ["a.csv", "forced.db", "lib/a.csv", "lib/a.db"];
+  expect([...findPrivateFiles(names, root)]).toEqual([["lib/a.db", "git ignores it"]]);
+});
+
 test("the local rules of a repository that git cannot open do not apply to the next project", () => {
   createFiles();
   write(".git/HEAD", "damaged");
