@@ -52,3 +52,15 @@ test("rows that a public file has, a repeated row and short values are no eviden
   expect(search([toCsv(rows.slice(-1)).repeat(20)])).toBeUndefined();
   expect(search([dates], Buffer.from(dates))).toBeUndefined();
 });
+
+const lastRows = rows.slice(-10);
+
+// biome-ignore format: one case per line
+test.for([
+  ["records with a further column", JSON.stringify(toRecords(lastRows).map((it) => ({ ...it, town: "Ashby" }))), undefined],
+  ["lines with another order of columns", lastRows.map((row) => row.toReversed().join()).join("\n"), undefined],
+  ["records without a column", JSON.stringify(lastRows.map((row) => row.slice(0, 2))), "a.csv"],
+  ["a separate list for each column", JSON.stringify([0, 1, 2].map((at) => lastRows.map((row) => row[at]))), "a.csv"],
+] as const)("rows are evidence only if no public row has all their values: %s", ([, open, expected]) => {
+  expect(search([toCsv(lastRows)], undefined, open)).toBe(expected);
+});
