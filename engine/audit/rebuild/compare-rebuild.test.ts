@@ -1,5 +1,6 @@
 import fs from "node:fs";
 import { expect, test } from "vitest";
+import { sha256 } from "../../bytes.ts";
 import { runReceipts } from "../../command-line.testing.ts";
 import { publishInto } from "../../index.ts";
 import { inRoot } from "../../project.ts";
@@ -193,4 +194,13 @@ test("a reviewer who lacks a withheld input is not told to install it", () => {
   expect(listUnavailable({ ...record, notRun: [] }, rebuild)).toEqual([
     expect.stringContaining("whose inputs are withheld"),
   ]);
+});
+
+test("a tool's archive that the rebuild lacks is reported with the way to install it", async () => {
+  await publishBoth({});
+  write("live/tools/receipts.tgz", "");
+  const digest = { sha256: sha256(Buffer.of()) };
+  editRecord("live", ({ files }) => files.push({ name: "tools/receipts.tgz", digest, bytes: 0 }));
+  const { output } = await runReceipts(inRoot("."), ["audit", "live", "--against", "rebuilt"]);
+  expect(output).toContain("only if the project installed the tool from it");
 });
