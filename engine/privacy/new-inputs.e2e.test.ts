@@ -1,5 +1,5 @@
 import { existsSync, renameSync, rmSync } from "node:fs";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { isPublic, newPayroll, row } from "../accept/decision/payroll.testing.ts";
 import { readResult, receipts } from "../accept/pipeline.testing.ts";
 import { runReceipts } from "../command-line.testing.ts";
@@ -208,4 +208,62 @@ test("publish fails when git starts to ignore the input of a run that is declare
   expect([status, existsSync(inRoot("../site"))]).toEqual([1, false]);
   await followAdvice(output, "last reads the private staff.csv");
   await receipts("publish ../site");
+});
+
+test("a directory of --publish skips an output that was withheld", async () => {
+  await newPayroll();
+  write("data/a.csv", town);
+  write("rank.sh", "wc -l data/a.csv; sort pay.csv >data/ranked.txt");
+  write(".gitignore", `${read(".gitignore")}ranked.txt\n`);
+  await receipts("add rank -- sh rank.sh");
+  await receipts("accept rank --publish data/a.csv --withhold data/ranked.txt");
+  write(".gitignore", read(".gitignore").replace("ranked.txt\n", ""));
+  rmSync(inRoot("data/ranked.txt"));
+  expect(await receipts("accept rank --publish data")).toContain("skipped the private data/ranked");
+  expect(existsSync(inRoot("accepted/rank/data/ranked.txt"))).toBe(false);
+});
+
+// biome-ignore format: one case per line
+test.for([
+  ["a copy with a script's name", "pay.js", row, false],
+  ["an edited file with a script's name", "pay.js", `${row}Bo,1\n`, true],
+  ["an edited file with a program's first bytes", "pay", `\x7fELF${row}`, true],
+] as const)("add withholds %s", async ([, name, content, isMoved]) => {
+  await newPayroll();
+  write(name, content);
+  if (isMoved) rmSync(inRoot("pay.csv"));
+  const id = isMoved ? "count" : "size";
+  await receipts(`add ${id} -- wc -l ${name}`);
+  expect(runNamed(id).materials).toMatchObject([{ name, publish: "name" }]);
+});
+
+test("accept withholds a script that has a withheld file's content", async () => {
+  await newTowns();
+  write("pay.js", row);
+  write("towns.sh", `${read("towns.sh")}; cat pay.js >/dev/null`);
+  expect(await receipts("accept towns")).toContain("the withheld pay.js");
+});
+
+// biome-ignore format: one case per line
+test.for([
+  ["undecided", "pay.csv", ""],
+  ["ignored", "data/codes.txt", " --publish data"],
+] as const)("a job that publishes its result stops at a new %s input", async ([kind, other, flags]) => {
+  await newPayroll();
+  if (kind === "ignored") write(".gitignore", `${read(".gitignore")}data/*.csv\n`);
+  for (const name of ["data/1.csv", "data/codes.txt"]) write(name, town);
+  write("job.sh", `cat ${other} data/*.csv | wc -l`);
+  await receipts("add job --reads data/*.csv --publish data/1.csv -- sh job.sh");
+  const job = `accept job --publish stdout.txt${flags}`;
+  await receipts(job);
+  write("data/2.csv", "Brill,340\n");
+  await followAdvice(await receipts(job, 1), "If it is public");
+  await receipts("publish ../site");
+  expect(existsSync(inRoot("../site/sources/data/2.csv"))).toBe(true);
+});
+
+test("publish fails where git refuses the repository", async () => {
+  await newPayroll();
+  vi.stubEnv("GIT_TEST_ASSUME_DIFFERENT_OWNER", "1");
+  expect(await receipts("publish ../site", 1)).toContain("as the project's owner");
 });
