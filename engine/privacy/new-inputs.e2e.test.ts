@@ -267,3 +267,11 @@ test("publish fails where git refuses the repository", async () => {
   vi.stubEnv("GIT_TEST_ASSUME_DIFFERENT_OWNER", "1");
   expect(await receipts("publish ../site", 1)).toContain("as the project's owner");
 });
+
+test("a job that publishes its result withholds next month's private file without a flag", async () => {
+  newRepository({ "pay/jan.csv": row, "count.sh": "cat pay/*.csv | wc -l" });
+  await receipts("add count --reads pay/*.csv --withhold pay/jan.csv -- sh count.sh");
+  await receipts("accept count --publish stdout.txt");
+  write("pay/feb.csv", "Bo,1\n");
+  expect(await receipts("accept count --publish stdout.txt")).toContain("pay/feb.csv is withheld");
+});

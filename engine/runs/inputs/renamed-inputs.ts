@@ -35,12 +35,15 @@ export function findRenamedInputs(measured: Run, stored: readonly Run[]): Readon
       !(kept.has(name) || isLibraryListName(name) || existsSync(inRoot(name))),
   );
   const open = new Set([emptyDigest, ...accepted.map(({ digest }) => digest?.sha256)]);
-  const isRenamed = ({ name, digest }: Run["materials"][number]) =>
-    (hasLostInput && !isLibraryListName(name) && !former.some((it) => it.name === name)) ||
-    (digest !== undefined &&
-      !open.has(digest.sha256) &&
-      withheld.some((it) => hasDigest(it.digest, digest.sha256)));
-  return new Set(added.filter(isRenamed).map(({ name }) => name));
+  const unknown = added.filter(({ digest }) => digest && !open.has(digest.sha256));
+  const copies = unknown.filter(({ digest }) =>
+    withheld.some((it) => hasDigest(it.digest, digest?.sha256 ?? "")),
+  );
+  const isGained = ({ name }: Run["materials"][number]) => !former.some((it) => it.name === name);
+  const hasSuccessor =
+    copies.length > 0 || measured.materials.some((it) => it.publish === "name" && isGained(it));
+  const suspects = unknown.filter((it) => isGained(it) && !isLibraryListName(it.name));
+  return new Set((hasLostInput && !hasSuccessor ? suspects : copies).map(({ name }) => name));
 }
 
 /** Marks the renamed inputs of a measured run that would need no decision. `accept` asks about the others. */
