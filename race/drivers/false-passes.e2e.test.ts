@@ -232,6 +232,17 @@ describe("a number that varies with the clock", () => {
     expect(await judge(schema, call)).toMatch(/^passes/);
   });
 
+  test("is not decided if the stale read joins a view to another table with that column", async () => {
+    const schema = `${createBuckets("numeric")}; create table plans as select 9 as tokens; create view levels as table buckets`;
+    const call = inTransaction(async (client) => {
+      const { rows } = await client.query(
+        `select least(plans.tokens, (select ${refilled} from levels)) as n from plans`,
+      );
+      await client.query(`${set} $1`, [Number(rows[0].n) - 1]);
+    });
+    expect(await judge(schema, call)).toMatch(/NOT DECIDED: an update of buckets.tokens/);
+  });
+
   test("passes if an operand from a stale read is added to the stored value", async () => {
     const call = sendBack("", (n) => [`${set} tokens + $1::numeric / 100`, [n]]);
     expect(await judge(createBuckets("numeric"), call)).toMatch(/^passes/);
