@@ -107,6 +107,15 @@ test.for([
   },
 );
 
+test("an ids table with the user's own comment does not keep the scale of one run", async () => {
+  const db = await createDatabase(accountsTableSql.replace("bigint", "numeric"));
+  await db.admit(files, { scale: "2" });
+  await db.sql(`comment on table ${idsTable} is 'Applied ids'; do $$ begin execute (select
+    format('alter function %s reset all', oid::regprocedure) from pg_proc where proname like 'yichus_applied%'); end $$`);
+  await db.admit({ "batch.csv": "id,source,target,amount\nother,ann,bo,1\n" }, { scale: "3" });
+  expect((await db.admit(files, { scale: "2" })).stdout).toContain("Already applied");
+});
+
 test("the marker has the body that release 0.18.0 looks for", async () => {
   const db = await createDatabase();
   await db.admit(files);

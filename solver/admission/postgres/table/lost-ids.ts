@@ -71,7 +71,9 @@ export async function recoverScale(
   target: IdentifiedTable,
   sql: string,
 ): Promise<number | undefined> {
-  const scale = (await listMarkers(target, sql)).find((marker) => marker.scale !== null)?.scale;
+  // The scale of a dropped table says nothing about the rows of this one.
+  const markers = await listMarkers(target, sql);
+  const scale = markers.find((marker) => marker.scale !== null && !marker.isLost)?.scale;
   return typeof scale === "number" && !(await isEmpty(target.session, sql)) ? scale : undefined;
 }
 
