@@ -168,6 +168,15 @@ describe.for([
       },
     ],
     [
+      "a write's delete and insert",
+      {
+        sql: onOrder(
+          "delete from accounts where account = 'cy'; insert into accounts values ('cy', -1)",
+        ),
+        rules: writes,
+      },
+    ],
+    [
       "a before trigger that a callback's update of another column fires",
       {
         sql: createTrigger(
@@ -392,4 +401,19 @@ describe.skipIf(pgbouncer === undefined)("behind PgBouncer", () => {
     await load;
     expect(await db.sql("select n from totals")).toEqual([[2 * sentCount]]);
   });
+});
+
+test("an account that another connection opens during the batch is not taken for the callback's own", async () => {
+  const db =
+    await createDatabase(`${accountsTableSql}; create function charge(key text) returns void
+    language sql as 'update accounts set balance = -1 where account = key'`);
+  let count = 0;
+  const { submit } = await db.open({
+    write: async (_, client) => {
+      count += 1;
+      if (count <= 2) await db.sql(`insert into accounts values ('new ${count}', 10)`);
+      await client.query("select charge($1)", [`new ${Math.min(count, 2)}`]);
+    },
+  });
+  await expect(submit(transfer("a", "ann", "bo", 1))).rejects.toThrow(/balance of "new 2"/);
 });

@@ -25,3 +25,12 @@ export function mayChangeBalance(
     );
   });
 }
+
+/** Returns whether the user's SQL could delete a row of the balance table, and insert it again with another balance. */
+export function mayReplaceRows(oid: string, changes: Changes): boolean {
+  const family = listFamily(changes, oid).map((table) => table.oid);
+  const writers = changes.writers.filter(({ written }) =>
+    written.some((it) => family.includes(it)),
+  );
+  return [/\bdelete\b/i, /\binsert\b/i].every((verb) => writers.some(({ sql }) => verb.test(sql)));
+}
