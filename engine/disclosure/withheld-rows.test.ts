@@ -64,3 +64,7 @@ test.for([
 ] as const)("rows are evidence only if no public row has all their values: %s", ([, open, expected]) => {
   expect(search([toCsv(lastRows)], undefined, open)).toBe(expected);
 });
+
+test("one public line with the values of many rows excuses none of them", () => {
+  expect(search([toCsv(lastRows)], undefined, lastRows.flat().toSorted().join(" "))).toBe("a.csv");
+});
