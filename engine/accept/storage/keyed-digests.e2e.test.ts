@@ -273,6 +273,18 @@ test("a blank digest vouches for no public file", async () => {
   expect(await receipts("rerun", 1)).toMatch(/a\.csv differs.*stdout changed/s);
 });
 
+test("a blank digest vouches for no output of a run without a .env file", async () => {
+  newRepository({ "a.csv": "1\n" });
+  await added("size", "wc -c <a.csv");
+  await receipts("accept");
+  const digest = { sha256: "1".repeat(64), key: "0".repeat(32) };
+  await editRuns((run) => ({
+    ...run,
+    byproducts: run.byproducts.map((it) => ({ name: it.name, digest, publish: "name" })),
+  }));
+  await receipts("rerun --all", 1);
+});
+
 test("a recording fails when the withheld output of a run with a .env file changes", async () => {
   newRepository({ ".gitignore": ".env\ncopy\n", ".env": "DAY=1\n" });
   await added("copy", "cp .env copy");

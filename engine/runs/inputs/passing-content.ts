@@ -24,7 +24,8 @@ export function passesAsOutput(run: Run, output: File | undefined, plain: string
   );
 }
 
-/** Anyone can edit a manifest, so a blank digest excuses neither a public file nor a recording. */
+/** Anyone can edit a manifest, so a blank digest excuses neither a public file, nor a recording, nor a run without a `.env` file. */
 function isValidBlank(run: Run, { digest, publish }: File): boolean {
-  return isBlank(digest) && publish === "name" && !run.recorded;
+  const hasEnvFile = run.materials.some(({ name }) => isEnvFile(name));
+  return isBlank(digest) && publish === "name" && !run.recorded && hasEnvFile;
 }
