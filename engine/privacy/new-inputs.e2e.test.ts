@@ -275,3 +275,44 @@ test("a job that publishes its result withholds next month's private file withou
   write("pay/feb.csv", "Bo,1\n");
   expect(await receipts("accept count --publish stdout.txt")).toContain("pay/feb.csv is withheld");
 });
+
+/** Creates a run that reads two withheld files, which git would commit. */
+const newStaff = shareProject(async () => {
+  newRepository({ "staff.json": row, "bonus.json": "Bo,1\n" });
+  await receipts(
+    "add count --withhold staff.json --withhold bonus.json -- cat staff.json bonus.json",
+  );
+  await receipts("accept");
+});
+
+test.for([
+  ["a script's name", "staff.js", row],
+  ["a program's first bytes", "staff", `\x7fELF${row}`],
+] as const)("a removed run's file stays withheld after it gets %s", async ([, name, content]) => {
+  await newStaff();
+  await receipts("remove count");
+  rmSync(inRoot("staff.json"));
+  write(name, content);
+  expect(await receipts(`add size -- wc -l ${name}`)).toContain(`${name} is withheld`);
+});
+
+test.for([
+  ["one of two moved files", true],
+  ["a copy that replaces its original in the run", false],
+] as const)("add withholds an edited script that is %s", async ([, isMoved]) => {
+  await newStaff();
+  write("bonus.js", "export default 'Bo,1'\n");
+  if (isMoved) rmSync(inRoot("bonus.json"));
+  if (isMoved) renameSync(inRoot("staff.json"), inRoot("team.json"));
+  await receipts(`add count -- cat bonus.js ${isMoved ? "team" : "staff"}.json`);
+  expect(runNamed("count").materials[0]).toMatchObject({ name: "bonus.js", publish: "name" });
+});
+
+test("a directory of --publish with only private matches publishes its outputs, and skips its inputs", async () => {
+  newRepository({ ".gitignore": "data/pay.csv\n", "data/pay.csv": row });
+  write("count.sh", "wc -l <data/pay.csv >data/count.txt");
+  await receipts("add count -- sh count.sh");
+  await receipts("accept");
+  expect(await receipts("accept count --publish data")).toContain("skipped the private data/pay");
+  expect(existsSync(inRoot("accepted/count/data/count.txt"))).toBe(true);
+});

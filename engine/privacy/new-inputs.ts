@@ -1,7 +1,11 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { isLibraryListName } from "@receipts/formats/engine/package-files.ts";
-import { isWithin } from "../paths/globs.ts";
+import { findIgnoreRules } from "../git/rules.ts";
+import { isGlob, isWithin } from "../paths/globs.ts";
 import { getOutputPath } from "../paths/outputs.ts";
+import { resolveRealPath } from "../paths/real-path.ts";
 import { acceptedDirectory } from "../project.ts";
 import { isCompiledProgram } from "./compiled-programs.ts";
 import { findPrivateFiles, noGitReason } from "./private-files.ts";
@@ -40,7 +44,8 @@ export function listAcceptedInputs(run: Run): Run["materials"] {
 
 /**
  * Returns a test for the files that need a decision while they are new: any, once the project has had a private file. A
- * script is exempt, unless the project has had a private one, or it has `joined` a private run.
+ * script is exempt, unless the project has had a private one, or it has `joined` a private run. Neither a script nor a
+ * program is exempt after a withheld file has vanished, because it may be that file.
  */
 export function createDecisionTest(
   runs: readonly Run[],
@@ -51,7 +56,22 @@ export function createDecisionTest(
   const hasPrivateScript = files.some((name) => scriptName.test(name));
   const isExempt = (name: string) =>
     scriptName.test(name) && !hasPrivateScript && !joined.has(name);
+  if (hasVanishedFile(runs, root)) return (name) => !(isGenerated(name) || isLibraryListName(name));
   return (name) => files.length > 0 && !isExempt(name) && mayHaveData(name);
+}
+
+/** Returns whether a withheld input, or a file of a former run, is missing. One that git ignores proves nothing, because no clone has it. */
+function hasVanishedFile(runs: readonly Run[], root: string): boolean {
+  const marked = runs.flatMap(({ materials }) =>
+    materials.flatMap(({ name, from, publish }) => (publish === "name" && !from ? name : [])),
+  );
+  const missing = [...new Set([...marked, ...readWithheldList(root)])]
+    .filter(
+      (name) => !(isGlob(name) || isLibraryListName(name) || isWithin(name, acceptedDirectory)),
+    )
+    .filter((name) => !existsSync(path.join(root, name)));
+  if (missing.length === 0) return false;
+  return findIgnoreRules(missing, resolveRealPath(root), "all").size < missing.length;
 }
 
 /** Lists the private inputs and output files of some runs, and those of the project's former runs. */

@@ -1,17 +1,16 @@
-import { existsSync } from "node:fs";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { isLibraryListName } from "@receipts/formats/engine/package-files.ts";
 import { listRunOutputs } from "../../paths/outputs.ts";
 import { findUndecidedInputs, isGenerated, listAcceptedInputs } from "../../privacy/new-inputs.ts";
 import { emptyDigest } from "../../privacy/newly-private.ts";
 import { getUnreadReason } from "../../privacy/unread-inputs.ts";
-import { inRoot, root } from "../../project.ts";
+import { root } from "../../project.ts";
 import { hasDigest } from "./digest-keys.ts";
 
 // A new script or program needs no decision, so a withheld file must not become one by a new name.
 
 /**
- * Returns the new inputs of a run that have the content of a withheld file, or that take the place of one that is gone.
+ * Returns the new inputs of a run that have the content of a withheld file, or that take the place of one that it no longer reads.
  * `measured` has the digests of the run's inputs, and `stored` are the runs in the manifest.
  */
 export function findRenamedInputs(measured: Run, stored: readonly Run[]): ReadonlySet<string> {
@@ -28,11 +27,8 @@ export function findRenamedInputs(measured: Run, stored: readonly Run[]): Readon
   );
   if (added.length === 0) return new Set();
   const kept = new Set(measured.materials.map(({ name }) => name));
-  const hasLostInput = former.some(
-    ({ name, from }) =>
-      !from &&
-      marked.has(name) &&
-      !(kept.has(name) || isLibraryListName(name) || existsSync(inRoot(name))),
+  const lost = former.filter(
+    ({ name, from }) => !from && marked.has(name) && !(kept.has(name) || isLibraryListName(name)),
   );
   const open = new Set([emptyDigest, ...accepted.map(({ digest }) => digest?.sha256)]);
   const unknown = added.filter(({ digest }) => digest && !open.has(digest.sha256));
@@ -40,10 +36,14 @@ export function findRenamedInputs(measured: Run, stored: readonly Run[]): Readon
     withheld.some((it) => hasDigest(it.digest, digest?.sha256 ?? "")),
   );
   const isGained = ({ name }: Run["materials"][number]) => !former.some((it) => it.name === name);
-  const hasSuccessor =
-    copies.length > 0 || measured.materials.some((it) => it.publish === "name" && isGained(it));
+  const successors = [
+    ...copies,
+    ...measured.materials.filter((it) => it.publish === "name" && isGained(it)),
+  ];
   const suspects = unknown.filter((it) => isGained(it) && !isLibraryListName(it.name));
-  return new Set((hasLostInput && !hasSuccessor ? suspects : copies).map(({ name }) => name));
+  return new Set(
+    (lost.length > successors.length ? [...suspects, ...copies] : copies).map(({ name }) => name),
+  );
 }
 
 /** Marks the renamed inputs of a measured run that would need no decision. `accept` asks about the others. */
