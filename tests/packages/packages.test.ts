@@ -1,14 +1,6 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { hash } from "node:crypto";
-import {
-  existsSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -62,49 +54,18 @@ test.each([...programs, "receipts", "receipts-astro"])(
   },
 );
 
-/** Returns every Node executable on `PATH`. These are this repository's Node and often an older one that runs npm. */
-function findNodeExecutables(): readonly string[] {
-  const pathEntries = (process.env["PATH"] ?? "").split(path.delimiter);
-  const candidates = [process.execPath, ...pathEntries.map((entry) => path.join(entry, "node"))];
-  return [
-    ...new Set(candidates.filter((file) => existsSync(file)).map((file) => realpathSync(file))),
-  ];
-}
-
-test("the evenly package has the migration that the manual runs on a logical replica", () => {
-  const [file = ""] =
-    /node_modules\/evenly\/\S+\.sql/.exec(readFileSync("docs/upgrading.md", "utf8")) ?? [];
-  expect(readFileSync(path.join(directory, file), "utf8")).toBe(
-    readFileSync(path.join("ledger/migrations", path.basename(file)), "utf8"),
-  );
+test("the evenly package has the migrations that the manual runs on a logical replica", () => {
+  const files =
+    readFileSync("docs/upgrading.md", "utf8").match(/node_modules\/evenly\/\S+\.sql/g) ?? [];
+  expect(files).not.toEqual([]);
+  for (const file of files)
+    expect(readFileSync(path.join(directory, file), "utf8")).toBe(
+      readFileSync(path.join("ledger/migrations", path.basename(file)), "utf8"),
+    );
 });
 
 describe.each(programs)("%s, installed from its package into an empty directory", (program) => {
   const packageDirectory = () => path.join(directory, "node_modules", program);
-
-  // The `e2e` workflow also follows the quick starts on other versions of Node.
-  if (includesNightly)
-    test("prints the same output for its example on every installed Node", () => {
-      const commands = {
-        yichus:
-          "admit ledger.bosatsu ledger.spec.bosatsu ledger_handlers.bosatsu --batch batch-sample.json --explain",
-        evenly: "settle-up --events events.json",
-      };
-      const script = `cd node_modules/${program}/example && ../../.bin/${program} ${commands[program]}`;
-      const results = findNodeExecutables().map((node) => {
-        const { status, stdout, stderr } = spawnSync("sh", ["-e", "-c", script], {
-          cwd: directory,
-          encoding: "utf8",
-          env: {
-            ...process.env,
-            PATH: [path.dirname(node), process.env["PATH"]].join(path.delimiter),
-          },
-        });
-        return { status, stdout, stderr };
-      });
-      expect(results[0]).toMatchObject({ status: 0, stderr: "" });
-      for (const other of results) expect(other).toEqual(results[0]);
-    });
 
   // Find the manual's code example that imports the package.
   const manual = readFileSync(
