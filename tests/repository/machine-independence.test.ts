@@ -25,9 +25,10 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
     "crypto.getRandomValues(bytes)",
     // Used for the names of temporary directories, the ids of entries that a user appends (which no
     // run in the manifest does), the tag by which an admitter finds its statements on the server, its savepoints, and
-    // the ports and secrets of an application race.
+    // the ports and secrets of an application race. A joined ledger marks its transaction with one.
     [
       "ledger/journal/random-bits.ts",
+      "ledger/store/joined/transaction-identity.ts",
       "lib/disk/cleanup-on-exit.ts",
       "solver/admission/postgres/backends.ts",
       "solver/admission/postgres/commit/savepoint-name.ts",
