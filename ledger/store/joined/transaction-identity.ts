@@ -1,6 +1,11 @@
 import { randomUUID } from "node:crypto";
 import type { Client } from "../../types.ts";
-import { type Internals, type TransactionEnds, watchTransactions } from "./transaction-ends.ts";
+import {
+  type Internals,
+  markAsSilent,
+  type TransactionEnds,
+  watchTransactions,
+} from "./transaction-ends.ts";
 
 /**
  * Identifies a connection's transaction by its start, in microseconds. No savepoint or setting changes that, and unlike
@@ -39,6 +44,7 @@ export async function markTransaction(client: Client & Internals): Promise<Marke
       text: `savepoint evenly_mark; set local ${MARK_SETTING} = ''; rollback to evenly_mark; release evenly_mark;
         show ${MARK_SETTING}; set local ${MARK_SETTING} = '${mark}'; show ${MARK_SETTING}`,
     });
+    if (ends === undefined) markAsSilent(client);
     const [previous] = Object.values<string>(Object(replies).at(-3).rows[0]);
     const known = marksByClient.get(client);
     const marks = known?.has(previous ?? "") ? known : new Set<string>();
