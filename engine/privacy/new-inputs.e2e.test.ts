@@ -237,6 +237,15 @@ test.for([
   expect(runNamed(id).materials).toMatchObject([{ name, publish: "name" }]);
 });
 
+test("add withholds a script that has a withheld output's content", async () => {
+  await newPayroll();
+  await receipts("add sorted -- sort pay.csv pay.csv");
+  await receipts("accept sorted");
+  write("rows.js", row + row);
+  await receipts("add size -- wc -l rows.js");
+  expect(runNamed("size").materials).toMatchObject([{ name: "rows.js", publish: "name" }]);
+});
+
 test("accept withholds a script that has a withheld file's content", async () => {
   await newTowns();
   write("pay.js", row);

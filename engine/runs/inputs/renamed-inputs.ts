@@ -5,7 +5,7 @@ import { findUndecidedInputs, isGenerated, listAcceptedInputs } from "../../priv
 import { emptyDigest } from "../../privacy/newly-private.ts";
 import { getUnreadReason } from "../../privacy/unread-inputs.ts";
 import { root } from "../../project.ts";
-import { hasDigest } from "./digest-keys.ts";
+import { createDigestTest } from "./digest-keys.ts";
 
 // A new script or program needs no decision, so a withheld file must not become one by a new name.
 
@@ -32,10 +32,10 @@ export function findRenamedInputs(measured: Run, stored: readonly Run[]): Readon
   );
   const open = new Set([emptyDigest, ...accepted.map(({ digest }) => digest?.sha256)]);
   const unknown = added.filter(({ digest }) => digest && !open.has(digest.sha256));
-  const copies = unknown.filter(({ digest }) =>
-    withheld.some((it) => hasDigest(it.digest, digest?.sha256 ?? "")),
-  );
-  const isGained = ({ name }: Run["materials"][number]) => !former.some((it) => it.name === name);
+  const isWithheldContent = createDigestTest(withheld.flatMap(({ digest }) => digest ?? []));
+  const copies = unknown.filter(({ digest }) => digest && isWithheldContent(digest.sha256));
+  const formerNames = new Set(former.map(({ name }) => name));
+  const isGained = ({ name }: Run["materials"][number]) => !formerNames.has(name);
   const successors = [
     ...copies,
     ...measured.materials.filter((it) => it.publish === "name" && isGained(it)),
