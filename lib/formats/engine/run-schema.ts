@@ -18,7 +18,7 @@ export const pathSchema = z.string().regex(
 const fileDigestSchema = digestSchema.extend({
   /**
    * Identifies a key that only the content of private files gives. `sha256` is then the HMAC of the plain digest with that
-   * key, so that nobody can guess a withheld output. Such a file has no `bytes`. With a key of zeros, `sha256` is only a label.
+   * key, so that a withheld output cannot be guessed. Such a file has no `bytes`. With a key of zeros, `sha256` is a placeholder.
    */
   key: z
     .string()
