@@ -325,3 +325,12 @@ test("a directory of --publish with only private matches publishes its outputs, 
   expect(await receipts("accept count --publish data")).toContain("skipped the private data/pay");
   expect(existsSync(inRoot("accepted/count/data/count.txt"))).toBe(true);
 });
+
+test("a removed run's ignored file needs a decision after it gets a script's name", async () => {
+  await newPayroll();
+  await receipts("remove count");
+  renameSync(inRoot("pay.csv"), inRoot("pay.js"));
+  await receipts("add size -- wc -l pay.js");
+  await followAdvice(await receipts("accept", 1), "If it is private");
+  expect(await isPublic(row)).toBe(false);
+});

@@ -60,16 +60,19 @@ export function createDecisionTest(
   return (name) => files.length > 0 && !isExempt(name) && mayHaveData(name);
 }
 
-/** Returns whether a withheld input, or a file of a former run, is missing. One that git ignores proves nothing, because no clone has it. */
+/**
+ * Returns whether a withheld input, or a file of a former run, is missing. An input that git ignores does not count,
+ * because no clone has it, and its digest identifies a renamed copy. A former run has left no digests.
+ */
 function hasVanishedFile(runs: readonly Run[], root: string): boolean {
+  const isMissing = (name: string) =>
+    !(isGlob(name) || isLibraryListName(name) || isWithin(name, acceptedDirectory)) &&
+    !existsSync(path.join(root, name));
+  if (readWithheldList(root).values().some(isMissing)) return true;
   const marked = runs.flatMap(({ materials }) =>
     materials.flatMap(({ name, from, publish }) => (publish === "name" && !from ? name : [])),
   );
-  const missing = [...new Set([...marked, ...readWithheldList(root)])]
-    .filter(
-      (name) => !(isGlob(name) || isLibraryListName(name) || isWithin(name, acceptedDirectory)),
-    )
-    .filter((name) => !existsSync(path.join(root, name)));
+  const missing = [...new Set(marked)].filter(isMissing);
   if (missing.length === 0) return false;
   return findIgnoreRules(missing, resolveRealPath(root), "all").size < missing.length;
 }
