@@ -1,4 +1,4 @@
-import { existsSync, renameSync, rmSync } from "node:fs";
+import { copyFileSync, existsSync, renameSync, rmSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { isPublic, newPayroll, row } from "../accept/decision/payroll.testing.ts";
 import { readResult, receipts } from "../accept/pipeline.testing.ts";
@@ -333,4 +333,46 @@ test("a removed run's ignored file needs a decision after it gets a script's nam
   await receipts("add size -- wc -l pay.js");
   await followAdvice(await receipts("accept", 1), "If it is private");
   expect(await isPublic(row)).toBe(false);
+});
+
+// biome-ignore format: one case per line
+test.for([
+  ["a copy of a removed run's file", ["accept --publish count.txt", "remove count"], copyFileSync],
+  ["a copy of an input that is not yet accepted", [], copyFileSync],
+  ["a renamed input that is not yet accepted", [], renameSync],
+] as const)("a script is withheld if it is %s", async ([, commands, transfer]) => {
+  newRepository({ ".gitignore": "pay.csv\n", "pay.csv": row, "count.sh": "wc -l <pay.csv >count.txt" });
+  await receipts("add count -- sh count.sh");
+  for (const command of commands) await receipts(command);
+  transfer(inRoot("pay.csv"), inRoot("pay.js"));
+  expect(await receipts("add size -- wc -l pay.js")).toContain("pay.js is withheld");
+});
+
+test("add withholds a script that is a copy of the same run's private input", async () => {
+  newRepository({ ".gitignore": "pay.csv\n", "pay.csv": row, "pay.js": row });
+  expect(await receipts("add size -- wc -l pay.csv pay.js")).toContain("pay.js is withheld");
+});
+
+test("a clone without the ignored input of a run that was added again needs no decision about a script", async () => {
+  await newPayroll();
+  await receipts("remove count");
+  await receipts("add count -- sh count.sh");
+  await receipts("accept --publish count.txt");
+  rmSync(inRoot("pay.csv"));
+  write("hello.sh", "echo hello");
+  await receipts("add hello -- sh hello.sh");
+  await receipts("accept hello");
+});
+
+test("the request for a script's decision names the missing file, and ends when the list lacks it", async () => {
+  await newPayroll();
+  await receipts("remove count");
+  rmSync(inRoot("pay.csv"));
+  write("hello.sh", "echo hello");
+  await receipts("add hello -- sh hello.sh");
+  expect(await receipts("accept", 1)).toContain("The withheld pay.csv is missing");
+  const manifest = JSON.parse(read(manifestPath));
+  manifest.withheld = manifest.withheld.filter((name: string) => name !== "pay.csv");
+  write(manifestPath, JSON.stringify(manifest));
+  await receipts("accept");
 });

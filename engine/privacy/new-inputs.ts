@@ -56,25 +56,34 @@ export function createDecisionTest(
   const hasPrivateScript = files.some((name) => scriptName.test(name));
   const isExempt = (name: string) =>
     scriptName.test(name) && !hasPrivateScript && !joined.has(name);
-  if (hasVanishedFile(runs, root)) return (name) => !(isGenerated(name) || isLibraryListName(name));
+  if (findVanishedFile(runs, root) !== undefined)
+    return (name) => !(isGenerated(name) || isLibraryListName(name));
   return (name) => files.length > 0 && !isExempt(name) && mayHaveData(name);
 }
 
+/** Returns the missing file that one of some new scripts or programs may be, if there is such a file. */
+export function findPossibleOriginal(names: readonly string[], root: string): string | undefined {
+  const hasProgram = names.some((name) => scriptName.test(name) || isCompiledProgram(name));
+  return hasProgram ? findVanishedFile(readStoredRuns(root), root) : undefined;
+}
+
 /**
- * Returns whether a withheld input, or a file of a former run, is missing. An input that git ignores does not count,
- * because no clone has it, and its digest identifies a renamed copy. A former run has left no digests.
+ * Returns a missing withheld input, or a missing file of a former run. An accepted input that git ignores does not count,
+ * because no clone has it, and its digest identifies an unedited copy. The others have no digest.
  */
-function hasVanishedFile(runs: readonly Run[], root: string): boolean {
-  const isMissing = (name: string) =>
-    !(isGlob(name) || isLibraryListName(name) || isWithin(name, acceptedDirectory)) &&
-    !existsSync(path.join(root, name));
-  if (readWithheldList(root).values().some(isMissing)) return true;
-  const marked = runs.flatMap(({ materials }) =>
-    materials.flatMap(({ name, from, publish }) => (publish === "name" && !from ? name : [])),
-  );
-  const missing = [...new Set(marked)].filter(isMissing);
-  if (missing.length === 0) return false;
-  return findIgnoreRules(missing, resolveRealPath(root), "all").size < missing.length;
+function findVanishedFile(runs: readonly Run[], root: string): string | undefined {
+  const marked = runs
+    .flatMap(({ materials }) => materials)
+    .filter(({ from, publish }) => publish === "name" && !from);
+  const missing = [...new Set([...marked.map(({ name }) => name), ...readWithheldList(root)])]
+    .filter(
+      (name) => !(isGlob(name) || isLibraryListName(name) || isWithin(name, acceptedDirectory)),
+    )
+    .filter((name) => !existsSync(path.join(root, name)));
+  if (missing.length === 0) return undefined;
+  const accepted = new Set(marked.flatMap(({ name, digest }) => (digest ? name : [])));
+  const ignored = findIgnoreRules(missing, resolveRealPath(root), "all");
+  return missing.find((name) => !(accepted.has(name) && ignored.has(name)));
 }
 
 /** Lists the private inputs and output files of some runs, and those of the project's former runs. */

@@ -1,10 +1,13 @@
+import { statSync } from "node:fs";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { isLibraryListName } from "@receipts/formats/engine/package-files.ts";
 import { listRunOutputs } from "../../paths/outputs.ts";
 import { findUndecidedInputs, isGenerated, listAcceptedInputs } from "../../privacy/new-inputs.ts";
 import { emptyDigest } from "../../privacy/newly-private.ts";
 import { getUnreadReason } from "../../privacy/unread-inputs.ts";
-import { root } from "../../project.ts";
+import { readWithheldList } from "../../privacy/withheld-list.ts";
+import { inRoot, root } from "../../project.ts";
+import { getContentDigest, readContent } from "./content.ts";
 import { createDigestTest } from "./digest-keys.ts";
 
 // A new script or program needs no decision, so a withheld file must not become one by a new name.
@@ -32,7 +35,10 @@ export function findRenamedInputs(measured: Run, stored: readonly Run[]): Readon
   );
   const open = new Set([emptyDigest, ...accepted.map(({ digest }) => digest?.sha256)]);
   const unknown = added.filter(({ digest }) => digest && !open.has(digest.sha256));
-  const isWithheldContent = createDigestTest(withheld.flatMap(({ digest }) => digest ?? []));
+  const isWithheldContent = createDigestTest([
+    ...withheld.flatMap(({ digest }) => digest ?? []),
+    ...hashWithheldFiles([...stored, measured], new Set(unknown.map(({ bytes }) => bytes))),
+  ]);
   const copies = unknown.filter(({ digest }) => digest && isWithheldContent(digest.sha256));
   const formerNames = new Set(former.map(({ name }) => name));
   const isGained = ({ name }: Run["materials"][number]) => !formerNames.has(name);
@@ -44,6 +50,27 @@ export function findRenamedInputs(measured: Run, stored: readonly Run[]): Readon
   return new Set(
     (lost.length > successors.length ? [...suspects, ...copies] : copies).map(({ name }) => name),
   );
+}
+
+/**
+ * Returns the digests of the withheld inputs and listed files on disk that have one of some sizes. The manifest has no
+ * digest of a file that was never accepted, has changed since, or belonged to a removed run.
+ */
+function hashWithheldFiles(runs: readonly Run[], sizes: ReadonlySet<number | undefined>) {
+  if (sizes.size === 0) return [];
+  const marked = runs.flatMap(({ materials }) =>
+    materials.flatMap(({ name, publish }) => (publish === "name" ? name : [])),
+  );
+  return [...new Set([...marked, ...readWithheldList(root)])].flatMap((name) => {
+    try {
+      const stat = statSync(inRoot(name));
+      if (!(stat.isFile() && sizes.has(stat.size))) return [];
+      return { sha256: getContentDigest(readContent(inRoot(name))) };
+    } catch {
+      // A glob, or a file that is missing or unreadable, has no content to compare.
+      return [];
+    }
+  });
 }
 
 /** Marks the renamed inputs of a measured run that would need no decision. `accept` asks about the others. */
