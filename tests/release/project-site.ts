@@ -15,13 +15,13 @@ import {
 const commitAll =
   "git add --all; git -c user.name=Ann -c user.email=ann@example.com commit --quiet --message Upgrade";
 
-/** Upgrades a release's project to the current packages, builds it in place, and returns the site's directory. */
-export async function buildProject(project: string, base: string): Promise<string> {
+/** Upgrades a release's project to the current packages, runs `step`, builds it in place, and returns the site's directory. */
+export async function buildProject(project: string, base: string, step = ":"): Promise<string> {
   await writeArchives(project);
   await installSite(project);
   await runScript(
     project,
-    `${commitAll}; npm run build -- --site https://example.org --base ${base}`,
+    `git init --quiet; ${commitAll}; ${step}; npm run build -- --site https://example.org --base ${base}`,
   );
   return path.join(project, "dist");
 }
@@ -69,7 +69,8 @@ export function forgePage(site: string, page: string, from: string, to: string):
 /** Replaces the archives that a release's project depends on with the current packages. */
 async function writeArchives(project: string): Promise<void> {
   const { dependencies } = JSON.parse(readFileSync(path.join(project, "package.json"), "utf8"));
-  for (const name of ["receipts", "@receipts/astro"] as const) {
+  for (const name of ["receipts", "@receipts/astro", "yichus", "evenly"] as const) {
+    if (!(name in dependencies)) continue;
     const archive = path.join(project, dependencies[name].replace(/^file:/, ""));
     writeFileSync(archive, (await getPackage(name)).bytes);
   }

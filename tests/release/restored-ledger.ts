@@ -39,8 +39,9 @@ export function restoreLedger(
 export function unpackLedger(
   installed: Installed,
   release: string,
+  fixture = "ledger",
 ): RestoredLedger & { readonly folder: string } {
-  const directory = copyOfFixture(`${release}/ledger`);
+  const directory = copyOfFixture(`${release}/${fixture}`);
   const input = brotliDecompressSync(readFileSync(path.join(directory, "folder.tar.br")));
   execFileSync("tar", ["-xf", "-", "-C", directory], { input });
   return {

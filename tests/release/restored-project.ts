@@ -12,20 +12,21 @@ export type RestoredProject = {
   readonly receipts: (line: string, expectedStatus?: number) => string;
 };
 
-/** Copies a release's `receipts/` for the running test, and opens one of its projects. */
+/** Copies a release's fixture for the running test, and opens one of its projects. */
 export function restoreProject(
   { run }: Installed,
   release: string,
   project = "project",
+  fixture = "receipts",
 ): RestoredProject {
-  const directory = copyOfFixture(`${release}/receipts`);
+  const directory = copyOfFixture(`${release}/${fixture}`);
   const inProject = (name: string) => path.join(directory, project, name);
   if (existsSync(path.join(directory, "restore.sh"))) {
     execFileSync("sh", ["restore.sh", "project"], { cwd: directory, stdio: "pipe" });
   } else {
     // Without the script, the project is no git repository.
-    for (const name of ["gitignore", "gitattributes"])
-      renameSync(inProject(name), inProject(`.${name}`));
+    for (const name of ["gitignore", "gitattributes", "env"])
+      if (existsSync(inProject(name))) renameSync(inProject(name), inProject(`.${name}`));
   }
   const { env } = getStoredProject(release);
   const receipts = (line: string, expectedStatus = 0) => {

@@ -179,6 +179,11 @@ export const storedProjects: readonly StoredProject[] = [
     report: { figures: 1 },
     forgeries: [["figure", "index.html", ">10<", ">11<"]],
   },
+  {
+    release: "0.19.0",
+    commands: ["rerun door", "rerun pay", "accept door pay towns guests"],
+    addedOutputs: ["link.txt"],
+  },
 ];
 
 /** Lists the files that have one of a release's secrets. */
