@@ -162,6 +162,17 @@ test("a ledger that joined before `begin` is closed", async () => {
   expect(getCode(await add(joined, tea, now()))).toBe("closed");
 });
 
+test.for(["pg", "pg-native"])(
+  "with %s, a ledger that joined a failed transaction is closed",
+  async (driver) => {
+    const { client } = await setUp();
+    await client.query("begin");
+    await expect(client.query("select 1 / 0")).rejects.toThrow("division");
+    const joined = await join(driver === "pg" ? client : hideReplies(client));
+    expect(getCode(await add(joined, tea, now()))).toBe("closed");
+  },
+);
+
 test("behind a pipelined commit and begin, join belongs to the new transaction", async () => {
   const { url } = await setUp();
   const client = new pg.Client({ connectionString: url, pipeline: true });
