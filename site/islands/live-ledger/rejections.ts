@@ -40,7 +40,9 @@ function describeAmountProblem(
   { messages: { problems }, formatAmount, exponent }: FormContext,
 ): string {
   if (code === "out_of_range") return problems.tooLarge(subject);
-  if (code === "ambiguous_number") return problems.ambiguous(subject, text);
+  // The reader of `12.345` has followed the advice on separators already.
+  if (code === "ambiguous_number" && text.normalize("NFKC").includes(","))
+    return problems.ambiguous(subject, text);
   const isAboveDebt = code === "above_debt" || code === "no_debt";
   if (!isAboveDebt || form.kind !== "transfer" || form.parties === undefined)
     return problems.amount(subject, text, form.currency, exponent);
