@@ -25,6 +25,15 @@ test.each([
   ["1.200 KWD", ",", 1200000n],
   ["1,200 KWD", ",", 1200n],
   ["12,50 EUR", ".", 1250n],
+  ["12,00 JPY", undefined, "rejected"],
+  ["-１２，０円", undefined, "rejected"],
+  ["1,0000 JPY", ".", "rejected"],
+  ["1234,0000 KRW", undefined, "rejected"],
+  ["12,00 JPY", ",", 12n],
+  ["1200,00 JPY", undefined, 1200n],
+  ["1.200,00 JPY", undefined, 1200n],
+  ["1200.00 JPY", undefined, 1200n],
+  ["900,- ISK", undefined, 900n],
 ] as const)("%s with the decimal mark %s is %s", (text, decimalMark, expected) => {
   const parsed = parseAmountInput(text, { currencies: [], decimalMark });
   expect(parsed.ok ? parsed.value.minor : "rejected").toBe(expected);

@@ -77,6 +77,17 @@ test.each([
   ).toContain(expected);
 });
 
+test.each([
+  ["12,00", "1,200", 'row 2: "12,00" is ambiguous'],
+  ["1,0000", "1,200,000", 'row 2: "1,0000" is ambiguous'],
+  ["12,50", "¥1,200", 'row 2: "12,50" is ambiguous'],
+  ["12,00", "1.200", "2026-10-01 12 JPY, 2026-10-02 1200 JPY"],
+  ["1200,00", "1,200", "2026-10-01 1200 JPY, 2026-10-02 1200 JPY"],
+])("%s yen beside %s gives: %s", async (first, second, expected) => {
+  const rows = [`2026-10-01;${first}`, `2026-10-02;${second}`];
+  expect(await convert(rows, "--currency JPY")).toContain(expected);
+});
+
 test("a cell of millions of characters is refused with a short message", async () => {
   expect(await convert([`2026-10-01;${"x".repeat(12e6)}`])).toBe(
     "exit 2: evenly: a.csv: row 2 has a cell of more than 100000 characters: shorten it, or close its quote\n",

@@ -10,7 +10,7 @@ import type { ImportEntry } from "./import-entry.ts";
 import type { ImportProblem, RowProblem } from "./import-problem.ts";
 import type { ParsedExport } from "./parsed-export.ts";
 import { buildRoundingEntries } from "./rounding.ts";
-import { listUnreadColumns } from "./sheets/unread-columns.ts";
+import { findUnreadColumns } from "./sheets/unread-columns.ts";
 
 /**
  * The events of a converted export. `rounding` describes the extra entries that cancel out the errors from rounding
@@ -39,7 +39,12 @@ export function exportToEvents(
   const createIdAt = (day: string) => createUuidv7Generator(() => Date.parse(day), randomBits)();
   const startDay = firstDay ?? "2000-01-01";
   const members = people.map((name) => ({ id: createIdAt(startDay), name }));
-  const problem = checkUnknownColumns(file);
+  const problem =
+    file.sheet &&
+    findUnreadColumns(
+      file.sheet,
+      people.map((name) => ({ id: name, name })),
+    );
   if (problem !== undefined) return failure(problem);
   const group = createIdAt(startDay);
   const problems: RowProblem[] = [];
@@ -62,19 +67,6 @@ export function exportToEvents(
     events: { schema: "evenly.events/2", replay: { seed }, groups, events },
     rounding,
   });
-}
-
-/** Checks a sheet's columns against its own people, who share every row that names no sharers. */
-function checkUnknownColumns({ sheet, people }: ParsedExport) {
-  if (sheet === undefined) return undefined;
-  const everyone = people.map((name) => ({ name, weight: 1n }));
-  const bills = sheet.bills.map((bill) =>
-    bill.sharers.length > 0 ? bill : { ...bill, sharers: everyone },
-  );
-  return listUnreadColumns(
-    { ...sheet, bills },
-    people.map((name) => ({ id: name, name })),
-  )[0];
 }
 
 /** Returns a problem for an invalid or duplicate name. */

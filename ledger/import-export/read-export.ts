@@ -1,5 +1,9 @@
 import { failure, type Result, success } from "@receipts/formats/result.ts";
-import { findTable, type ParsedTable } from "@receipts/formats/tables/find-table.ts";
+import {
+  findTable,
+  type ParsedTable,
+  type TableProblem,
+} from "@receipts/formats/tables/find-table.ts";
 import { hasPlausibleYear } from "@receipts/formats/tables/normalize-date.ts";
 import { splitRows } from "@receipts/formats/tables/split-rows.ts";
 import { isCospendHeader, readCospend } from "./formats/read-cospend.ts";
@@ -39,14 +43,14 @@ export function readExport(
     hints.commonDay === undefined ? readFile(text, hints) : readUndatedSheet(text, hints);
   if (!file.ok) return file;
   const { currency, today } = hints;
-  const { entries, sums } = file.value;
+  const { entries, sums, sheet } = file.value;
   const rows = entries
     .filter(({ day }) => !hasPlausibleYear(day, today))
     .map(({ row, day }) => ({ row, code: "year", day }) as const);
   if (rows.length > 0) return failure({ code: "rows", rows });
   if (currency === undefined) return file;
   const isUsed = sums.length === 0 || sums.some((each) => each.currency === currency);
-  return isUsed ? file : failure({ code: "other_currency", currency });
+  return isUsed ? file : failure({ code: "other_currency", currency, ...sheet?.currencySource });
 }
 
 /** A file with a longer cell is rejected. Spreadsheets allow half as much, or less. */
@@ -116,18 +120,28 @@ function readAnyFormat(text: string, hints: ImportHints): Result<ParsedExport, I
   const file = readSplitwise(text, hints);
   if (file.ok || table.ok) return file;
   // A sheet with other columns is tried last, because they may be the people of Splitwise's layout.
-  if (file.error.code === "heading") {
-    const complete = findTable(text, (cells) => hasSheetColumns(cells));
-    const isAbsent = [table, complete].every((each) => !each.ok && each.error.code === "heading");
-    // Reading an incomplete sheet gives an error that names the missing column.
-    const sheet = isAbsent ? findTable(text, lacksOneSheetColumn) : complete;
-    if (sheet.ok) return rejectStrayQuotes(readSheet(sheet.value, hints), sheet.value, text);
-  }
+  const sheet =
+    file.error.code === "heading" ? readOtherSheet(text, table.error, hints) : undefined;
+  if (sheet !== undefined) return sheet;
   // Several of the apps also export JSON, which is an unknown format and not a CSV file with a misplaced quote.
   if (file.error.code === "quote" && /^\s*[[{]/.test(text))
     return failure({ code: "heading", row: 1, found: [text.trim().slice(0, 20)] });
   // If one of the other headers was found, `table` has the reason that its rows cannot be read.
   return file.error.code === "heading" && table.error.code !== "heading" ? table : file;
+}
+
+/** Reads a sheet that has unknown columns, or lacks one. Returns undefined if no row resembles the header of a sheet. */
+function readOtherSheet(
+  text: string,
+  known: TableProblem,
+  hints: ImportHints,
+): Result<ParsedExport, ImportProblem> | undefined {
+  const complete = findTable(text, (cells) => hasSheetColumns(cells));
+  const isAbsent = known.code === "heading" && !complete.ok && complete.error.code === "heading";
+  // Reading an incomplete sheet gives an error that names the missing column.
+  const sheet = isAbsent ? findTable(text, lacksOneSheetColumn) : complete;
+  if (sheet.ok) return rejectStrayQuotes(readSheet(sheet.value, hints), sheet.value, text);
+  return sheet.error.code === "heading" ? undefined : sheet;
 }
 
 /** Sets `hasAmbiguousDates` for an app's export, whose header for the date has that word in it. */

@@ -9,7 +9,9 @@ export function upgradeCommand(
   const args = command
     .split(" ")
     .map((word) => (group === "Club" && word === "Ann" ? "Ann Rao" : word));
-  // That release's expenses are from before some of their sharers joined.
+  // A sheet of release 0.7.0 has a column without a role.
+  if (command.startsWith("import sheet-3.csv")) return [...args, "--column", "Shop=ignore"];
+  // The expenses of release 0.3.0 are from before some of their sharers joined.
   if (!command.startsWith("add Milk 12 --paid Ann --date 2026-12-01")) return args;
   return [...args, "--for", balances.map((each) => each.replace(/ \S+ \S+$/, "")).join()];
 }

@@ -43,7 +43,10 @@ describe("a table that states the wrong separator, as in release 0.12.0,", () =>
     const sheet =
       "sep=,\nDate;Description;Amount;Payer;Notes, other\n2026-10-01;Rent;12,50;Ann;x\n2026-10-02;Tea;2,00;Ben;y\n";
     const { succeed } = createFiles({ "s.csv": sheet });
-    succeed("evenly", "import s.csv --group Flat --currency EUR --data ledger");
+    succeed(
+      "evenly",
+      "import s.csv --group Flat --currency EUR --data ledger --column Notes,_other=ignore",
+    );
     expect(succeed("evenly", "balances --data ledger")).toMatch(/Ann.*5\.25/);
   });
 });

@@ -40,11 +40,13 @@ test.each([
   ["Cancelled", "FALSE", "TRUE", canceled],
   ["Fee", "0.00", "4.00", "a fee"],
   ["Amount (fee)", "", "$0.25", "a fee"],
+  ["Source fee (EUR)", "0", "6.80", "a fee"],
+  ["Split", "50/50", "60/40", "an unequal split"],
 ])("the column %j with %j and %j is refused for %s", async (headers, first, second, meaning) => {
   expect(await convert(headers, [`10,${first}`, `7,${second}`])).toMatchObject({
     status: 2,
     out: "",
-    err: expect.stringMatching(`a\\.csv:3: .* shows ${meaning} in row 3,.*=ignore"`),
+    err: expect.stringMatching(`shows ${meaning} in row 3,.*=ignore:`),
   });
 });
 
@@ -93,8 +95,10 @@ test.each([
   ["Rooms", "10,all", "7,C"],
   ["Fare", "10,No refund", "7,free until it is cancelled"],
   ["Cancelled,Credit", "10,no,0.00", "7,-,"],
-])("the column %j is ignored in the rows %j and %j", async (headers, first, second) => {
-  expect(await convert(headers, [first, second])).toMatchObject({ status: 0 });
+])("the column %j has no marked cell in the rows %j and %j", async (headers, first, second) => {
+  const { err } = await convert(headers, [first, second]);
+  expect(err).toContain("evenly does not read these cells");
+  expect(err).not.toMatch(/ shows | names members/);
 });
 
 test("without --currency, the advice is the column's role, which gives each row its currency", async () => {
