@@ -66,7 +66,7 @@ test("a workspace package is an input without the tracer and the sandbox, and th
 const privately = { publish: ["value"], withhold: ["private"] };
 
 test("accept names the outputs to commit, and rerun warns if one was left out", async () => {
-  newRepository({ ".gitignore": "/ignored\n", value: "1" });
+  newRepository({ ".gitignore": "/ignored\n/private\n", value: "1" });
   await added("a/copy", "tee plot ignored private <value", privately);
   expect(await acceptWith()).toMatch(/\nCommit deploy-manifest.json, accepted\/, plot, with .*\n$/);
   runInProject("rm plot ignored");
@@ -96,7 +96,7 @@ test("runs that lack a withheld input are unavailable only on request, and only 
     "staff.csv": "b\na\n",
     "sort.sh": "sort staff.csv >sorted.csv",
   });
-  await added("a/sort", ["sh", "sort.sh"]);
+  await added("a/sort", ["sh", "sort.sh"], { publish: ["sort.sh"] });
   await added("a/count", "wc -l <sorted.csv");
   await acceptWith({ publish: ["accepted/a/count/stdout.txt"] });
   runInProject("rm -r *.csv .receipts");

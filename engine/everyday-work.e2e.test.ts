@@ -27,7 +27,7 @@ describe("after a post's directory has moved", () => {
   ] as const)(
     "the printed command repairs a run %s, with its settings",
     async ([, start, data]) => {
-      newRepository(files);
+      newRepository({ ...files, ".gitignore": "n.txt\n" });
       const flags = [
         "--withhold",
         `${data}/staff.json`,

@@ -105,12 +105,16 @@ test("the accept that withholds a file quotes no failing reader", async () => {
 test("the accept that withholds a file keeps its rows out of all reports", async () => {
   await newPipeline({ more, join: "cat data/*.csv >all.txt", check: "! grep .. all.txt >&2" });
   editScripts({ more: `${more}; ${pay.replace("pay", "c")}` });
+  write(".git/info/exclude", "/data/c.csv\n");
   expect(await receipts("accept --withhold data/c.csv", 1)).not.toMatch(/\b4711\b/);
   expect(read(`${artifactsDirectory}/rerun.json`)).not.toMatch(/\b4711\b/);
 });
 
 test("a recorded run with ** needs consent for a result of a withheld output", async () => {
-  await newPipeline({ "pay --withhold data/pay.csv": pay, "show --recorded --reads **": "echo 0" });
+  await newPipeline({
+    "pay --publish pay.sh --withhold data/pay.csv": pay,
+    "show --publish show.sh --recorded --reads **": "echo 0",
+  });
   await receipts("accept show --publish stdout.txt");
   editScripts({ show: "cat data/*.csv" });
   expect(await receipts("accept show --record", 1)).toContain("--publish stdout.txt");

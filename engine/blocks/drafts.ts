@@ -35,7 +35,7 @@ export function createDraftGuard({ blocks, problems, runs }: ProjectBlocks) {
     const { run } = comparison;
     const findings = findDrafts(run).map(({ id, name }) => {
       const ids = [...new Set([id, run.id])].join(" ");
-      const message = `has a draft's new or changed code. Publish it with \`npx --no -- receipts accept ${ids}\`, or delete the run with \`npx --no -- receipts remove ${run.id}\``;
+      const message = `has a draft's new or changed code. Accept it with \`npx --no -- receipts accept ${ids}\`, or delete the run with \`npx --no -- receipts remove ${run.id}\``;
       return createFinding("unaccepted", "material", name, message);
     });
     return findings.length === 0 ? comparison : { ...comparison, verdict: "fail", findings };

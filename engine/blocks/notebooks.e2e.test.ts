@@ -151,17 +151,6 @@ test("a recorded notebook keeps its timing, and a failed recording names its cel
   expect(await receipts("accept birds --record", 2)).toMatch(/a\.mdx:7: the notebook ended/);
 });
 
-test("accept fails if the cells' output is withheld, until its command has published that", async () => {
-  newBlog(notebook("sh", "wc -l <staff.txt | tee n.csv"), {
-    ".gitignore": "staff.txt\n",
-    "birds/staff.txt": "Ana\n",
-  });
-  const output = await receipts("accept", 1);
-  const [, command = ""] = /a\.mdx:4: the output .* withheld.* receipts (.*)/.exec(output) ?? [];
-  await receipts(command);
-  expect(read("accepted/birds/stdout.txt")).toMatch(/^ *1$/m);
-});
-
 test("a notebook that exceeds its time limit is refused, with advice for its cells", async () => {
   newBlog(notebook("sh", "true", "true"));
   await receipts("accept");

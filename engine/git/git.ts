@@ -1,6 +1,7 @@
 import { type ExecFileSyncOptions, execFileSync } from "node:child_process";
 import path from "node:path";
 import { root } from "../project.ts";
+import { getGitEnvironment } from "./repositories.ts";
 
 /** A file larger than this is compared by its digest alone. */
 export const fileBytesMax = 2 ** 26;
@@ -19,11 +20,7 @@ function runGit(
   args: readonly string[],
   options: Pick<ExecFileSyncOptions, "input" | "stdio" | "maxBuffer">,
 ): Buffer {
-  return execFileSync("git", args, {
-    ...options,
-    cwd: root,
-    env: { ...process.env, LC_ALL: "C", GIT_TERMINAL_PROMPT: "0" },
-  });
+  return execFileSync("git", args, { ...options, cwd: root, env: getGitEnvironment() });
 }
 
 /** Returns the project directory relative to the repository root, or `.`. GitHub expects paths from that root. */

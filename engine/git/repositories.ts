@@ -132,7 +132,7 @@ export function createGitRunner(cwd: string, options: readonly string[] = []): G
     const [stdout, stderr] = [String(streams.stdout), String(streams.stderr)];
     // Only check-ignore reports "no match" with code 1.
     const hasNoMatch =
-      status === 1 && args[0] === "check-ignore" && !/^(?!warning:)./m.test(stderr);
+      status === 1 && args.includes("check-ignore") && !/^(?!warning:)./m.test(stderr);
     if (status !== 0 && !hasNoMatch) return undefined;
     return stdout === "" ? [] : stdout.replace(/\0$/, "").split("\0");
   };
@@ -140,8 +140,19 @@ export function createGitRunner(cwd: string, options: readonly string[] = []): G
 
 export function runGit(cwd: string, args: readonly string[], input: string | Buffer = "") {
   // Git sets these for its hooks, where they would override the repository of `cwd`.
-  const { GIT_DIR: _dir, GIT_WORK_TREE: _tree, GIT_INDEX_FILE: _index, ...env } = process.env;
+  const {
+    GIT_DIR: _dir,
+    GIT_WORK_TREE: _tree,
+    GIT_INDEX_FILE: _index,
+    ...env
+  } = getGitEnvironment();
   return spawnSync("git", args, { cwd, env, input, maxBuffer: Infinity });
+}
+
+/** Returns the variables with which git prints English, and reads a path as its command line says. */
+export function getGitEnvironment(): NodeJS.ProcessEnv {
+  const kept = Object.entries(process.env).filter(([name]) => !/^GIT_\w+_PATHSPECS$/.test(name));
+  return { ...Object.fromEntries(kept), LC_ALL: "C", GIT_TERMINAL_PROMPT: "0" };
 }
 
 /** Returns a runner that applies the rule files of a working tree through an empty repository, until the next call. */

@@ -1,5 +1,5 @@
 import path from "node:path";
-import { createGitRunner, findRepository, groupFiles } from "./repositories.ts";
+import { createGitRunner, findRepository, type GitRunner, groupFiles } from "./repositories.ts";
 
 /** `sparse`: tracked, but git does not expect it in the working tree. `unknown`: git cannot read the repository. */
 type TrackingState = "tracked" | "sparse" | "unknown";
@@ -12,18 +12,22 @@ export function findTrackedFiles(files: readonly string[]): ReadonlyMap<string, 
   const states = new Map<string, TrackingState>();
   for (const [top, members] of groupFiles(files, (file) => findRepository(path.dirname(file)))) {
     const getName = (file: string) => path.relative(top, file);
-    const pathspecs = members.length > pathspecsMax ? [] : members.map(getName);
-    const git = createGitRunner(top, ["--literal-pathspecs"]);
-    const lines = git(["ls-files", "-z", "-t", "--", ...pathspecs]);
-    // On macOS, git stores a name in composed form, whichever form the directory has.
-    const tags = new Map(lines?.map((line) => [line.slice(2).normalize(), line[0]]));
+    const tags = listTrackedNames(createGitRunner(top), members.map(getName));
     for (const file of members) {
-      const tag = tags.get(getName(file).normalize());
-      if (lines === undefined) states.set(file, "unknown");
+      const tag = tags?.get(getName(file).normalize());
+      if (tags === undefined) states.set(file, "unknown");
       else if (tag !== undefined) states.set(file, tag === "S" ? "sparse" : "tracked");
     }
   }
   return states;
+}
+
+/** Returns the tags of `git ls-files` by composed name, at least for the tracked files at or below some names. Returns undefined if git fails. */
+export function listTrackedNames(git: GitRunner, names: readonly string[]) {
+  const pathspecs = names.length > pathspecsMax ? [] : names;
+  const lines = git(["--literal-pathspecs", "ls-files", "-z", "-t", "--", ...pathspecs]);
+  // On macOS, git stores a name in composed form, whichever form the directory has.
+  return lines && new Map(lines.map((line) => [line.slice(2).normalize(), line[0]]));
 }
 
 /**

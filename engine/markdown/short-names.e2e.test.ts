@@ -11,7 +11,7 @@ import {
 } from "../runs/discovery/project.testing.ts";
 
 const prepare = shareProject(async () => {
-  newProject({ "in/both.txt": "11\n" });
+  newProject({ ".gitignore": "pay.txt\n", "in/both.txt": "11\n" });
   const script = `mkdir -p a b; cat in/both.txt >/dev/null; echo '{"n": 12}'
     echo 13 >a/one.txt; echo 14 >a/both.txt; echo 15 >a/two.txt; echo 16 >b/two.txt; echo 17 >a/pay.txt`;
   await added("sum", script, { publish: ["in/both.txt"], withhold: ["a/pay.txt"] });

@@ -1,4 +1,4 @@
-import { copyFileSync, existsSync, renameSync, rmSync } from "node:fs";
+import { existsSync, renameSync, rmSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { isPublic, newPayroll, row } from "../accept/decision/payroll.testing.ts";
 import { readResult, receipts } from "../accept/pipeline.testing.ts";
@@ -69,7 +69,9 @@ const newTowns = shareProject(async () => {
   write("data/towns-1.csv", town);
   write("data/towns-2.csv", town);
   write("towns.sh", "cat data/towns-*.csv | wc -l >towns.txt");
-  await receipts("add towns --publish data/towns-1.csv --publish data/towns-2.csv -- sh towns.sh");
+  await receipts(
+    "add towns --publish data/towns-1.csv --publish data/towns-2.csv --publish towns.sh -- sh towns.sh",
+  );
   await receipts("accept");
   write("towns.txt", "2\n");
   commit();
@@ -147,7 +149,9 @@ test("add refuses an output that is named after a new input, until that is publi
   await newPayroll();
   write("towns.txt", "Ashby\n");
   write("each.sh", "wc -l <pay.csv >$(cat towns.txt).txt");
-  expect(await receipts("add each -- sh each.sh", 2)).toContain("pass --publish towns.txt.");
+  expect(await receipts("add each --publish each.sh -- sh each.sh", 2)).toContain(
+    "pass --publish towns.txt.",
+  );
   await receipts("add each --publish towns.txt -- sh each.sh");
 });
 
@@ -167,9 +171,11 @@ test.for([
   [["pay.csv"], "towns.csv", true],
   [["pay.csv"], "dump.sql", true],
   [["pay.csv"], "pay.block.csv", true],
-  [["pay.csv"], "plot.R", false],
+  [["pay.csv"], "plot.R", true],
   [["pay.csv"], "requirements.txt", false],
-  [["names.py"], "plot.R", true],
+  [["pay.csv"], "uv.lock", false],
+  [["pay.csv"], "dietary-requirements.txt", true],
+  [["pay.csv"], "salaries.lock", true],
   [["names.py"], "post/post.cells.py", false],
 ] as const)("beside the withheld %j, the new %s needs a decision: %s", async ([names, name, expected]) => {
   await newPayroll();
@@ -223,35 +229,20 @@ test("a directory of --publish skips an output that was withheld", async () => {
   expect(existsSync(inRoot("accepted/rank/data/ranked.txt"))).toBe(false);
 });
 
-// biome-ignore format: one case per line
 test.for([
-  ["a copy with a script's name", "pay.js", row, false],
-  ["an edited file with a script's name", "pay.js", `${row}Bo,1\n`, true],
-  ["an edited file with a program's first bytes", "pay", `\x7fELF${row}`, true],
-] as const)("add withholds %s", async ([, name, content, isMoved]) => {
-  await newPayroll();
-  write(name, content);
-  if (isMoved) rmSync(inRoot("pay.csv"));
-  const id = isMoved ? "count" : "size";
-  await receipts(`add ${id} -- wc -l ${name}`);
-  expect(runNamed(id).materials).toMatchObject([{ name, publish: "name" }]);
-});
-
-test("add withholds a script that has a withheld output's content", async () => {
-  await newPayroll();
-  await receipts("add sorted -- sort pay.csv pay.csv");
-  await receipts("accept sorted");
-  write("rows.js", row + row);
-  await receipts("add size -- wc -l rows.js");
-  expect(runNamed("size").materials).toMatchObject([{ name: "rows.js", publish: "name" }]);
-});
-
-test("accept withholds a script that has a withheld file's content", async () => {
-  await newTowns();
-  write("pay.js", row);
-  write("towns.sh", `${read("towns.sh")}; cat pay.js >/dev/null`);
-  expect(await receipts("accept towns")).toContain("the withheld pay.js");
-});
+  ["a script", "pay.js", row],
+  ["a compiled program", "pay", `\x7fELF${row}`],
+] as const)(
+  "a new input is withheld until it is decided, even if it is %s",
+  async ([, name, content]) => {
+    await newPayroll();
+    write(name, content);
+    await receipts(`add size -- wc -l pay.csv ${name}`);
+    await receipts("accept size --publish stdout.txt");
+    await receipts("publish ../site");
+    expect(existsSync(inRoot("../site/sources", name))).toBe(false);
+  },
+);
 
 // biome-ignore format: one case per line
 test.for([
@@ -262,7 +253,7 @@ test.for([
   if (kind === "ignored") write(".gitignore", `${read(".gitignore")}data/*.csv\n`);
   for (const name of ["data/1.csv", "data/codes.txt"]) write(name, town);
   write("job.sh", `cat ${other} data/*.csv | wc -l`);
-  await receipts("add job --reads data/*.csv --publish data/1.csv -- sh job.sh");
+  await receipts("add job --reads data/*.csv --publish job.sh --publish data/1.csv -- sh job.sh");
   const job = `accept job --publish stdout.txt${flags}`;
   await receipts(job);
   write("data/2.csv", "Brill,340\n");
@@ -279,49 +270,18 @@ test("publish fails where git refuses the repository", async () => {
 
 test("a job that publishes its result withholds next month's private file without a flag", async () => {
   newRepository({ "pay/jan.csv": row, "count.sh": "cat pay/*.csv | wc -l" });
-  await receipts("add count --reads pay/*.csv --withhold pay/jan.csv -- sh count.sh");
+  await receipts(
+    "add count --reads pay/*.csv --publish count.sh --withhold pay/jan.csv -- sh count.sh",
+  );
   await receipts("accept count --publish stdout.txt");
   write("pay/feb.csv", "Bo,1\n");
   expect(await receipts("accept count --publish stdout.txt")).toContain("pay/feb.csv is withheld");
-});
-
-/** Creates a run that reads two withheld files, which git would commit. */
-const newStaff = shareProject(async () => {
-  newRepository({ "staff.json": row, "bonus.json": "Bo,1\n" });
-  await receipts(
-    "add count --withhold staff.json --withhold bonus.json -- cat staff.json bonus.json",
-  );
-  await receipts("accept");
-});
-
-test.for([
-  ["a script's name", "staff.js", row],
-  ["a program's first bytes", "staff", `\x7fELF${row}`],
-] as const)("a removed run's file stays withheld after it gets %s", async ([, name, content]) => {
-  await newStaff();
-  await receipts("remove count");
-  rmSync(inRoot("staff.json"));
-  write(name, content);
-  expect(await receipts(`add size -- wc -l ${name}`)).toContain(`${name} is withheld`);
-});
-
-test.for([
-  ["one of two moved files", true],
-  ["a copy that replaces its original in the run", false],
-] as const)("add withholds an edited script that is %s", async ([, isMoved]) => {
-  await newStaff();
-  write("bonus.js", "export default 'Bo,1'\n");
-  if (isMoved) rmSync(inRoot("bonus.json"));
-  if (isMoved) renameSync(inRoot("staff.json"), inRoot("team.json"));
-  await receipts(`add count -- cat bonus.js ${isMoved ? "team" : "staff"}.json`);
-  expect(runNamed("count").materials[0]).toMatchObject({ name: "bonus.js", publish: "name" });
 });
 
 test("a directory of --publish with only private matches publishes its outputs, and skips its inputs", async () => {
   newRepository({ ".gitignore": "data/pay.csv\n", "data/pay.csv": row });
   write("count.sh", "wc -l <data/pay.csv >data/count.txt");
   await receipts("add count -- sh count.sh");
-  await receipts("accept");
   expect(await receipts("accept count --publish data")).toContain("skipped the private data/pay");
   expect(existsSync(inRoot("accepted/count/data/count.txt"))).toBe(true);
 });
@@ -333,46 +293,4 @@ test("a removed run's ignored file needs a decision after it gets a script's nam
   await receipts("add size -- wc -l pay.js");
   await followAdvice(await receipts("accept", 1), "If it is private");
   expect(await isPublic(row)).toBe(false);
-});
-
-// biome-ignore format: one case per line
-test.for([
-  ["a copy of a removed run's file", ["accept --publish count.txt", "remove count"], copyFileSync],
-  ["a copy of an input that is not yet accepted", [], copyFileSync],
-  ["a renamed input that is not yet accepted", [], renameSync],
-] as const)("a script is withheld if it is %s", async ([, commands, transfer]) => {
-  newRepository({ ".gitignore": "pay.csv\n", "pay.csv": row, "count.sh": "wc -l <pay.csv >count.txt" });
-  await receipts("add count -- sh count.sh");
-  for (const command of commands) await receipts(command);
-  transfer(inRoot("pay.csv"), inRoot("pay.js"));
-  expect(await receipts("add size -- wc -l pay.js")).toContain("pay.js is withheld");
-});
-
-test("add withholds a script that is a copy of the same run's private input", async () => {
-  newRepository({ ".gitignore": "pay.csv\n", "pay.csv": row, "pay.js": row });
-  expect(await receipts("add size -- wc -l pay.csv pay.js")).toContain("pay.js is withheld");
-});
-
-test("a clone without the ignored input of a run that was added again needs no decision about a script", async () => {
-  await newPayroll();
-  await receipts("remove count");
-  await receipts("add count -- sh count.sh");
-  await receipts("accept --publish count.txt");
-  rmSync(inRoot("pay.csv"));
-  write("hello.sh", "echo hello");
-  await receipts("add hello -- sh hello.sh");
-  await receipts("accept hello");
-});
-
-test("the request for a script's decision names the missing file, and ends when the list lacks it", async () => {
-  await newPayroll();
-  await receipts("remove count");
-  rmSync(inRoot("pay.csv"));
-  write("hello.sh", "echo hello");
-  await receipts("add hello -- sh hello.sh");
-  expect(await receipts("accept", 1)).toContain("The withheld pay.csv is missing");
-  const manifest = JSON.parse(read(manifestPath));
-  manifest.withheld = manifest.withheld.filter((name: string) => name !== "pay.csv");
-  write(manifestPath, JSON.stringify(manifest));
-  await receipts("accept");
 });

@@ -79,6 +79,40 @@ test.for(["a clone", "a submodule"])(
   },
 );
 
+test.for(["*.csv", "!*.csv"])(
+  "the project's rule applies to a file that a clone with the rule %s tracks",
+  (rule) => {
+    newRepository({ ".gitignore": "*.csv\n" });
+    write("lib/.gitignore", `${rule}\n`);
+    write("lib/a.csv", "");
+    git("-C", "lib", "init", "--quiet");
+    git("-C", "lib", "add", "--force", "a.csv");
+    expect([...findPrivateFiles(["lib/a.csv"], root).keys()]).toEqual(["lib/a.csv"]);
+  },
+);
+
+test.for([
+  "GIT_OPTIONAL_LOCKS",
+  "GIT_LITERAL_PATHSPECS",
+  "GIT_GLOB_PATHSPECS",
+  "GIT_ICASE_PATHSPECS",
+])("a name with brackets is no pattern, with %s=1", (variable) => {
+  newRepository({ ".gitignore": "*.csv\n", "pay1.csv": "", "pay[1].csv": "", "a[1].csv": "" });
+  git("--literal-pathspecs", "add", "--force", "pay1.csv", "a[1].csv");
+  vi.stubEnv(variable, "1");
+  expect([...findPrivateFiles(["pay1.csv", "pay[1].csv", "a[1].csv"], root)]).toEqual([
+    ["pay[1].csv", "git ignores it"],
+  ]);
+});
+
+test("a warning of git is no failure, whatever the user's language", () => {
+  newRepository({ rules: "*.tmp\n", "data/a.csv": "" });
+  fs.symlinkSync("../rules", inRoot("data/.gitignore"));
+  vi.stubEnv("LANGUAGE", "de");
+  vi.stubEnv("LC_ALL", "C.UTF-8");
+  expect(findPrivateFiles(["data/a.csv"], root).size).toBe(0);
+});
+
 test("a submodule that is not fetched follows the project's rules, and affects no other file", () => {
   newRepository({ ".gitignore": "*.db\n", "a.csv": "", "forced.db": "" });
   git("add", "--force", "forced.db");

@@ -16,7 +16,7 @@ test.each([
       "staff.txt": "confidential\n",
       "job.sh": `printf '{"count": %s}' $(wc -l < staff.txt) > out.json`,
     });
-    await added("job", ["sh", "job.sh"], { withhold: ["staff.txt"] });
+    await added("job", ["sh", "job.sh"], { withhold: ["staff.txt"], publish: ["job.sh"] });
     await acceptWith({ publish: ["out.json"] });
     write("job.sh", `${script} > out.json`);
     const { status, output } = await runReceipts(root, ["rerun", "--twice", "--format", "json"]);

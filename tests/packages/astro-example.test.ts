@@ -141,6 +141,7 @@ describe('a site built with --root, an adapter that copies it, a base path and b
     for (const name of ["404.html", "_headers"])
       writeFileSync(path.join(directory, "public", name), "");
     const writeRows = "printf 'name\\nPRIVATE-%s\\n' ROW > rows.csv";
+    writeFileSync(path.join(directory, ".gitignore"), "/rows.csv\n", { flag: "a" });
     runReceipts("add", "steps/private", "--withhold", "rows.csv", "--", "sh", "-c", writeRows);
     runReceipts("add", "steps/first", "--tolerance", "1e-9", "--", "sh", "-c", "echo 0.5 > x.txt");
     runReceipts("add", "steps/second", "--", "cat", "x.txt");

@@ -56,7 +56,7 @@ beforeAll(async () => {
   const { status, stdout } = run(`git init -q; echo private.txt >>.gitignore; receipts init
     receipts add sorts -- node sorts.mjs
     receipts add days --recorded -- sh -c 'cat days.txt >days.csv; cat private.txt >/dev/null'
-    receipts accept --publish days.txt --publish days.csv; ${build}; cp -r dist built`);
+    receipts accept --publish sorts.mjs --publish days.txt --publish days.csv; ${build}; cp -r dist built`);
   expect(status, stdout).toBe(0);
 });
 

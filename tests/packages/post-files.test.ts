@@ -76,7 +76,7 @@ let log = "";
 beforeAll(async () => {
   await createAstroProject(project, files);
   const { status, stdout } = run(`git init -q; echo private.csv >>.gitignore; receipts init
-    receipts add work --recorded --stderr --publish towns.csv --publish prices.csv -- sh work.sh
+    receipts add work --recorded --stderr --publish work.sh --publish towns.csv --publish prices.csv -- sh work.sh
     receipts add hidden --recorded -- wc -l private.csv
     receipts accept hidden --withhold stdout.txt
     receipts accept; ${build}; cp -r dist built; cp -r dist forged; receipts audit built`);

@@ -69,10 +69,10 @@ beforeAll(async () => {
   await createAstroProject(project, files);
   buildLog = await run(`git init --quiet; receipts init; git add -- *.mjs heights.txt
     for name in total varies start; do receipts add $name -- node $name.mjs; done
-    receipts add private --withhold pay.txt -- node private.mjs; receipts accept private --publish stdout.txt
+    receipts add private --publish private.mjs --withhold pay.txt -- node private.mjs; receipts accept private --publish stdout.txt
     receipts add shell -- echo 1
     receipts add time --recorded -- node varies.mjs
-    receipts accept --publish heights.txt; ${build}; mv dist site`);
+    receipts accept --publish heights.txt --publish '*.mjs'; ${build}; mv dist site`);
   [server, browser] = await Promise.all([serveSite(site, "/notes/"), openBrowser()]);
 });
 

@@ -6,7 +6,7 @@ import { scratchDirectory } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
 
 const installed = installedPackages("receipts", "@receipts/astro");
-const addPay = "add pay --withhold data/pay.csv -- sh pay.sh";
+const addPay = "add pay --publish pay.sh --withhold data/pay.csv -- sh pay.sh";
 
 function createProject(files: Readonly<Record<string, string>>, env: NodeJS.ProcessEnv = {}) {
   const directory = scratchDirectory();
@@ -16,7 +16,12 @@ function createProject(files: Readonly<Record<string, string>>, env: NodeJS.Proc
     return stdout;
   };
   mkdirSync(path.join(directory, "data"));
-  const all = { "data/a.csv": "1\n", "pay.sh": "echo 2 >data/pay.csv", ...files };
+  const all = {
+    ".gitignore": "/data/pay.csv\n",
+    "data/a.csv": "1\n",
+    "pay.sh": "echo 2 >data/pay.csv",
+    ...files,
+  };
   for (const [name, text] of Object.entries(all)) writeFileSync(path.join(directory, name), text);
   execFileSync("sh", ["-c", "git init -q && git add --all"], { cwd: directory });
   receipts("init");

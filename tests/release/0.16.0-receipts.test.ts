@@ -77,7 +77,9 @@ test("a job may prune dated directories of public downloads, as in release 0.16.
     `mkdir -p data/1 data/2; seq 3 >data/1/a.csv; seq 5 >data/2/a.csv; echo data/ >>.gitignore
     echo 'cat data/*/*.csv | wc -l >rows.txt' >rows.sh`,
   );
-  receipts("add rows --publish data/1/a.csv --publish data/2/a.csv -- sh rows.sh");
+  receipts(
+    "add rows --publish rows.sh --publish data/1/a.csv --publish data/2/a.csv -- sh rows.sh",
+  );
   receipts("accept rows");
   rmSync(inProject("data/1"), { recursive: true });
   receipts("accept rows");

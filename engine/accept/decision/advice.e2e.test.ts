@@ -20,9 +20,9 @@ const newRecordings = shareProject(async () => {
     "rows.sh": "cat hr/pay.csv >rows.csv",
     "count.sh": "cat rows.csv | wc -l",
   });
-  await receipts("add rows --recorded -- sh rows.sh");
+  await receipts("add rows --publish rows.sh --recorded -- sh rows.sh");
   await receipts("accept");
-  await receipts("add count --recorded -- sh count.sh");
+  await receipts("add count --publish count.sh --recorded -- sh count.sh");
   await receipts("accept count --publish stdout.txt");
 });
 
@@ -83,25 +83,13 @@ test("--publish after a change of a previewed recording's input reports that cha
 test("the development servers advise a preview and consent for a private recording", async () => {
   await newRecordings();
   write("count.sh", "cat rows.csv rows.csv | wc -l");
-  const reports = [(await rerunForPreview({})).outdated.get("count")];
+  const reports = [(await rerunForPreview({}, { showsPrivate: true })).outdated.get("count")];
   await rerunEdited(new Set(["count"]), emptyProvider, (it, summarize) => {
     if (it.run.id === "count") reports.push(formatExplanation(withAcceptRefusal(it, summarize())));
   });
   expect(reports).toEqual(Array(2).fill(expect.stringContaining("then consent")));
   await followAdvice(reports[1] ?? "", "To record it again");
   await followAdvice(reports[1] ?? "", "then consent");
-});
-
-test("the development server advises consent for an edited notebook with private data", async () => {
-  await newPayroll();
-  const edit = (code: string) =>
-    write("posts/a.mdx", `---\nreceipt: pay\n---\n\n\`\`\`{sh}\n${code} <../pay.csv\n\`\`\`\n`);
-  write("receipts.config.mjs", 'export const codeBlocks = ["posts"];');
-  edit("wc -l");
-  await receipts("accept pay --publish stdout.txt");
-  edit("wc -c");
-  await followAdvice((await rerunForPreview({})).report.join("\n"), "has changed");
-  expect(read("accepted/pay/stdout.txt")).toContain(String(row.length));
 });
 
 test("add promises no digest for the .env file of an ordinary run", async () => {
@@ -145,7 +133,7 @@ test.for([
 test("an edited run that looks for a missing withheld file is refused, until the runs of that file are removed", async () => {
   await openAsClone();
   write("other.sh", "echo 1");
-  await receipts("add other -- sh other.sh");
+  await receipts("add other --publish other.sh -- sh other.sh");
   await receipts("accept other");
   write("other.sh", "cat hr/pay.csv | wc -l");
   const report = await receipts("accept other", 1);

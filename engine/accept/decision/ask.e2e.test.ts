@@ -1,18 +1,9 @@
-import { spawnSync } from "node:child_process";
-import path from "node:path";
 import { expect, test } from "vitest";
-import { manifestPath, root } from "../../project.ts";
+import { manifestPath } from "../../project.ts";
 import { added, read, runNamed, write } from "../../runs/discovery/project.testing.ts";
 import { editScripts, receipts } from "../pipeline.testing.ts";
 import { newPayroll, row } from "./payroll.testing.ts";
-
-/** Runs `accept` in a pseudo-terminal, in which the author types `input`. */
-function acceptAtTerminal(input: string, flags = "") {
-  const { CI: _ci, GITHUB_ACTIONS: _actions, ...env } = process.env;
-  const command = `"${process.execPath}" "${path.join(import.meta.dirname, "../../main.ts")}" accept ${flags}`;
-  const options = { cwd: root, env, input, encoding: "utf8" } as const;
-  return spawnSync("script", ["--quiet", "--return", "--command", command, "/dev/null"], options);
-}
+import { acceptAtTerminal } from "./terminal.testing.ts";
 
 test.for([
   ["y\n", 0, "2\n"],
@@ -47,18 +38,22 @@ test("the question shows the end of a long result, and is not asked about a read
 });
 
 test.for([
-  ["y\n", undefined],
-  ["n\nn\n", "name"],
+  ["y\n", 0],
+  ["n\n", 1],
 ] as const)(
-  "the answers %j about a new input give it and its result the setting %s",
-  async ([input, setting]) => {
+  "the answer %j about a new input gives exit code %i, and marks no file",
+  async ([input, code]) => {
     await newPayroll();
     write("towns.csv", "Ashby,1250\n");
     await added("towns", "wc -l <towns.csv");
     const { stdout, status } = acceptAtTerminal(input);
     expect(stdout).toMatch(/towns\.csv \(11 bytes\) is a new input.*\s+Ashby,1250\s+Publish/);
     const { materials, byproducts } = runNamed("towns");
-    expect([status, materials[0]?.publish, byproducts[0]?.publish]).toEqual([0, setting, setting]);
+    expect([status, materials[0]?.publish, byproducts[0]?.publish]).toEqual([
+      code,
+      undefined,
+      undefined,
+    ]);
   },
 );
 

@@ -11,7 +11,7 @@ import {
   readAllBelow,
 } from "../../git/repository.testing.ts";
 import { createProjectReader } from "../../presentation/project-reader.ts";
-import { rerunForPreview } from "../../preview.ts";
+import { followAdvice } from "../../privacy/advice.testing.ts";
 import { artifactsDirectory, inRoot, manifestPath, reportsDirectory, root } from "../../project.ts";
 import { runInProject } from "../../runs/discovery/machines.testing.ts";
 import { added, read, runNamed, write } from "../../runs/discovery/project.testing.ts";
@@ -25,11 +25,12 @@ const follow = (output: string) => receipts(/receipts (accept .*--.*)$/m.exec(ou
 
 test.for([
   ["an ignored file", "pay.csv", {}, {}],
+  ["an ignored list", "dietary-requirements.txt", {}, {}],
   ["a .env file", ".env", {}, {}],
   ["a filtered file", "a.csv", { ".gitattributes": "a.csv filter=crypt\n" }, {}],
   ["a withheld file", "a.csv", {}, { withhold: ["a.csv"] }],
 ] as const)("every output of a run that reads %s is withheld", async ([, name, files, options]) => {
-  newRepository({ ".gitignore": "pay.csv\n", ...files });
+  newRepository({ ".gitignore": "pay.csv\n*.txt\n", ...files });
   write(name, row);
   await added("copy", `rev ${name} | rev | tee copy.txt`, options);
   await added("next", "cat copy.txt");
@@ -85,19 +86,6 @@ test("an unchanged public result needs no new consent, and a new output beside i
   expect(await isPublic(row)).toBe(false);
 });
 
-test("a refusal offers to publish a .env file only if git tracks it", async () => {
-  await newPipeline({ show: "echo 1" });
-  editScripts({ show: ". ./params.env; echo $N" });
-  write("params.env", "N=2\n");
-  expect(await receipts("accept", 1)).not.toContain("--publish params.env");
-  commit();
-  const output = await receipts("accept", 1);
-  await follow(output.slice(output.indexOf("If the data is public")));
-  write("params.env", "N=3\n");
-  await receipts("accept");
-  expect(readResult("show")).toBe("3");
-});
-
 test("--publish in add is no consent, because accept executes the command again", async () => {
   await newPayroll();
   await receipts("add rows --publish stdout.txt -- cat pay.csv");
@@ -124,7 +112,7 @@ test.for(machines)(
 );
 
 test("a run is refused if it reads a new private output of one that is not named", async () => {
-  newRepository({ ".gitignore": "pay.csv\n", "pay.csv": row, "make.sh": "echo 1 >b.csv" });
+  newRepository({ ".gitignore": "pay.csv\nb.csv\n", "pay.csv": row, "make.sh": "echo 1 >b.csv" });
   await added("make", ["sh", "make.sh"]);
   await added("show", "cat b.csv");
   editScripts({ make: "cp pay.csv b.csv" });
@@ -145,8 +133,7 @@ test("the copy of a withheld output that its removed run leaves behind still nee
 test("--withhold of an input is refused with a command that withholds all that depends on it", async () => {
   await newPipeline({ copy: "cp data/a.csv b.csv", show: "cat b.csv" });
   const output = await receipts("accept --withhold data/a.csv", 2);
-  git("rm", "--quiet", "b.csv");
-  await follow(output);
+  await followAdvice(output);
   expect(existsSync(inRoot("accepted/copy")) || existsSync(inRoot("accepted/show"))).toBe(false);
 });
 
@@ -255,6 +242,7 @@ test.for([
   "if a.svg is withheld, publishing %s with %s exits with %i",
   async ([page, text, code]) => {
     await newPayroll();
+    write(".git/info/exclude", "/a.svg\n");
     await added("chart", "cp pay.csv a.svg");
     await receipts("accept");
     write(`site/${page}`, text);
@@ -270,16 +258,6 @@ test("publish does not advise an accept that needs a missing private input", asy
   runInProject("rm -f *.csv");
   const output = await receipts("publish ../site --allow-unavailable");
   expect(output).not.toMatch(/accept rows$|lacks.*rows.csv/m);
-});
-
-test("one advised command publishes ignored public data with its results", async () => {
-  newRepository({ ".gitignore": "*.csv\n", "a.csv": "1\n", "b.csv": "2\n" });
-  await added("sum", "cat a.csv b.csv | tee sum.txt");
-  const output = await receipts("accept");
-  await follow(output.slice(output.indexOf("If the data is public")));
-  write("b.csv", "3\n");
-  await receipts("accept");
-  expect(readResult("sum")).toBe("1 3");
 });
 
 test("a result that an earlier release published stays public until it changes", async () => {
@@ -324,13 +302,13 @@ test.for(["open", "open/*.csv"])(
       "open/b.csv": "2\n",
       "sum.sh": "cat open/*.csv",
     });
-    await receipts("add sum -- sh sum.sh");
+    await receipts("add sum --publish sum.sh -- sh sum.sh");
     await receipts(`accept --publish ${pattern}`);
     write("open/b.csv", "3\n");
     await receipts("accept");
     expect(readResult("sum")).toBe("1 3");
     write("open/c.csv", "4\n");
-    expect(await receipts("accept", 1)).toContain("--publish open/c.csv");
+    expect(await receipts("accept", 1)).toContain("the private open/c.csv");
     await receipts(`accept --publish ${pattern}`);
     expect(readResult("sum")).toBe("1 3 4");
   },
@@ -348,15 +326,15 @@ test("a pattern publishes neither a .env file nor an output that was left withhe
   for (const text of [row, "A=1"]) expect(await isPublic(text, "--allow-unavailable")).toBe(false);
 });
 
-test("accept refuses a withheld output that git would commit, also after it was accepted", async () => {
+test("accept refuses an accepted withheld output that git would commit, until its copy is deleted", async () => {
   await newPayroll();
   await added("rows", "cp pay.csv rows.txt");
-  for (const _ of ["new", "accepted"]) {
-    write("rows.txt", row);
-    expect(await receipts("accept", 2)).toContain("git would commit the withheld rows.txt");
-    rmSync(inRoot("rows.txt"));
-    await receipts("accept");
-  }
+  await receipts("accept");
+  write(".gitignore", read(".gitignore").replace("/rows.txt\n", ""));
+  write("rows.txt", row);
+  expect(await receipts("accept", 2)).toContain("git would commit the withheld rows.txt");
+  rmSync(inRoot("rows.txt"));
+  await receipts("accept");
 });
 
 test("an output that is named after a private row is refused by add and by accept", async () => {
@@ -420,19 +398,39 @@ test.for(machines)(
   },
 );
 
-test("the development server shows a draft's private cells, and accept publishes them only with consent", async () => {
+test("no advised command publishes a private input", async () => {
   await newPayroll();
-  write("receipts.config.mjs", 'export const codeBlocks = ["posts"];');
-  write("posts/a.mdx", "---\nreceipt: pay\ndraft: true\n---\n\n```{sh}\ncat ../pay.csv\n```\n");
-  const { manifest } = await rerunForPreview({});
-  const reader = createProjectReader({
-    root,
-    artifacts: artifactsDirectory,
-    getPreviewManifest: () => manifest,
-  });
-  expect(String(reader.readBytes("artifacts/pay/stdout.txt"))).toContain(row);
-  const output = await receipts("accept pay", 1);
+  const outputs = [await receipts("add size -- wc -c pay.csv"), await receipts("accept")];
+  write("pay.csv", row.repeat(2));
+  outputs.push(await receipts("rerun", 1), await receipts("accept count", 1));
+  expect(outputs.join()).not.toContain("--publish pay.csv");
+  expect(outputs.at(-1)).not.toContain("accepted.html");
+});
+
+test("accept requires the ignore rule of a new withheld output that does not exist yet", async () => {
+  await newPayroll();
+  await added("copy", "cp pay.csv copy.txt");
+  const output = await receipts("accept", 2);
+  runInProject(
+    /would commit the withheld copy\.txt.*accept again: (.*)/.exec(output)?.[1] ?? "false",
+  );
+  await receipts("accept");
+  runInProject("cp pay.csv copy.txt");
   expect(await isPublic(row)).toBe(false);
-  await follow(output.slice(output.lastIndexOf("the output of the cells is withheld")));
-  expect(read("accepted/pay/stdout.txt")).toContain(row);
+});
+
+test.for([
+  ["an accepted private input", row, row],
+  ["a private input that has changed since", "Bo,1\n", "Bo,1\n"],
+  ["a withheld output", row, row + row],
+] as const)("a public input that becomes a copy of %s is refused", async ([, pay, sample]) => {
+  await newPayroll();
+  write("sample.csv", "Al,1\n");
+  await receipts("add twice -- cat pay.csv pay.csv");
+  await receipts("add demo --publish sample.csv -- wc -l sample.csv");
+  await receipts("accept");
+  write("pay.csv", pay);
+  write("sample.csv", sample);
+  expect(await receipts("accept demo", 1)).toContain("sample.csv, which now has the content of");
+  await receipts("accept demo --publish sample.csv");
 });

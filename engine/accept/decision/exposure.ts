@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { listRunOutputs } from "../../paths/outputs.ts";
-import { formatIgnoreCommands } from "../../privacy/accept-command.ts";
+import { formatIgnoreCommands, listHandRunOutputs } from "../../privacy/accept-command.ts";
 import { checkOtherReaders } from "../../privacy/newly-private.ts";
 import { hasGitFailed, noGitAdvice } from "../../privacy/private-files.ts";
 import { inRoot, root } from "../../project.ts";
@@ -16,9 +16,12 @@ export function checkExposure({
 }: Decision): void {
   checkOtherReaders({ before, after: after.runs }, choices, new Set(executions.keys()));
   const saved = after.runs.filter(({ id }) => executions.has(id));
-  const files = listWithheldFiles(saved).filter(({ path }) => existsSync(inRoot(path)));
-  if (files.length === 0) return;
   const known = new Set(listWithheldFiles(before.runs).flatMap((it) => (it.digest ? it.path : [])));
+  const expected = listHandRunOutputs(saved).difference(known);
+  const files = listWithheldFiles(saved).filter(
+    ({ path, publish }) => existsSync(inRoot(path)) || (publish === "name" && expected.has(path)),
+  );
+  if (files.length === 0) return;
   const places = findPlaces(saved);
   // A private repository may track a withheld file on purpose, once that has been accepted.
   const exposed = files.flatMap(({ path }) => {
@@ -28,8 +31,11 @@ export function checkExposure({
   if (exposed.length === 0) return;
   if (hasGitFailed(exposed, root))
     throw new CannotRunError(`accept: ${noGitAdvice}\nNothing was accepted.`);
+  const isPresent = exposed.every((name) => existsSync(inRoot(name)));
+  const when = isPresent ? "" : ", once you run its command by hand";
+  const deletion = exposed.some((name) => expected.has(name)) ? "" : "delete that copy, or ";
   throw new CannotRunError(
-    `accept: git would commit the withheld ${exposed.join(", ")}. If it may be public, name it with --publish. Otherwise delete that copy, or run this and accept again: ${formatIgnoreCommands(exposed).join(" && ")}\nNothing was accepted.`,
+    `accept: git would commit the withheld ${exposed.join(", ")}${when}. If it may be public, name it with --publish. Otherwise ${deletion}run this and accept again: ${formatIgnoreCommands(exposed, expected).join(" && ")}\nNothing was accepted.`,
   );
 }
 

@@ -7,14 +7,14 @@ import { receipts } from "../pipeline.testing.ts";
 
 export const row = "Annika,94663\n";
 
-/** Creates a project with the ignored `pay.csv`, and its published `count.txt`, which `count.sh` writes. */
+/** Creates a project that ignores `pay.csv` and `rows.txt`, with the published `count.txt`, which `count.sh` writes. */
 export const newPayroll = shareProject(async () => {
   newRepository({
-    ".gitignore": "pay.csv\n",
+    ".gitignore": "pay.csv\n/rows.txt\n",
     "pay.csv": row,
     "count.sh": "wc -l <pay.csv >count.txt",
   });
-  await receipts("add count -- sh count.sh");
+  await receipts("add count --publish count.sh -- sh count.sh");
   await receipts("accept --publish count.txt");
   commit();
 });

@@ -162,7 +162,7 @@ test.for([false, true])(
 );
 
 test('an output keeps its plain digest without a private file, or with "publish": "digest"', async () => {
-  newRepository({ ".gitignore": "pay.csv\n", "pay.csv": row });
+  newRepository({ ".gitignore": "pay.csv\nown.txt\n", "pay.csv": row });
   await added("own", "echo 1 >own.txt", { withhold: ["own.txt"] });
   await added("top", "cut -d, -f2 pay.csv >top.txt");
   await editRuns((run) => ({
@@ -233,6 +233,22 @@ test("an ordinary run commits nothing that depends on its .env file, and fails o
   write(".env", "PIN=48210\nKEY=1\n");
   await receipts("rerun", 1);
 });
+
+test.for([false, true])(
+  "a printed secret variable has a digest only in a recording: %s",
+  async (recorded) => {
+    newRepository({}, { GATE: "4092" });
+    await added("gate", 'echo "$GATE"', { "secret-env": ["GATE"], recorded });
+    await receipts("accept");
+    expect(read(manifestPath).includes(getDigest("4092\n"))).toBe(recorded);
+    await receipts("rerun --all");
+    if (recorded) return;
+    vi.stubEnv("GATE", "1177");
+    await receipts("rerun --all", 1);
+    forgetMachine();
+    await receipts("rerun --all");
+  },
+);
 
 test("accept backs up an edited output that has a blank digest", async () => {
   await newDoors();

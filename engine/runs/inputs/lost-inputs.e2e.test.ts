@@ -28,7 +28,7 @@ const acceptReaders = shareProject(async () => {
   });
   await added("first", count("data/a.csv", "first"), { recorded: true });
   await added("named", count("data/a.csv", "named"));
-  await added("edited", ["sh", "edited.sh"]);
+  await added("edited", ["sh", "edited.sh"], { publish: ["edited.sh"] });
   await added("glob", count("data/*.csv", "glob"));
   await added("second", count("data/a.csv", "second"), {
     recorded: true,
@@ -50,7 +50,7 @@ test("a missing withheld input stops each reader, also after an edit or behind a
   expect(readAllBelow(inRoot("accepted"))).toBe(accepted);
 });
 
-test("a reader is accepted after one add, which withholds the renamed file", async () => {
+test("a reader is accepted after one add, and its renamed file stays withheld", async () => {
   await acceptReaders();
   runInProject("mv data/a.csv rows.json; echo MORE >> rows.json");
   write("edited.sh", count("rows.json", "edited"));

@@ -1,5 +1,5 @@
 import type { Run, RunOutput } from "@receipts/formats/engine/manifest.ts";
-import { isEnvFile } from "../../privacy/credentials.ts";
+import { isCredential, isEnvFile } from "../../privacy/credentials.ts";
 import { hasDigest, isBlank, isCheckable } from "./digest-keys.ts";
 
 // Decides whether a content passes as a run's accepted file. That is weaker than `hasDigest`, which proves that it is.
@@ -24,8 +24,18 @@ export function passesAsOutput(run: Run, output: File | undefined, plain: string
   );
 }
 
-/** Anyone can edit a manifest, so a blank digest excuses neither a public file, nor a recording, nor a run without a `.env` file. */
+/** Returns whether a run that every check executes has a secret variable. */
+export function hasCheckedCredential({ recorded, environment = [] }: Run): boolean {
+  return !recorded && environment.some(isCredential);
+}
+
+/** Anyone can edit a manifest, so a blank digest excuses neither a public file, nor a recording, nor a run without secrets. */
 function isValidBlank(run: Run, { digest, publish }: File): boolean {
   const hasEnvFile = run.materials.some(({ name }) => isEnvFile(name));
-  return isBlank(digest) && publish === "name" && !run.recorded && hasEnvFile;
+  return (
+    isBlank(digest) &&
+    publish === "name" &&
+    !run.recorded &&
+    (hasEnvFile || hasCheckedCredential(run))
+  );
 }

@@ -57,7 +57,15 @@ test("after a move, the repair keeps what was public and what was withheld", asy
   const files = { "old/job.sh": script, "old/a.csv": "1", "old/b.csv": "2", "old/c.csv": "3" };
   newRepository({ ...files, "old/d.csv": "4" });
   await added("other", "wc -l old/b.csv", { withhold: ["old/b.csv"] });
-  const command = ["--recorded", "--withhold=a.csv", "--publish=c.csv", "--", "sh", "job.sh"];
+  const command = [
+    "--recorded",
+    "--withhold=a.csv",
+    "--publish=c.csv",
+    "--publish=job.sh",
+    "--",
+    "sh",
+    "job.sh",
+  ];
   await runReceipts(inRoot("old"), ["add", "job", ...command]);
   await acceptWith();
   commit();

@@ -102,7 +102,7 @@ test.for([
   ["nothing, after an error", "echo timeout >&2; : >a.csv", "is now empty"],
 ] as const)("a download that saves %s is refused", async ([, script, message]) => {
   newRepository({ ".gitignore": "a.csv\n", "get.sh": "echo row 1 >a.csv" });
-  await added("get", ["sh", "get.sh"], network);
+  await added("get", ["sh", "get.sh"], { ...network, publish: ["get.sh"] });
   await receipts("accept");
   write("get.sh", script);
   const refusal = await runReceipts(root, ["accept", "get", "--record"]);
