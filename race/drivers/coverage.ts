@@ -2,7 +2,7 @@
 // the setup satisfies, so their race must not pass.
 
 import type { Note } from "../common/note.ts";
-import type { SchemaTable } from "../database/schema.ts";
+import type { RaceSchema, SchemaTable } from "../database/schema.ts";
 import type { RaceResult } from "../result/race-result.ts";
 import { formatSqlState } from "../result/text/format.ts";
 import { changesTable, type ExecutedStep, hasWrittenInStep } from "../scheduler/executed-step.ts";
@@ -14,7 +14,13 @@ import { type ExploredLevel, isPassingExploration } from "../search/race-level.t
 
 /** Why a race proves nothing. */
 export type Untested = {
-  readonly code: "silent_call" | "failing_call" | "no_write" | "no_commit" | "rate_limit";
+  readonly code:
+    | "silent_call"
+    | "failing_call"
+    | "no_write"
+    | "no_commit"
+    | "rate_limit"
+    | "idle_rules";
   readonly message: string;
 };
 
@@ -160,6 +166,35 @@ export function findUncommitted(
   };
 }
 
+/** Returns whether any step of a level may write or lock something, or act outside the database. */
+export function mayWriteOrLock({ graph }: ExploredLevel, { relations }: RaceSchema): boolean {
+  const acts = ({ observation }: ExecutedStep) =>
+    observation === undefined ||
+    observation.hazards.has("advisory lock") ||
+    observation.accessSets.some(
+      // A transaction gets an ID when it first writes or locks a row.
+      ({ changesTransactionIds, dependsOnAll, exclusiveLocks, writes }) =>
+        changesTransactionIds ||
+        dependsOnAll ||
+        exclusiveLocks.size > 0 ||
+        [...writes].some((oid) => relations.get(oid)?.kind === "S"),
+    );
+  return listGraphNodes(graph).some(({ steps }) => steps.some(({ step }) => acts(step)));
+}
+
+/** Returns why a rule is idle, if it reads tables, none of which changes in any interleaving, and no sequence. */
+export function explainUnchangedReads(
+  { relations }: Pick<RuleReads, "relations">,
+  level: ExploredLevel,
+  schema: RaceSchema,
+): string | undefined {
+  const names = listUnchangedReads(relations, level, schema.tables);
+  const readsSequence = [...relations].some((oid) => schema.relations.get(oid)?.kind === "S");
+  return names === "" || readsSequence
+    ? undefined
+    : `reads only tables that no call changes (${names})`;
+}
+
 /** Returns a note for each rule that reads tables, none of which changes in any interleaving. */
 export function getUntestedNotes(
   rules: readonly RuleReads[],
@@ -168,10 +203,8 @@ export function getUntestedNotes(
   advice: string,
 ): readonly Note[] {
   return rules.flatMap(({ name, relations }) => {
-    const readTables = tables.filter(({ oid }) => relations.has(oid));
-    const readsChanges = readTables.some((table) => isChanged(level, tables.indexOf(table)));
-    if (readTables.length === 0 || readsChanges) return [];
-    const names = readTables.map((table) => table.name).join(", ");
+    const names = listUnchangedReads(relations, level, tables);
+    if (names === "") return [];
     return createUntestedNote(
       `no call changes a table that the rule${name === undefined ? "" : ` "${name}"`} reads (${names}). ${advice}`,
     );
@@ -195,6 +228,17 @@ export function getAllIgnoredNote(
             "POSSIBLY UNTESTED: the calls change only ignored tables, so no data was compared.",
         },
       ];
+}
+
+/** Returns the names of the tables that a rule reads, or "" if one of them changes. */
+function listUnchangedReads(
+  relations: ReadonlySet<number>,
+  level: ExploredLevel,
+  tables: readonly SchemaTable[],
+): string {
+  const readTables = tables.filter(({ oid }) => relations.has(oid));
+  const readsChanges = readTables.some((table) => isChanged(level, tables.indexOf(table)));
+  return readsChanges ? "" : readTables.map((table) => table.name).join(", ");
 }
 
 function createUntestedNote(reason: string): Note {

@@ -140,7 +140,8 @@ function redirect(
   const moved = { ...statement, session, clientSession };
   const isControl = kind === "end" || isCommand(command, "savepoint", "release", "rollback to");
   if (!isControl && redirected !== undefined) {
-    const sendAs = (text: string) => sendInTransaction(() => redirected.sendAs(text));
+    const sendAs: typeof redirected.sendAs = (...request) =>
+      sendInTransaction(() => redirected.sendAs(...request));
     return { ...moved, send: () => sendAs(query.text), sendAs };
   }
   const rollsBack = command === "rollback" || clientSession.state() === "failed";

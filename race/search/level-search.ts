@@ -2,6 +2,7 @@ import type { FailedAssumptions } from "../common/assumptions.ts";
 import type { Violation } from "../common/violation.ts";
 import type { RaceDatabaseState } from "../scheduler/database-state.ts";
 import type { RaceCall } from "../scheduler/participant.ts";
+import { type CodeHistory, createCodeHistory } from "./one-step-notes.ts";
 import type { LevelOptions } from "./options.ts";
 import { createRowKnowledge, type RowKnowledge } from "./row-dependence.ts";
 
@@ -17,6 +18,7 @@ export type LevelSearch = {
   readonly failed: FailedAssumptions;
   readonly rows: RowKnowledge;
   readonly behavior: CallBehavior;
+  readonly code: CodeHistory;
   readonly violations: ViolationHistory;
   readonly notes: Set<string>;
   readonly stuckReasons: Set<string>;
@@ -56,9 +58,14 @@ export function createSearch(
   options: LevelOptions,
 ): LevelSearch {
   const { replay, ignoredOrders = [] } = dbState.mode;
-  const { reduction, outsideDependence, meetings, splitsId } = options;
+  const { reduction, outsideDependence, meetings, splitsId, splitsFunctions } = options;
   const mustRunAll =
-    reduction === "none" || outsideDependence === "known" || meetings || splitsId || replay;
+    reduction === "none" ||
+    outsideDependence === "known" ||
+    meetings ||
+    splitsId ||
+    splitsFunctions ||
+    replay;
   return {
     dbState,
     calls,
@@ -74,6 +81,7 @@ export function createSearch(
       overtakable: new Set(),
       definitions: new Set(),
     },
+    code: createCodeHistory(),
     violations: {
       hasBrokenRun: false,
       isCertain: false,

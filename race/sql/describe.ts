@@ -87,6 +87,14 @@ export function isCompound(text: string, isAutocommit: boolean): boolean {
   );
 }
 
+/** Returns whether a text is no single query, but is one transaction that behaves the same between BEGIN and COMMIT. */
+export function canWrapText(text: string): boolean {
+  const { commands } = describeStatement(text);
+  if (commands.length === 1) return commands[0] === "execute";
+  const controls = ["begin", "commit", "rollback", "rollback to", "savepoint", "release"] as const;
+  return !commands.some((command) => isCommand(command, ...controls));
+}
+
 /**
  * Returns whether the text alone does not determine where its statements end. Whether a backslash escapes a quote in
  * an ordinary string depends on standard_conforming_strings, and on whether the string continues an escape string.

@@ -57,13 +57,16 @@ export function listWrites(
       return [{ ...commit, exchange, reference, changes }];
     });
   });
-  const unnamed = exchanges.flatMap((last) =>
+  const unnamed = steps.flatMap(({ participantIndex }, step) =>
     [...race.tables.keys()].flatMap((table) => {
-      const commit = getCommit(last.step, table);
-      const isNamed = named.some(
-        (write) => write.commitStep === last.step && write.table === table,
-      );
+      const commit = getCommit(step, table);
+      const isNamed = named.some((write) => write.commitStep === step && write.table === table);
       if (isNamed || commit.changes.length === 0) return [];
+      // A statement that pauses inside a function takes several steps.
+      const last = exchanges.findLast(
+        (each) => each.call === participantIndex && each.step <= step,
+      );
+      if (last === undefined) return [];
       return { ...commit, exchange: findHiddenWriter(exchanges, last), reference: undefined };
     }),
   );
