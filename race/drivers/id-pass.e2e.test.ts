@@ -139,9 +139,11 @@ test.for<[string, Outbox]>([
   [
     "takes an advisory lock in a trigger, beside another writer of the row",
     {
+      // A default would take the ID before the trigger takes the lock.
+      place: "null",
       setup: createTrigger(
         "before insert on events",
-        `perform pg_advisory_xact_lock(1); ${update} returning version into new.version`,
+        `perform pg_advisory_xact_lock(1); ${update} returning version, txid_current() into new.version, new.place`,
       ),
       statements: ["insert into events default values"],
       cy: "update bill set version = version",
