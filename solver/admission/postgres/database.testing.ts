@@ -94,8 +94,7 @@ async function startSharedServer(): Promise<PostgresServer> {
 }
 
 /**
- * Removes what a test file has created, because the admitter inspects the whole catalog. For example, the aggregate `min` of
- * the extension `citext` changes how it treats every rule that calls `min`.
+ * Removes what a test file has created, because the admitter inspects the whole catalog.
  */
 async function recreateDatabase(server: PostgresServer): Promise<void> {
   const client = new pg.Client(server.url("postgres", "template1"));

@@ -1,9 +1,10 @@
 import { findChanges, type Writer } from "../inspect/changes.ts";
-import { mayChangeBalance } from "../inspect/hidden-writes.ts";
+import { findBalanceWriter } from "../inspect/hidden-writes.ts";
 import { findTriggerEffects } from "../inspect/trigger-effects.ts";
 import { quoteIdentifier } from "../table/catalog.ts";
 import { type InspectedObjects, readCatalogVersion } from "../table/catalog-version.ts";
 import { readLockedReach } from "../table/reach.ts";
+import { hidesNames } from "../table/user-code.ts";
 import type { Dependencies } from "./dependencies.ts";
 import type { Transaction } from "./transaction.ts";
 
@@ -11,7 +12,7 @@ import type { Transaction } from "./transaction.ts";
 // Once the callback has run, its SQL and the transaction's locks are known, so it can be inspected like the writes.
 
 type Finding = {
-  readonly isHarmless: boolean;
+  readonly balanceWriter: string | undefined;
   readonly objects: InspectedObjects;
   readonly version: string | null | undefined;
 };
@@ -19,7 +20,7 @@ type Finding = {
 /** The most findings that are kept. A callback whose SQL keeps changing is inspected in each batch. */
 const findingsMax = 100;
 
-const hiddenNamePattern = /\bexecute\b|u&"/i;
+const label = "the write callback";
 
 const searchPathPattern = /\b(?:search_path|set\s+(?:(?:local|session)\s+)?schema)\b/i;
 
@@ -29,13 +30,13 @@ const schemasSql =
 /** The findings by the callback's SQL and the tables that it has written. */
 const findings = new WeakMap<Dependencies, Map<string, Finding>>();
 
-/** Returns whether all code that the transaction has run can be read, and changes no balance. */
-export async function isHarmlessCallback(transaction: Transaction): Promise<boolean> {
+/** Describes code that the transaction may have run, and that cannot be read or assigns a balance, if there is any. */
+export async function findSuspectCode(transaction: Transaction): Promise<string | undefined> {
   const { session, dependencies, tally } = transaction;
-  if (dependencies.reach.mayChangeBalance) return false;
+  if (dependencies.reach.balanceWriter !== undefined) return dependencies.reach.balanceWriter;
   const { written, views } = await readLockedReach(session);
   const sql = [...tally.callbackSql, views].join("\n;");
-  if (hiddenNamePattern.test(sql)) return false;
+  if ([...tally.callbackSql, views].some(hidesNames)) return label;
   const known = findings.get(dependencies) ?? new Map<string, Finding>();
   findings.set(dependencies, known);
   // A name may have resolved in any schema. The inspection searches those that its text mentions.
@@ -46,14 +47,14 @@ export async function isHarmlessCallback(transaction: Transaction): Promise<bool
   const [version] = finding ? await session(readCatalogVersion(finding.objects)) : [];
   if (finding === undefined || version?.[0]?.[0] !== finding.version) {
     finding = await inspectCallback(transaction, {
-      label: "the write callback",
+      label,
       sql: text,
       written,
     });
     if (known.size >= findingsMax) known.clear();
     known.set(subject, finding);
   }
-  return finding.isHarmless;
+  return finding.balanceWriter;
 }
 
 async function inspectCallback(
@@ -70,6 +71,6 @@ async function inspectCallback(
     functions: changes.functions.map((each) => each.oid),
   };
   const [version] = await session(readCatalogVersion(objects));
-  const isHarmless = !mayChangeBalance(balance, changes, effects);
-  return { isHarmless, objects, version: version?.[0]?.[0] };
+  const balanceWriter = findBalanceWriter(balance, changes, effects);
+  return { balanceWriter, objects, version: version?.[0]?.[0] };
 }

@@ -8,22 +8,23 @@ export function listFamily({ tables }: Changes, oid: string): Changes["tables"] 
 }
 
 /**
- * Returns whether the user's SQL could change a balance: through code that cannot be read, by assigning it in the table
- * or a partition, or by updating a row whose trigger assigns it.
+ * Describes a part of the user's SQL that could change a balance, if there is one: code that cannot be read, an assignment
+ * in the table or a partition, or an update of a row whose trigger assigns it.
  */
-export function mayChangeBalance(
+export function findBalanceWriter(
   { oid, name }: { readonly oid: string; readonly name: string },
   changes: Changes,
   { editsBalance }: TriggerEffects,
-): boolean {
-  if (changes.opaque !== undefined) return true;
-  return listFamily(changes, oid).some((table) => {
+): string | undefined {
+  if (changes.opaque !== undefined) return changes.opaque;
+  for (const table of listFamily(changes, oid)) {
     const column = { schema: table.schema, name: table.ownName, balance: { name } };
-    return changes.writers.some(
-      ({ sql, written }) =>
-        written.includes(table.oid) && (editsBalance || assignsBalance(column, sql)),
-    );
-  });
+    const writers = changes.writers.filter(({ written }) => written.includes(table.oid));
+    const assigning = writers.find(({ sql }) => assignsBalance(column, sql));
+    if (assigning !== undefined) return assigning.label;
+    if (editsBalance && writers.length > 0) return `a trigger on ${table.name}`;
+  }
+  return undefined;
 }
 
 /** Returns whether the user's SQL could delete a row of the balance table, and insert it again with another balance. */
