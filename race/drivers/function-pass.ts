@@ -22,8 +22,7 @@ export async function runFunctionPass(input: LatePassInput): Promise<LatePassRes
     return { notes: [] };
   const found = await exploreSplitSteps(input, { splitsFunctions: true }, functionPassReason);
   const earlier = oneStepNotes.map(({ message }) => message);
-  if (found.failure)
-    return { failure: found.failure, notes: [advice, ...found.notes], withdrawnNotes: earlier };
+  if (found.failure) return { failure: found.failure, notes: [advice, ...found.notes] };
   const notes = [...describeSplitPass(found, situation, "function_pass"), ...found.notes];
   if (found.obstacles.length > 0) return { notes };
   const unpaused = [...oneStepNotes, ...(found.oneStepNotes ?? [])].flatMap(

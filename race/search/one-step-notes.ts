@@ -32,10 +32,10 @@ export function createCodeHistory(): CodeHistory {
 
 export function recordCode(
   { texts, changedTables, compoundCalls, skipped }: CodeHistory,
-  { steps, skippedPauses = [] }: ExecutedInterleaving,
+  { steps, skippedPauses }: ExecutedInterleaving,
   { code: { pausable }, tables }: RaceSchema,
 ): void {
-  for (const owner of skippedPauses) skipped.add(owner);
+  for (const owner of skippedPauses ?? []) skipped.add(owner);
   for (const step of steps.filter(({ observation }) => observation !== undefined)) {
     const { participantIndex: call, statement, observation } = step;
     const { points, isComplete } = planTextPauses(pausable, statement.text);

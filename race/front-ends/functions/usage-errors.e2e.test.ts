@@ -9,7 +9,8 @@ import type { RaceOptions } from "./types.ts";
  * message.
  */
 
-const schema = "create table products (id int primary key, stock int not null)";
+const schema =
+  "create table products (id int primary key, stock int not null); insert into products values (1, 5)";
 const decrementStock = (pool: pg.Pool) => pool.query("update products set stock = stock - 1");
 const rule = () => true;
 const calls = { ana: decrementStock, ben: decrementStock };

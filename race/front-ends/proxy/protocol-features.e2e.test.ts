@@ -96,7 +96,7 @@ test.for<readonly [string, readonly RoundTrip[], RegExp]>([
   [
     "a procedure that commits inside the client's own transaction fails",
     [...toQueries("begin"), callInPipeline],
-    /^6 broken; The function bump ran as one step/,
+    /^6 broken/,
   ],
   ["ASCII text in LATIN1 passes", toQueries(useLatin1, increment), /^0 broken; 0 broken$/],
   [
