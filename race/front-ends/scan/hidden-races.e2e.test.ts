@@ -13,7 +13,9 @@ test.for(["view", "function", "partition", "exception"])(
     expect(out).toMatch(
       /\nBROKEN +POST \/withdraw\/\w+ and POST \/transfer\/\w+: wrong data \(#1\+#2\)\n$/,
     );
-    expect(out.includes("The function count_entries ran as one step")).toBe(way === "function");
+    expect(out.includes("The function count_entries ran as one step")).toBe(
+      way === "function" || way === "exception",
+    );
   },
 );
 
