@@ -256,6 +256,22 @@ describe("a share link of a race", () => {
     expect(await restoredWidget.race.locator("input[type=radio]").nth(2).isChecked()).toBe(true);
   });
 
+  test("that is copied during a replay has the whole interleaving, and leaves the verdict", async () => {
+    const page = await open("en/blog/races/", { reducedMotion: "no-preference" });
+    const { race, button, status, boxes } = getRaceWidget(page, "doctors");
+    const stepCount = await boxes.count();
+    await button("clearest").press("Enter");
+    await expect.poll(() => boxes.count()).toBeLessThan(stepCount);
+    await button("link").press("Enter");
+    await race.locator(".widget-notice").waitFor();
+    const link = page.url();
+    await race.locator(".your-turn").waitFor({ state: "attached" });
+    expect(page.url()).toBe(link);
+    expect(await status.textContent()).not.toContain(
+      await race.locator(".widget-notice").textContent(),
+    );
+  });
+
   test.for(["&turns=", ""])("with no steps (%j) opens an empty board", async (field) => {
     const page = await open(`en/${toRaceLink("last-ticket", `level=read-committed${field}`)}`);
     const { status, boxes } = getRaceWidget(page, "last-ticket");

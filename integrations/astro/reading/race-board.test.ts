@@ -39,6 +39,17 @@ test.for<[string, Race, RegExp]>([
     /overlap/,
   ],
   [
+    "that only a pause breaks is refused",
+    withLevels({
+      overlap: {
+        ...pass,
+        ...stopped,
+        undecided: "only one pause inside a function was tried in each interleaving",
+      },
+    }),
+    /fails only with a pause inside a function,/,
+  ],
+  [
     "of seven transactions is refused",
     { ...race, transactions: [..."abcdefg"] },
     /has 7 transactions/,
@@ -50,6 +61,23 @@ test.for<[string, Race, RegExp]>([
 test("a note is listed once, with its levels unless all have it", () => {
   const noted = withLevels({ notes: ["A.", "B."] }, { level: "read committed", notes: ["A."] });
   expect(listRaceNotes(noted)).toEqual(["A.", "serializable: B."]);
+});
+
+test.for([
+  ["select pg_advisory_xact_lock(7)", "takes a lock", "ロックを取得"],
+  ["select pg_try_advisory_lock(7)", "tries a lock: #", "ロックを試行: #"],
+  ["SELECT pg_advisory_unlock(7)", "unlocks", "ロックを解放"],
+  ["select n from jobs for no key update", "locks jobs: #", "ロック jobs: #"],
+  ["lock table jobs in share mode", "locks jobs", "ロック jobs"],
+  ["select 'for update' from jobs", "reads jobs: #", "読み取り jobs: #"],
+])("the step %s is labelled: %s", ([text = "", ...expected]) => {
+  const own = { ...race, tables: [{ name: "jobs", columns: [] }], statements: [{ text }] };
+  const labels = [false, true].map(
+    (isJapanese) =>
+      createBlogView(own, { language: "en", isJapanese, run: "r", document: "" }).labels
+        .statements?.[0]?.done,
+  );
+  expect(labels).toEqual(expected);
 });
 
 test("a verdict names only the rules that its interleaving violates", () => {

@@ -9,6 +9,10 @@ export function findBoardObstacle({ levels, transactions }: Race): string | unde
   if (transactions.length > lanesMax)
     return `the race has ${transactions.length} transactions, and the board has room for ${lanesMax}`;
   for (const level of levels) {
+    // A result has a pass with a pause only if that pass fails the race.
+    const pause = /^only one (pause .*) was tried/.exec(level.overlap?.undecided ?? "")?.[1];
+    if (pause !== undefined)
+      return `at ${level.level}, the race fails only with a ${pause}, which the board does not show`;
     if (getPasses(level).some(({ orders }) => orders === null))
       return `the search at ${level.level} is incomplete, so the board would lack interleavings`;
     if (level.broken === "0" && (level.overlap?.broken ?? "0") !== "0")
