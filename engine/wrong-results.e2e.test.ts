@@ -22,6 +22,38 @@ test.for(machines)("a renamed input gives no count of 0, %s", async ([, variable
   expect(readResult("count")).toBe("1");
 });
 
+test.for([
+  ["grep 404 acess.log | wc -l", "acess.log"],
+  ["cd data; cat 'b c.csv' | wc -l", "data/b c.csv"],
+  ["cat data/*.cvs | wc -l", "data/*.cvs"],
+])("add and accept refuse %j, which goes on without a file", async ([script, name]) => {
+  await newPipeline({ count: "cat data/a.csv | wc -l" });
+  editScripts({ count: script });
+  expect(await receipts("accept", 1)).toContain(`cannot open ${name}, so`);
+  expect(await receipts("add other -- sh count.sh", 2)).toMatch(/cannot open .*2>\/dev\/null/s);
+  expect(readResult("count")).toBe("1");
+});
+
+test("a command may handle a missing file, silence its error, or print it as a result", async () => {
+  newRepository({
+    "count.sh": `test -e config.json || echo "no config.json, using defaults" >&2
+      cat old.log 2>/dev/null; cat gone.txt 2>&1; echo "could not open old.log.1" >&2`,
+  });
+  await receipts("add count -- sh count.sh");
+  await receipts("accept");
+  expect(readResult("count")).toContain("gone.txt");
+});
+
+test.for([
+  ["by time is refused", "ls -t data/*.csv | head -n 1", 1, "1"],
+  ["by name is accepted", "ls data/*.csv | tail -n 1", 0, "3"],
+] as const)("a run that selects a later export %s", async ([, selection, code, count]) => {
+  await newPipeline({ count: `wc -l <"$(${selection})"` });
+  write("data/b.csv", "1\n2\n3\n");
+  expect((await receipts("accept", code)).includes("modification times")).toBe(code === 1);
+  expect(readResult("count")).toBe(count);
+});
+
 test("an optional input may be deleted", async () => {
   await newPipeline({
     count: "{ test -e data/a.csv && cat data/a.csv || echo skipping a.csv >&2; } | wc -l",

@@ -286,8 +286,10 @@ async function auditWithoutLibraries(
   const skipped = skip(run, tools?.reason ?? unpublished);
   // An error of yichus or evenly may be its verdict on the published inputs, so it never excuses the run.
   const hasUsedTool = tools?.areInstalled || listNamedTools(run).includes(run.command[0]);
-  if (!result?.isExecuted || (result.hasStopped && !hasUsedTool))
-    return { ...skipped, unavailable: Number(tools?.areInstalled === false) };
+  if (!result?.isExecuted) return { ...skipped, unavailable: 1 };
+  // The run's own check may have stopped it, and only its error can tell that from a missing library.
+  if (result.stop !== undefined && !hasUsedTool)
+    return { ...skip(run, `${tools?.reason ?? unpublished}. It ${result.stop}`), unavailable: 1 };
   const problems = result.problems.map((each) => toUnconfirmed(withToolChanges(each, run), run));
   return { ...reportRerun(run, { ...result, problems }, log), notChecked: skipped.notChecked };
 }

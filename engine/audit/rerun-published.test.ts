@@ -22,6 +22,7 @@ const kinds = {
   "unused-libraries": libraries,
   "unpublished-libraries": { ...libraries, command: ["cat", ".venv/done.txt"] },
   "optional-libraries": { ...libraries, command: ["echo", "other"] },
+  "failed-check": { ...libraries, command: ["node", "-e", "throw new Error('total ' + 4)"] },
   "unpublished-program": { ...libraries, command: [".venv/bin/python"] },
   secret: { ...libraries, environment: [{ name: "TOKEN", inherit: true }] },
   tool: { ...libraries, command: ["yichus"] },
@@ -97,10 +98,10 @@ test.for([
   [["missing-program"], "not done  0 of 1 run", 2],
   [["missing-program", "repeatable"], "partly    1 of 2 runs", 2],
   [["missing-server", "repeatable"], "partly    1 of 2 runs", 2],
-  [["repeatable", "unpublished-libraries"], "partly    1 of 2 runs", 0],
+  [["repeatable", "unpublished-libraries"], "partly    1 of 2 runs", 2],
   [["unpublished-libraries"], "not done  0 of 1 run", 2],
   [["unused-libraries"], "passed    1 of 1 run", 0],
-  [["repeatable", "unpublished-program"], "partly    1 of 2 runs", 0],
+  [["repeatable", "unpublished-program"], "partly    1 of 2 runs", 2],
   [["repeatable", "secret"], "partly    1 of 2 runs", 0],
   [["different", "missing-program"], "failed    0 of 2 runs", 1],
 ] as const)("audit --rerun of %j reports %j and exits with %i", async ([names, count, code]) => {
@@ -135,6 +136,17 @@ test.for([[[]], [["--allow-partial"]]] as const)(
     );
     expect(status, stdout).toBe(2);
     expect(stdout).toMatch(/test\/optional-libraries rerun output differs .* pass --against DIR/);
+  },
+);
+
+test.for([
+  [[], 2],
+  [["--allow-partial"], 0],
+] as const)(
+  "audit --rerun %j shows the error of a run that stops without its libraries, and exits with %i",
+  async ([flags, code]) => {
+    const { stdout, status } = await auditRuns(["repeatable", "failed-check"], "--rerun", ...flags);
+    expect([status, stdout]).toEqual([code, expect.stringContaining("Error: total 4")]);
   },
 );
 

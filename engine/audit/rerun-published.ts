@@ -33,8 +33,8 @@ export type PublishedRerun = {
   readonly problems: readonly Problem[];
   /** Whether an output was normalized, or matched without having the same bytes. */
   readonly isClose?: boolean;
-  /** Whether the command ended early with an error, so that it gave no result to compare. */
-  readonly hasStopped?: boolean;
+  /** How the command ended early with an error, if it gave no result to compare. */
+  readonly stop?: string;
 };
 
 /** Returns the reason why a reader may be unable to repeat a run whose inputs are published, if there is one. */
@@ -128,7 +128,21 @@ async function compareWithPublished(
   const differs = findChangedOutputs(expected, execution).some(({ file }) => published.has(file));
   const hasStopped =
     execution.exitCode !== 0 && (execution.exitCode !== run.exitCode || isCutShort);
-  return { problems, hasStopped, isClose: differs || (run.normalize ?? []).length > 0 };
+  const isClose = differs || (run.normalize ?? []).length > 0;
+  return { problems, isClose, ...(hasStopped && { stop: describeStop(execution) }) };
+}
+
+/** Quotes the end of an error output, and the exception that a stack trace has pushed out of it, as in Node. */
+function quoteError({ stderr }: Execution): string {
+  const lines = listErrorLines(stderr);
+  const ending = lines.slice(-shownErrorLinesMax);
+  const thrown = lines.find((line) => /^[\w.]*(?:Error|Exception)\b[^:]*: /.test(line));
+  const shown = thrown === undefined || ending.includes(thrown) ? ending : [thrown, "…", ...ending];
+  return shown.length === 0 ? "" : `. Its error output ends with: ${shown.join(" | ")}`;
+}
+
+function describeStop(execution: Execution): string {
+  return `stopped with code ${execution.exitCode}${quoteError(execution)}`;
 }
 
 function describeFailure(
@@ -139,9 +153,8 @@ function describeFailure(
   const createRunProblem = (text: string) =>
     createProblem("other result", run.id, `${run.id} ${text}.`);
   if (part === "exit") {
-    const error = listErrorLines(execution.stderr).slice(-shownErrorLinesMax).join(" | ");
     return createRunProblem(
-      `exited with code ${execution.exitCode} when rerun; the manifest expects ${run.exitCode}${error && `. Its error output ends with: ${error}`}`,
+      `exited with code ${execution.exitCode} when rerun; the manifest expects ${run.exitCode}${quoteError(execution)}`,
     );
   }
   if (part !== "product") return createRunProblem(`${message} when rerun`);

@@ -16,5 +16,12 @@ export async function discoverRun(
   const confirmed = await confirmInputs(run, execution, executor);
   const hasFailed =
     confirmed.differences.length > 0 || !isAsDeclared(confirmed.run, confirmed.execution);
-  return hasFailed ? confirmed : repeatRun(confirmed, executor, context);
+  if (hasFailed) return confirmed;
+  const repeated = await repeatRun(confirmed, executor, context);
+  // `add` has checked the times of the execution that it hands over.
+  if (context.isAccepting && context.first === undefined) {
+    const { checkExecutedTimes } = await import("./time-dependence.ts");
+    await checkExecutedTimes(repeated, executor);
+  }
+  return repeated;
 }

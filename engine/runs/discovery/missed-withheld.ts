@@ -3,21 +3,18 @@ import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { sha256 } from "../../bytes.ts";
 import { everyFile, isGlob, isWithin, matchesGlob } from "../../paths/globs.ts";
 import { getOutputPath, listRunOutputs } from "../../paths/outputs.ts";
-import type { Accesses } from "../execution/tracing/accesses.ts";
 import { findOwningDatabase } from "../inputs/databases.ts";
 import { hasDigest } from "../inputs/digest-keys.ts";
 import { listOpenErrors } from "../inputs/missed-inputs.ts";
 import { getKindOnDisk } from "../inputs/project-view.ts";
 import type { RunGraph } from "../inputs/run-graph.ts";
 import { normalizeOutput } from "../variation.ts";
+import { listAbsentPaths, type SearchEvidence } from "./missing-paths.ts";
 import type { Observation } from "./observe.ts";
 
 // The manifest says that a withheld file exists elsewhere. Without it, many commands exit with 0 and a wrong result.
 
-/** What a command did. Without a trace, only its complaints show what it looked for. */
-type Evidence = { readonly accesses: Accesses | undefined; readonly stderr: Buffer } & Partial<
-  Pick<Observation, "stdout" | "written">
->;
+type Evidence = SearchEvidence & Partial<Pick<Observation, "stdout" | "written">>;
 
 /** Describes a withheld file of any run that a command has looked for in vain. The command is the subject. */
 export function describeMissedWithheld(
@@ -64,9 +61,8 @@ function listWithheldOutputs(run: Run): readonly string[] {
 /** Returns a test for the files that a command has sought by their name, their directory or a glob. */
 function createSearchTest(run: Run, { accesses, stderr }: Evidence): (file: string) => boolean {
   const errors = accesses ? [] : listOpenErrors(stderr);
-  const traced = [...(accesses?.project ?? [])];
   const absent = [
-    ...traced.flatMap(([name, { uses }]) => (uses.size === 1 && uses.has("absent") ? name : [])),
+    ...listAbsentPaths(accesses),
     // A message may quote a name that has spaces.
     ...errors
       .flatMap((line) => [...line.split(/[\s'"`‘’:]/), ...line.split(/['"`‘’]|: /)])

@@ -17,6 +17,8 @@ export type ExecutionContext = ExecutorContext & {
    * accepted digests: those came from the default settings.
    */
   readonly elsewhere?: boolean;
+  /** Set if the result may be accepted. A run that only probes an input is then tested for a use of file times. */
+  readonly isAccepting?: boolean;
   /** Makes a run that lacks a withheld input unavailable. Otherwise it fails, because the file may have been renamed. */
   readonly mayLackWithheld?: boolean;
 };

@@ -1,0 +1,38 @@
+import path from "node:path";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { isNotebook } from "../../paths/block-scripts.ts";
+import type { Accesses } from "../execution/tracing/accesses.ts";
+import { listOpenErrors } from "../inputs/missed-inputs.ts";
+import { getKindOnDisk } from "../inputs/project-view.ts";
+
+/** What a command did. Without a trace, only its complaints show what it looked for. */
+export type SearchEvidence = { readonly accesses: Accesses | undefined; readonly stderr: Buffer };
+
+/**
+ * Describes a path of the project that a command has looked for in vain, and has complained about, as
+ * `grep 404 acess.log | wc -l` does before it prints 0. The command is the subject. A cell shows its error in the page.
+ */
+export function describeMissingPath(run: Run, evidence: SearchEvidence): string | undefined {
+  const errors = isNotebook(run) ? [] : listOpenErrors(evidence.stderr);
+  if (errors.length === 0) return undefined;
+  for (const name of listAbsentPaths(evidence.accesses)) {
+    const error = errors.find((line) => namesFile(line, path.posix.basename(name)));
+    if (error !== undefined && getKindOnDisk(name) === undefined)
+      return `cannot open ${name}, so its result may be wrong:\n  ${error.trim()}\nCorrect the name. If the file is optional, silence that error, as with 2>/dev/null, or show it in the result with 2>&1.`;
+  }
+  return undefined;
+}
+
+/** Lists the paths of the project that a traced command never found. */
+export function listAbsentPaths(accesses: Accesses | undefined): readonly string[] {
+  return [...(accesses?.project ?? [])].flatMap(([name, { uses }]) =>
+    uses.size === 1 && uses.has("absent") ? name : [],
+  );
+}
+
+/** Matches `a.log` in "grep: logs/a.log: No such file", but not in `data.log`, `a.log.1` or `a.log/b`. */
+function namesFile(line: string, name: string): boolean {
+  const text = line.normalize();
+  const whole = `(?<![\\p{L}\\p{N}_.-])${RegExp.escape(name.normalize())}(?![\\p{L}\\p{N}_/-]|\\.\\S)`;
+  return text.includes(name.normalize()) && new RegExp(whole, "u").test(text);
+}
