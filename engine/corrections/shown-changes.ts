@@ -9,9 +9,10 @@ import { convertToUtf8 } from "../results/declared-encoding.ts";
 import { formatFigureValue } from "../results/figure-format.ts";
 import { readListing } from "../results/listing.ts";
 import type { Mark, MarkFormat } from "../results/marks.ts";
-import { getTableDialect, readComponentTable, readResultTable } from "../results/result-table.ts";
+import { getTableDialect, readComponentTable } from "../results/result-table.ts";
 import { UnreadableResultError } from "../results/result-text.ts";
 import { getResultValue } from "../results/result-value.ts";
+import { readScaledTable, scaleInteger } from "../results/scaled-integers.ts";
 import type { OutputChange } from "./history.ts";
 
 export type MarkedFigure = Extract<PageFigure, { kind: "mark" | "marker" }>;
@@ -87,13 +88,15 @@ function readMarker(
   { target, cells }: Extract<MarkedFigure, { kind: "marker" }>,
   bytes: Uint8Array,
 ): readonly ShownValue[] {
-  const { id: run, file: output, pointer, table, csv } = target;
+  const { file: output, pointer, table, csv, scale } = target;
   if (cells.length > 0) {
-    const selection = { pointer, ...table, csv: getTableDialect(output, bytes, target) };
-    return listCells(readResultTable(output, bytes, selection), []);
+    const selection = { ...target, ...table, csv: getTableDialect(output, bytes, target) };
+    return listCells(readScaledTable(output, bytes, selection), []);
   }
   if (pointer === undefined) return listLines(output, bytes);
-  return readMark({ kind: "value", run, output, pointer, csv }, bytes);
+  const found = getResultValue(output, bytes, pointer, csv);
+  const value = found.ok ? scaleInteger(String(found.value), scale) : undefined;
+  return [{ label: "", text: value && formatValue(value, undefined, 0) }];
 }
 
 function listLines(output: string, bytes: Uint8Array): readonly ShownValue[] {

@@ -1,19 +1,15 @@
 import { escapePointerToken } from "@receipts/formats/json/json-pointer.ts";
-import { type CsvDialect, isReadAsCsv, parseCsv } from "../../results/csv.ts";
+import { type CsvDialect, isReadAsCsv } from "../../results/csv.ts";
 import { convertToUtf8 } from "../../results/declared-encoding.ts";
 import { formatFigureValue, isNumeric } from "../../results/figure-format.ts";
 import { expandMarkerFile, type NamedFiles } from "../../results/file-names.ts";
 import { readListing } from "../../results/listing.ts";
 import type { ListingMark, MarkFormat } from "../../results/marks.ts";
 import { fillLayout } from "../../results/number-layout.ts";
-import {
-  getTableDialect,
-  hasRecordsAt,
-  readComponentTable,
-  readResultTable,
-} from "../../results/result-table.ts";
+import { getTableDialect, hasRecordsAt, readComponentTable } from "../../results/result-table.ts";
 import { decodeTerminalText, UnreadableResultError } from "../../results/result-text.ts";
 import { countEntries, getResultValue } from "../../results/result-value.ts";
+import { readScaledTable, scaleInteger } from "../../results/scaled-integers.ts";
 import { type Comparison, compareCode } from "./compare-code.ts";
 import type { PageFigure } from "./find-figures.ts";
 import { collapseSpaces } from "./html.ts";
@@ -169,17 +165,24 @@ function compareMarker(
     table !== undefined ||
     (pointer !== undefined && !csv && hasRecordsAt(file, bytes, pointer))
   ) {
-    const expected = readResultTable(file, bytes, {
-      pointer,
+    const expected = readScaledTable(file, bytes, {
+      ...target,
       ...table,
       csv: getTableDialect(file, bytes, target),
     });
     return cells.length > 0 ? compareCells(expected) : "not compared";
   }
   if (isMarkdown) return compareMarkdown(source, decodeTerminalText(file, bytes), spacedText);
-  if (pointer !== undefined)
-    return compareRendered(`${source} ${pointer}`, readValue(file, bytes, pointer, csv), text);
-  if (isReadAsCsv(file, csv) && cells.length > 0) return compareCells(parseCsv(file, bytes, csv));
+  if (pointer !== undefined) {
+    const value = readValue(file, bytes, pointer, csv);
+    return compareRendered(
+      `${source} ${pointer}`,
+      value && scaleInteger(value, target.scale),
+      text,
+    );
+  }
+  if (isReadAsCsv(file, csv) && cells.length > 0)
+    return compareCells(readScaledTable(file, bytes, target));
   // A renderer without tables shows the Markdown of one, which is no copy of the output.
   const shown = { text, codeBlocks: isReadAsCsv(file, csv) ? [] : codeBlocks };
   return compareCode(source, decodeTerminalText(file, bytes), shown);

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { toCanonicalJson } from "../json/canonical-json.ts";
 import { currencySchema, dateSchema, idSchema, instantSchema } from "./ledger-values.ts";
-import { bigIntSchema } from "./minor.ts";
+import { minorSumSchema } from "./minor.ts";
 
 export const balancesSchema = z.strictObject({
   schema: z.literal("evenly.balances/1"),
@@ -19,7 +19,7 @@ export const balancesSchema = z.strictObject({
           name: z.string().nullable(),
           currency: currencySchema,
           /** Positive: the group owes the member. Negative: the member owes the group. */
-          minor: bigIntSchema,
+          minor: minorSumSchema,
         }),
       ),
     }),

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { toCanonicalJson } from "../json/canonical-json.ts";
 import { currencySchema, dateSchema, idSchema } from "./ledger-values.ts";
-import { bigIntSchema } from "./minor.ts";
+import { minorSumSchema } from "./minor.ts";
 
 const entryNumberSchema = z.int().min(1);
 
@@ -10,7 +10,7 @@ const memberChangeSchema = z.strictObject({
   name: z.string(),
   currency: currencySchema,
   /** Positive: the member paid for the group. Negative: the member's share. */
-  minor: bigIntSchema,
+  minor: minorSumSchema,
 });
 
 /** The log entries of each group, newest first. */
@@ -51,7 +51,7 @@ export const balanceExplanationSchema = z.strictObject({
           entry: entryNumberSchema,
           date: dateSchema,
           text: z.string(),
-          minor: bigIntSchema,
+          minor: minorSumSchema,
         }),
       ),
     }),

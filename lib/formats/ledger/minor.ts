@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { markAmounts } from "../json/amount-marks.ts";
 
 /**
  * An amount in minor units of its currency (ISO 4217): cents, yen, fils. It is a signed, exact integer. Both it and
@@ -34,6 +35,9 @@ export const bigIntSchema = z.codec(integerTextSchema, z.bigint(), {
   encode: (integer) => integer.toString(),
 });
 
+/** A sum of amounts, which can be beyond the range of one. */
+export const minorSumSchema = markAmounts(bigIntSchema.clone(), "amount");
+
 /** An amount in minor units, encoded in JSON as a decimal string. */
 export const minorSchema = z.codec(
   integerTextSchema,
@@ -54,6 +58,7 @@ export const minorSchema = z.codec(
     encode: (minor) => minor.toString(),
   },
 );
+markAmounts(minorSchema, "amount");
 
 /**
  * Formats minor units with exactly `exponent` decimals, independent of locale: 116000 with exponent 2 is

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { toCanonicalJson } from "../json/canonical-json.ts";
 import { currencySchema, dateSchema, idSchema } from "./ledger-values.ts";
-import { bigIntSchema } from "./minor.ts";
+import { minorSumSchema } from "./minor.ts";
 
 /** A transfer of an amount from one member to another. */
 const transferSchema = z.strictObject({
@@ -10,7 +10,7 @@ const transferSchema = z.strictObject({
   to: idSchema,
   toName: z.string().nullable(),
   currency: currencySchema,
-  minor: bigIntSchema,
+  minor: minorSumSchema,
 });
 
 /** The payments that members actually made to each other. Reversed settlements and write-offs are not included. */

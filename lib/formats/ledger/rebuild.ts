@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { toCanonicalJson } from "../json/canonical-json.ts";
 import { currencySchema, idSchema } from "./ledger-values.ts";
-import { bigIntSchema } from "./minor.ts";
+import { minorSumSchema } from "./minor.ts";
 
 /**
  * A row of the balances table that disagreed with its postings. `before` is null if the row was missing, and `after`
@@ -12,8 +12,8 @@ const changedBalanceSchema = z.strictObject({
   group: idSchema,
   member: idSchema,
   currency: currencySchema,
-  before: bigIntSchema.nullable(),
-  after: bigIntSchema.nullable(),
+  before: minorSumSchema.nullable(),
+  after: minorSumSchema.nullable(),
   lastJournal: z.strictObject({ before: idSchema.nullable(), after: idSchema.nullable() }),
 });
 

@@ -1,5 +1,5 @@
 import * as z from "zod/mini";
-import { countSchema, integerSchema } from "./solver-values.ts";
+import { amountSchema, countSchema, operationInputSchema } from "./solver-values.ts";
 
 // The schema of one operation in an admission result: its verdict, the reasons for it, and the changes that would get
 // the operation admitted.
@@ -14,16 +14,16 @@ const holdersSchema = z.strictObject({ count: countSchema, ids: z.optional(z.arr
 export const boundWhyTraceSchema = z.strictObject({
   bound: z.string(),
   key: z.string(),
-  limit: integerSchema,
-  initial: integerSchema,
+  limit: amountSchema,
+  initial: amountSchema,
   /**
    * The headroom that remains after the holders. `need` is the amount that the operation requires, and `shortfall` is
    * the difference between the two. If only the operation's writes to a database move the limit past the balance, `need`
    * is zero or negative, and the operation lists no effects.
    */
-  headroom: integerSchema,
-  need: integerSchema,
-  shortfall: integerSchema,
+  headroom: amountSchema,
+  need: amountSchema,
+  shortfall: amountSchema,
   /**
    * The holders, which are the first `upTo` debits or credits of the key. `ids` is present only if there are few of
    * them.
@@ -31,7 +31,7 @@ export const boundWhyTraceSchema = z.strictObject({
   heldBy: z.strictObject({
     side: z.enum(["debits", "credits"]),
     upTo: countSchema,
-    total: integerSchema,
+    total: amountSchema,
     ids: z.optional(z.array(z.string())),
   }),
   /** The smallest set of holders that already leaves too little headroom. */
@@ -43,9 +43,9 @@ export const boundWhyTraceSchema = z.strictObject({
    * or a smaller amount.
    */
   admissibleIf: z.strictObject({
-    depositAtLeast: z.optional(integerSchema),
-    withdrawalAtLeast: z.optional(integerSchema),
-    amountAtMost: integerSchema,
+    depositAtLeast: z.optional(amountSchema),
+    withdrawalAtLeast: z.optional(amountSchema),
+    amountAtMost: amountSchema,
   }),
 });
 
@@ -70,11 +70,11 @@ export const propertyWhyTraceSchema = z.strictObject({
 const operationFields = {
   id: z.string(),
   operation: z.string(),
-  input: z.json(),
+  input: operationInputSchema,
   /** For an operation carried over from earlier batches: the number of batches that deferred it. */
   age: z.optional(countSchema),
   footprint: z.array(z.string()),
-  effects: z.array(z.strictObject({ key: z.string(), delta: integerSchema })),
+  effects: z.array(z.strictObject({ key: z.string(), delta: amountSchema })),
 };
 
 /**
@@ -90,8 +90,8 @@ const decisionPathSchema = z.enum(["escrow", "search"]);
  * assumed to stay the same: the rest of the batch, which is then decided again, or the set of other admitted operations.
  */
 export const admittedIffSchema = z.strictObject({
-  amountAtLeast: z.nullable(integerSchema),
-  amountAtMost: z.nullable(integerSchema),
+  amountAtLeast: z.nullable(amountSchema),
+  amountAtMost: z.nullable(amountSchema),
   given: z.enum(["the batch", "the other admitted"]),
 });
 

@@ -1,5 +1,5 @@
 import * as z from "zod/mini";
-import { countSchema, integerSchema } from "./solver-values.ts";
+import { amountSchema, countSchema } from "./solver-values.ts";
 
 // The schema of a replay, which runs the admitted operations through the real handlers. Drift is a difference between
 // a handler's actual effect and the effect that the spec declares.
@@ -16,8 +16,8 @@ const driftFields = {
    * The expected value, which is `null` if the key should not exist. `got` is the actual value, which is `null` if the
    * key does not exist.
    */
-  expected: z.nullable(integerSchema),
-  got: z.nullable(integerSchema),
+  expected: z.nullable(amountSchema),
+  got: z.nullable(amountSchema),
   /** The source position of the step's last write, or of the handler if it wrote nothing. */
   position: z.nullable(
     z.strictObject({

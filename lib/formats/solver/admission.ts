@@ -8,15 +8,15 @@ import {
   type propertyWhyTraceSchema,
 } from "./admission-operation.ts";
 import { replaySchema, replayV2Schema } from "./admission-replay.ts";
-import { countSchema, inputFileSchema, integerSchema } from "./solver-values.ts";
+import { amountSchema, countSchema, inputFileSchema, integerSchema } from "./solver-values.ts";
 import "../json/zod-messages.ts";
 
-const reservationSchema = z.strictObject({ id: z.string(), amount: integerSchema });
+const reservationSchema = z.strictObject({ id: z.string(), amount: amountSchema });
 
 const boundSchema = z.strictObject({
   name: z.string(),
   kind: z.enum(["at_least", "at_most"]),
-  limit: integerSchema,
+  limit: amountSchema,
 });
 
 const keySchema = z.strictObject({
@@ -26,10 +26,10 @@ const keySchema = z.strictObject({
    * bound.
    */
   sumOf: z.optional(z.array(z.string())),
-  initial: integerSchema,
-  final: integerSchema,
+  initial: amountSchema,
+  final: amountSchema,
   /** The lowest and the highest balance that any order of the admitted operations can lead to. */
-  interval: z.strictObject({ low: integerSchema, high: integerSchema }),
+  interval: z.strictObject({ low: amountSchema, high: amountSchema }),
   bounds: z.array(boundSchema),
   /**
    * The range of initial balances for which this key stays within its bounds in every order of all decidable
@@ -37,8 +37,8 @@ const keySchema = z.strictObject({
    */
   independentIff: z.optional(
     z.strictObject({
-      initialAtLeast: z.nullable(integerSchema),
-      initialAtMost: z.nullable(integerSchema),
+      initialAtLeast: z.nullable(amountSchema),
+      initialAtMost: z.nullable(amountSchema),
     }),
   ),
   /** Admitted operations that lower or raise the balance, in arrival order. */

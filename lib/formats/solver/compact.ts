@@ -1,12 +1,14 @@
 import * as z from "zod/mini";
+import { markAmounts } from "../json/amount-marks.ts";
 import {
   type Admission,
   type AdmissionKey,
   type AdmissionOperation,
   admissionV2Schema,
 } from "./admission.ts";
+import { operationV2Schema } from "./admission-operation.ts";
 import type { LazyAdmission } from "./encode-admission.ts";
-import { countSchema, integerSchema } from "./solver-values.ts";
+import { amountSchema, countSchema } from "./solver-values.ts";
 
 const fullShape = admissionV2Schema.shape;
 
@@ -27,15 +29,15 @@ export const compactSchema = z.strictObject({
   searchBound: fullShape.searchBound,
   mode: fullShape.mode,
   /** Name, kind and limit of each distinct bound. */
-  bounds: z.array(z.tuple([z.string(), z.enum(["at_least", "at_most"]), integerSchema])),
+  bounds: z.array(z.tuple([z.string(), z.enum(["at_least", "at_most"]), amountSchema])),
   /**
    * For each key: its name, its initial balance, its indexes into `bounds` and, if it is a sum of keys, the indexes of
    * those keys.
    */
   keys: z.array(
     z.union([
-      z.tuple([z.string(), integerSchema, z.array(countSchema)]),
-      z.tuple([z.string(), integerSchema, z.array(countSchema), z.array(countSchema)]),
+      z.tuple([z.string(), amountSchema, z.array(countSchema)]),
+      z.tuple([z.string(), amountSchema, z.array(countSchema), z.array(countSchema)]),
     ]),
   ),
   components: fullShape.components,
@@ -48,8 +50,11 @@ export const compactSchema = z.strictObject({
    */
   operations: z.array(
     z.tuple(
-      [z.string(), z.union([z.literal(0), z.literal(1), z.json()])],
-      z.union([countSchema, integerSchema]),
+      [
+        z.string(),
+        z.union([z.literal(0), z.literal(1), markAmounts(z.json(), { holds: operationV2Schema })]),
+      ],
+      z.union([countSchema, amountSchema]),
     ),
   ),
 });

@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { operationInputSchema } from "./solver-values.ts";
 
 /**
  * The queue of deferred operations that `yichus admit --carry` reads and writes. These schemas exist to generate the
@@ -9,7 +10,7 @@ const operationsSchema = z.array(
   z.strictObject({
     id: z.string(),
     operation: z.string(),
-    input: z.json(),
+    input: operationInputSchema,
     /** The number of batches that have deferred the operation. */
     age: z.int().min(1).max(1_000_000_000),
   }),
