@@ -141,11 +141,23 @@ test.for([
 // biome-ignore format: one case per line
 test.for([
   [["2001-01-01", "2017-01-01"], ["2005", "2010", "2015"]],
+  [["2026-09", "2026-10", "2026-11"], ["2026-09", "2026-10", "2026-11"]],
+  [["2025-01-01", "2026-01-01"], ["2025", "2026"]],
+  [["2026-09-01", "2026-09-02"], ["2026-09-01", "2026-09-02"]],
   [["2015-03-08 01:00", "2015-03-08 11:00"], ["03:00", "2015-03-08", "09:00"]],
   [["a", "b", "c"], ["1", "2", "3"]],
   [[..."abcdefghijkl"].map((name) => name.repeat(9)), ["bbbbbbbbb", "lllllllll"]],
 ] as const)("a line over %j has the labels %j", ([values, labels]) => {
   expect(labelLine(values)).toEqual(expect.arrayContaining([...labels]));
+});
+
+test.for([
+  [["2026-09", "2026-11"], /^2026-\d\d-/],
+  [["2025-01-01", "2026-01-01"], /^202\d-/],
+  [["2025", "2026"], /^202\d\./],
+  [["2026-09-01", "2026-09-02"], /:/],
+] as const)("a line over %j has no finer label, such as %s", ([values, finer]) => {
+  expect(labelLine(values).filter((label) => finer.test(label ?? ""))).toEqual([]);
 });
 
 test.for([

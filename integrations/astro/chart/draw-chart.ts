@@ -1,7 +1,14 @@
 import * as Plot from "@observablehq/plot";
 import { parseHTML } from "linkedom";
 import { failBuild } from "receipts/presentation/fail-build.ts";
-import { formatDates, formatTick, getLabelStep, measure, spaceLogTicks } from "./axis-labels.ts";
+import {
+  chooseDateTicks,
+  formatDates,
+  formatTick,
+  getLabelStep,
+  measure,
+  spaceLogTicks,
+} from "./axis-labels.ts";
 import type { ChartData, ChartType } from "./chart-data.ts";
 import type { XScale, yScales } from "./x-values.ts";
 
@@ -132,9 +139,11 @@ function getPositionAxis(
   const values = positions.map(Number);
   if (xKind === "date") {
     const tickFormat = labelTicks(formatDates, room);
+    const ticks = chooseDateTicks(values, count);
     // Ticks are less than a day apart only on a short axis.
-    const hasTimes = Math.max(...values) - Math.min(...values) < count * 86_400_000;
-    return { axis: { type: "utc", ticks: count, tickFormat }, extraHeight: hasTimes ? 14 : 0 };
+    const hasTimes =
+      ticks === count && Math.max(...values) - Math.min(...values) < count * 86_400_000;
+    return { axis: { type: "utc", ticks, tickFormat }, extraHeight: hasTimes ? 14 : 0 };
   }
   const format = (value: number, _: number, ticks?: readonly number[]) =>
     formatTick(value, xFormat, ticks);
