@@ -4,17 +4,19 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { languages } from "@receipts/formats/site/languages.ts";
 import { isRedirect } from "@receipts/formats/site/redirect.ts";
 import { markAttribute } from "receipts/results/marks.ts";
+import {
+  type BuiltPage,
+  listBuiltFiles,
+  readBuiltPages,
+} from "../../integrations/astro/integration/built-pages.ts";
+import { type BuiltSite, resolveLink } from "../../integrations/astro/integration/dead-links.ts";
 import { listMarkedRuns } from "../../integrations/astro/integration/finish-pages.ts";
-import { type BuiltPage, listBuiltFiles, readBuiltPages } from "./built-pages.ts";
 
 /** A problem in a built site: the file that contains it, and a message. */
 export type SiteProblem = { readonly file: string; readonly message: string };
 
-type Site = {
+type Site = BuiltSite & {
   readonly directory: string;
-  /** The base path, with a leading and a trailing slash. */
-  readonly base: string;
-  readonly files: ReadonlySet<string>;
   readonly pages: ReadonlyMap<string, BuiltPage>;
 };
 
@@ -33,9 +35,7 @@ export function checkSite(
   runs: readonly Pick<Run, "id" | "pages">[],
 ): readonly SiteProblem[] {
   const files = new Set(listBuiltFiles(directory));
-  const builtPages = readBuiltPages(directory, base).map(
-    (page) => [toFilePath(base, page.url), page] as const,
-  );
+  const builtPages = readBuiltPages(directory, base).map((page) => [page.name, page] as const);
   const site = { directory, base, files, pages: new Map(builtPages) };
   return [
     ...builtPages.flatMap(([file, page]) => [
@@ -70,12 +70,12 @@ function checkReferences(site: Site, file: string, page: BuiltPage): readonly Si
 }
 
 function checkReference(site: Site, page: BuiltPage, reference: string): string | undefined {
-  if (/^(https?:|mailto:|data:)/.test(reference)) return undefined;
-  if (!URL.canParse(reference, `http://localhost${page.url}`)) return "invalid URL";
-  const { pathname, hash } = new URL(reference, `http://localhost${page.url}`);
-  if (!pathname.startsWith(site.base)) return `the target is outside the base path ${site.base}`;
-  const name = toFilePath(site.base, decodeURIComponent(pathname));
-  if (!site.files.has(name)) return `${name} does not exist`;
+  const link = resolveLink(site, page.url, reference);
+  if (link.kind === "other site") return undefined;
+  if (link.kind === "invalid") return "invalid URL";
+  if (!("name" in link)) return `the target is outside the base path ${site.base}`;
+  const { name, hash } = link;
+  if (link.kind === "dead") return `${name} does not exist`;
   const target = site.pages.get(name);
   // A widget reads the fragment of a share link, such as `#w1:n=24`.
   if (hash === "" || /^#[a-z]\d+:/.test(hash) || target === undefined) return undefined;
@@ -226,12 +226,6 @@ function findLinkedRuns(base: string, { url, references }: BuiltPage): ReadonlyS
   return new Set(
     [...targets].flatMap((target) => link.exec(URL.parse(target, pageUrl)?.href ?? "")?.[1] ?? []),
   );
-}
-
-/** Returns the file for a URL path: `en/index.html` for `/receipts/en/`. */
-function toFilePath(base: string, pathname: string): string {
-  const name = pathname.slice(base.length);
-  return name === "" || name.endsWith("/") ? path.posix.join(name, "index.html") : name;
 }
 
 function compare(left: string, right: string): number {

@@ -3,7 +3,10 @@ import path from "node:path";
 import { scriptBudgets } from "@receipts/formats/site/script-budgets.ts";
 // Node's zlib would give sizes that depend on the processor. These are up to 4% larger.
 import { gzipSync } from "fflate";
-import { type BuiltPage, listBuiltFiles } from "./built-pages.ts";
+import {
+  type BuiltPage,
+  listBuiltFiles,
+} from "../../integrations/astro/integration/built-pages.ts";
 
 /** The size budget of a page, in transferred bytes: gzipped for text, unchanged for fonts. */
 const budget = {

@@ -11,7 +11,7 @@ import {
 } from "receipts/publish/index.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { publish } from "../../engine/publish/publish.ts";
-import { listBuiltFiles } from "./built-pages.ts";
+import { listBuiltFiles } from "../../integrations/astro/integration/built-pages.ts";
 import { checkSite } from "./check-site.ts";
 import { retainAssets } from "./retained-assets.ts";
 import { collectSiteExtras } from "./site-extras.ts";

@@ -5,7 +5,7 @@ import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { retainableName } from "receipts/audit/index.ts";
 import type { PublishedCopy } from "receipts/audit/standalone/index.ts";
 import { sha256 } from "receipts/runs/index.ts";
-import { listBuiltFiles } from "./built-pages.ts";
+import { listBuiltFiles } from "../../integrations/astro/integration/built-pages.ts";
 
 const retentionDaysMax = 30;
 const retainedBytesMax = 40 * 1024 * 1024;

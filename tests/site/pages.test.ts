@@ -1,7 +1,7 @@
 import type { CDPSession, Page } from "playwright-core";
 import { beforeAll, describe, expect, test } from "vitest";
+import type { BuiltPage } from "../../integrations/astro/integration/built-pages.ts";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
-import type { BuiltPage } from "../../scripts/pages/built-pages.ts";
 import { base, listContentPages, readSiteFile } from "../support/built-site.ts";
 import { includesNightly, nightly } from "../support/nightly.ts";
 import { createSharedTab, openIsolatedTab, resizePage } from "./support/shared-tab.ts";

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { cpSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { listBuiltFiles } from "../../scripts/pages/built-pages.ts";
+import { listBuiltFiles } from "../../integrations/astro/integration/built-pages.ts";
 import { runScript } from "../packages/pages-runner.ts";
 import { base, dist, listSiteFiles, readSiteFile } from "../support/built-site.ts";
 import { type Forgery, forgeFile } from "../support/forge-site.ts";

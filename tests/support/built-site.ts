@@ -1,6 +1,10 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { type BuiltPage, listBuiltFiles, readBuiltPages } from "../../scripts/pages/built-pages.ts";
+import {
+  type BuiltPage,
+  listBuiltFiles,
+  readBuiltPages,
+} from "../../integrations/astro/integration/built-pages.ts";
 
 /** The built site's directory and base path: the values that `test:e2e` sets, or those of a default build. */
 export const dist = path.resolve(process.env["RECEIPTS_DIST"] ?? "dist");

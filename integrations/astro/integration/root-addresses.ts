@@ -1,7 +1,6 @@
-import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import querystring from "node:querystring";
-import { getAttribute, tokenizeHtml } from "receipts/audit/standalone/html.ts";
+import { listBuiltFiles, readBuiltPages } from "./built-pages.ts";
 import type { Settings } from "./settings.ts";
 
 /** Further addresses are only counted. */
@@ -13,11 +12,7 @@ export function formatRootAddressWarning(
   { base, path: top }: Pick<Settings, "base" | "path">,
 ): string | undefined {
   if (base === "/") return undefined;
-  const names = readdirSync(directory, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) => path.relative(directory, path.join(entry.parentPath, entry.name)))
-    .map((name) => `/${name.split(path.sep).join("/")}`);
-  const files = new Set(names);
+  const files = new Set(listBuiltFiles(directory).map((name) => `/${name}`));
   const isFile = (name: string) =>
     [name, `${name}.html`, path.posix.join(name, "index.html")].some((each) => files.has(each));
   // With the base path `/posts/`, the address `/posts/primes/` only seems to have it.
@@ -26,8 +21,9 @@ export function formatRootAddressWarning(
   const isResult = (name: string) =>
     ["artifacts", "sources"].some((each) => name.startsWith(path.posix.join("/", top, each, "/")));
   const pagesByAddress = new Map<string, Set<string>>();
-  for (const page of names.filter((name) => name.endsWith(".html") && !isResult(name)).sort()) {
-    for (const address of listRootAddresses(readFileSync(path.join(directory, page), "utf8"))) {
+  for (const built of readBuiltPages(directory, base)) {
+    const page = `/${built.name}`;
+    for (const address of isResult(page) ? [] : listRootAddresses(built.references)) {
       if (!isFile(address) || hasBase(address)) continue;
       pagesByAddress.set(address, (pagesByAddress.get(address) ?? new Set<string>()).add(page));
     }
@@ -44,17 +40,9 @@ export function formatRootAddressWarning(
   ].join("\n");
 }
 
-/** Returns the decoded paths of a page's addresses that start with one slash. */
-function listRootAddresses(html: string): readonly string[] {
-  return tokenizeHtml(html)
-    .flatMap((token) =>
-      token.kind === "tag"
-        ? [
-            ...["href", "src", "poster"].map((name) => getAttribute(token, name) ?? ""),
-            ...(getAttribute(token, "srcset") ?? "").split(/,?\s+/),
-          ]
-        : [],
-    )
+/** Returns the decoded paths of the addresses that start with one slash. */
+function listRootAddresses(references: readonly string[]): readonly string[] {
+  return references
     .filter((address) => /^\/(?!\/)/.test(address))
     .map((address) => querystring.unescape(address.replace(/[?#].*/s, "")));
 }

@@ -70,7 +70,7 @@ export function resolveSettings(
 }
 
 /** Returns the table of the options, with the message keys under each language that they name. */
-function createOptionTable({ messages }: Options): OptionTable<Options> {
+function createOptionTable({ messages, componentsOnly }: Options): OptionTable<Options> {
   const keys = Object.fromEntries(messageKeys.map((key) => [key, true]));
   const byLanguage = Object.keys(messages ?? {}).map((code) => [code, keys]);
   return {
@@ -79,6 +79,10 @@ function createOptionTable({ messages }: Options): OptionTable<Options> {
     messages: Object.fromEntries(byLanguage),
     layout: true,
     allowUnavailable: true,
+    checkLinks: (value) =>
+      value === undefined ||
+      value === false ||
+      (componentsOnly ? "false with componentsOnly" : value === true || "true or false"),
     figureKind: (kind) =>
       kind === undefined || kind === "value" || kind === "number" || '"value" or "number"',
     inputPages: (value) => value === undefined || typeof value === "string" || "a string",
