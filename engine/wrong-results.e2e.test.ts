@@ -26,7 +26,7 @@ test.for([
   ["grep 404 acess.log | wc -l", "acess.log"],
   ["cd data; cat 'b c.csv' | wc -l", "data/b c.csv"],
   ["cat data/*.cvs | wc -l", "data/*.cvs"],
-])("add and accept refuse %j, which goes on without a file", async ([script, name]) => {
+] as const)("add and accept refuse %j, which goes on without a file", async ([script, name]) => {
   await newPipeline({ count: "cat data/a.csv | wc -l" });
   editScripts({ count: script });
   expect(await receipts("accept", 1)).toContain(`cannot open ${name}, so`);

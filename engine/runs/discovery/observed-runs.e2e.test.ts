@@ -49,7 +49,12 @@ describe.skipIf(isUnobserved)("a change that rerun notices and accept records", 
     ["a file that was absent", "cat rate.txt 2>/dev/null || echo none", "rate.txt", "2\n"],
     ["a Markdown file whose existence matters", "test -e N.md && echo 2 || :", "N.md", "2\n"],
     ["a new entry of a listed directory", "ls data", "data/b.txt", "a.csv\nb.txt\n"],
-    ["a first match in the top directory", "for f in *.in; do cat $f || :; done", "b.in", "2\n"],
+    [
+      "a first match in the top directory",
+      "for f in *.in; do cat $f 2>/dev/null || :; done",
+      "b.in",
+      "2\n",
+    ],
     ...nightly([
       "a file in a new subdirectory",
       "cat $(find data -type f | sort)",
