@@ -1,5 +1,6 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import type { LedgerServices } from "./commands/context.ts";
+import { fileCommands } from "./commands/tables/entries.ts";
 import { createIdsAndClock } from "./journal/ids-and-clock.ts";
 import { randomBits } from "./journal/random-bits.ts";
 import type { EngineFiles } from "./store/pglite.ts";
@@ -18,7 +19,7 @@ export function createBrowserServices(
     open: async ({ database, data }) => {
       if (database !== undefined || data !== undefined) {
         throw new CannotRunError(
-          "--database and --data are not available in the browser: use --events",
+          "--database and --data are not available in the browser: use --events or --commands",
         );
       }
       return openPglite(await load());
@@ -26,5 +27,6 @@ export function createBrowserServices(
     // There is no other process to wait for.
     pause: async () => false,
     idsAndClock: createIdsAndClock(Date.now, randomBits),
+    fileCommands,
   };
 }

@@ -6,7 +6,7 @@ import {
   splitPointer,
 } from "@receipts/formats/json/json-pointer.ts";
 import { getCurrencyExponent } from "@receipts/formats/ledger/currency-codes.ts";
-import { formatDecimal } from "@receipts/formats/ledger/minor.ts";
+import { formatDecimal } from "@receipts/formats/ledger/format-decimal.ts";
 import { getValueText, isNested, stringPrefix } from "./json-records.ts";
 
 // yichus and evenly store an amount as an integer, such as 2550 for 25.50. Scaling it automatically would turn

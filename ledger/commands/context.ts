@@ -1,6 +1,8 @@
+import type { Command } from "@receipts/command-line/command-table.ts";
 import type { CommandContext as CommandWorld } from "@receipts/command-line/context.ts";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { readPlainJson } from "@receipts/formats/json/plain-json.ts";
+import type { SnapshotStep } from "@receipts/formats/ledger/snapshot.ts";
 import type { IdsAndClock } from "../journal/ids-and-clock.ts";
 import type { Database } from "../store/database.ts";
 import type { LocationFlags, OpenMode } from "./open-location.ts";
@@ -13,6 +15,8 @@ export type LedgerServices = {
   readonly pause: (milliseconds: number) => Promise<boolean>;
   /** The clock and the id generator. */
   readonly idsAndClock: IdsAndClock;
+  /** The commands that a command file can have. They open ledgers, so the code that opens one cannot import them. */
+  readonly fileCommands: readonly Command<LedgerServices>[];
   /** Absent in the browser, which has neither a default directory nor a terminal. */
   readonly user?: ShellUser | undefined;
 };
@@ -31,6 +35,9 @@ export type ShellUser = {
 
 /** The command's access to the outside world: files, the terminal, databases and the clock. */
 export type LedgerCommandContext = CommandWorld & LedgerServices;
+
+/** The lines of a command file that appended journals, by the id of their group. */
+export type StepsByGroup = ReadonlyMap<string, SnapshotStep[]>;
 
 /** Reads a text file. Throws `CannotRunError` on failure. */
 export function readText({ files }: LedgerCommandContext, path: string): string {

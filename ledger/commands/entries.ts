@@ -9,7 +9,7 @@ import type {
   LeaveInput,
   PayInput,
 } from "../input-types.ts";
-import { addExpense, addForgiveness, addPayment } from "../operations/add.ts";
+import { addExpense, addForgiveness, addPayment, forgiveAll } from "../operations/add.ts";
 import { addPeople } from "../operations/add-people.ts";
 import { deleteEntry } from "../operations/delete.ts";
 import { editEntry } from "../operations/edit.ts";
@@ -54,11 +54,32 @@ export function payCommand(
   });
 }
 
-/** `evenly forgive CREDITOR DEBTOR AMOUNT CURRENCY` */
+/** `evenly forgive CREDITOR DEBTOR AMOUNT CURRENCY`, or `evenly forgive CREDITOR DEBTOR --all` */
 export function forgiveCommand(
   context: LedgerCommandContext,
-  { amount, currency, ...args }: ConfirmWriteOptions & ForgiveInput & AmountOperands,
+  {
+    amount,
+    currency,
+    all,
+    ...args
+  }: ConfirmWriteOptions &
+    Omit<ForgiveInput, "amount"> &
+    Record<keyof AmountOperands, string | undefined> & { readonly all: boolean },
 ): Promise<number> {
+  if (all) {
+    if (amount !== undefined || args.force)
+      throw new CannotRunError(
+        `--all forgives what the balances show, in each currency: remove ${amount === undefined ? "--force" : `"${amount}"`}, or pass an amount without --all`,
+      );
+    const dated = withLocalDate(context, args);
+    return confirmAndWrite(context, args, {
+      operation: (database, writeOptions) => forgiveAll(database, dated, writeOptions),
+    });
+  }
+  if (amount === undefined)
+    throw new CannotRunError(
+      "missing argument <amount>: pass one such as 0.25 EUR, or --all to forgive the whole debt",
+    );
   const input = { ...withLocalDate(context, args), amount: joinAmountOperands(amount, currency) };
   return confirmAndWrite(context, args, {
     operation: (database, writeOptions) => addForgiveness(database, input, writeOptions),

@@ -74,6 +74,7 @@ async function evenly(...args: readonly string[]) {
     },
     pause: async () => false,
     idsAndClock: testIdsAndClock("commands"),
+    fileCommands: [],
   };
   const inputFiles = Object.entries(files).map(([name, text]) => ({ name, text }));
   const result = await runEvenlyWith({ ...services, files: inputFiles }, args);
@@ -200,7 +201,7 @@ describe("a command that cannot run explains the error, writes nothing and opens
   test.each([
     [
       ["verify-ledger"],
-      "no ledger specified: pass --database URL, --data FOLDER or --events FILE",
+      "no ledger specified: pass --database URL, --data FOLDER, --events FILE or --commands FILE",
       0,
     ],
     [["verify-ledger", "--events", "none.json", "--result", "v"], "cannot read none.json", 0],

@@ -55,3 +55,45 @@ test("forgiving a debt in a circle of debts is refused with a hint, and recorded
   await write("forgive Ann Bea 10 EUR --force");
   expect(await balances()).toEqual(["Ann -10.00 EUR", "Bea 10.00 EUR"]);
 });
+
+describe("forgive --all", () => {
+  test("forgives the smaller of the debt and the claim in each currency, and one undo restores both", async () => {
+    const { write, balances } = await createFlat();
+    await write(
+      "add Lunch 30 EUR --paid Ann",
+      "add Taxi 900 JPY --paid Ann=200,Carl --for Bea",
+      "add Tea 4 USD --paid Bea --for Ann",
+    );
+    const before = await balances();
+    await write("forgive Ann Bea --all");
+    expect(await balances()).toEqual([
+      "Ann -4.00 USD",
+      "Ann 10.00 EUR",
+      "Bea -700 JPY",
+      "Bea 4.00 USD",
+      "Carl -10.00 EUR",
+      "Carl 700 JPY",
+    ]);
+    await write("undo");
+    expect(await balances()).toEqual(before);
+  });
+
+  test("succeeds without writing if there is no debt, and replaces neither an amount nor --force", async () => {
+    const { run, write, balances } = await createFlat();
+    await write("add Lunch 10 EUR --paid Ann --for Bea");
+    expect(await run("forgive Bea Ann --all")).toMatchObject({
+      status: 0,
+      out: "nothing to forgive in Flat: Ann owes Bea nothing\n",
+    });
+    for (const [rest, message] of [
+      ["", "missing argument <amount>"],
+      ["3 --all", 'remove "3"'],
+      ["--all --force", "remove --force"],
+    ] as const)
+      expect(await run(`forgive Ann Bea ${rest} --yes`)).toMatchObject({
+        status: 2,
+        err: expect.stringContaining(message),
+      });
+    expect(await balances()).toEqual(["Ann 10.00 EUR", "Bea -10.00 EUR"]);
+  });
+});

@@ -20,7 +20,11 @@ import { paidSchema, settleUpSchema } from "./ledger/paid.ts";
 import { parkedSchema } from "./ledger/parked.ts";
 import { rebuildSchema } from "./ledger/rebuild.ts";
 import { relaySchema } from "./ledger/relay.ts";
-import { ledgerSnapshotSchema, ledgerSnapshotV1Schema } from "./ledger/snapshot.ts";
+import {
+  ledgerSnapshotSchema,
+  ledgerSnapshotV1Schema,
+  ledgerSnapshotV3Schema,
+} from "./ledger/snapshot.ts";
 import { statusSchema } from "./ledger/status.ts";
 import { verificationSchema } from "./ledger/verification.ts";
 import { benchmarkSchema } from "./site/benchmark.ts";
@@ -43,6 +47,7 @@ export const documentSchemas: ReadonlyMap<string, z.core.$ZodType> = indexSchema
   benchmarkSchema,
   ledgerSnapshotSchema,
   ledgerSnapshotV1Schema,
+  ledgerSnapshotV3Schema,
   buildersSchema,
   compactSchema,
   correctionsSchema,

@@ -68,6 +68,32 @@ describe.skipIf(!hasPython)("the independent Python checker second_opinion.py", 
     },
   );
 
+  test.for([
+    [[1], "5", "1 results added up again, 0 objections"],
+    [[1], "6", "after `add Tea`, Ann should have 5 EUR, not 6"],
+    [[], "5", "do not cover its journals"],
+  ] as const)(
+    "checks a step with the journals %j and the balance %s",
+    ([journals, minor, message]) => {
+      const createRows = (claim: string) => [
+        { member: "Ann", currency: "EUR", minor: claim },
+        { member: "Bea", currency: "EUR", minor: "-5" },
+      ];
+      const group = {
+        group: "Flat",
+        journals: [{ journal: "Tea", sequence: 1, postings: createRows("5") }],
+        balances: createRows("5"),
+        steps: [{ command: "add Tea", journals, balances: createRows(minor) }],
+      };
+      const results = mkdtempSync(path.join(directory, "steps-"));
+      writeFileSync(
+        path.join(results, "book.json"),
+        JSON.stringify({ schema: "evenly.book/3", groups: [group] }),
+      );
+      expect(runPythonChecker(results).stdout).toContain(message);
+    },
+  );
+
   test("reads only the artifacts of a built site, and ignores pages and sources named *.json", () => {
     const site = path.join(directory, "site");
     cpSync(inRoot("accepted"), path.join(site, "artifacts"), { recursive: true });

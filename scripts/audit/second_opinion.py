@@ -127,10 +127,32 @@ def book(document):
             for currency, total in totals.items():
                 if total != 0:
                     yield f"journal {journal['journal']} adds up to {total} {currency}"
-        stated = {(b["member"], b["currency"]): int(b["minor"]) for b in group["balances"]}
-        for owner in sorted(set(sums) | set(stated)):
-            if sums.get(owner, 0) != stated.get(owner, 0):
-                yield f"{owner[0]} should have {sums.get(owner, 0)} {owner[1]}, not {stated.get(owner)}"
+        yield from wrong_balances(group["balances"], sums)
+
+
+def book_with_steps(document):
+    """An `evenly.book/3`: steps cover the journals in order, and have the sums up to their last."""
+    yield from book(document)
+    for group in document["groups"]:
+        covered = [place for step in group["steps"] for place in step["journals"]]
+        if covered != [journal["sequence"] for journal in group["journals"]]:
+            yield f"the steps of {group['group']} do not cover its journals in order"
+            continue
+        sums = {}
+        for step in group["steps"]:
+            for place in step["journals"]:
+                for posting in group["journals"][place - 1]["postings"]:
+                    owner = (posting["member"], posting["currency"])
+                    sums[owner] = sums.get(owner, 0) + int(posting["minor"])
+            for problem in wrong_balances(step["balances"], sums):
+                yield f"after `{step['command']}`, {problem}"
+
+
+def wrong_balances(balances, sums):
+    stated = {(b["member"], b["currency"]): int(b["minor"]) for b in balances}
+    for owner in sorted(set(sums) | set(stated)):
+        if sums.get(owner, 0) != stated.get(owner, 0):
+            yield f"{owner[0]} should have {sums.get(owner, 0)} {owner[1]}, not {stated.get(owner)}"
 
 
 def verification(document):
@@ -152,6 +174,7 @@ CHECKS = {
     "yichus.admission/2": admission,
     "evenly.book/1": book,
     "evenly.book/2": book,
+    "evenly.book/3": book_with_steps,
     "evenly.verification/1": verification,
 }
 

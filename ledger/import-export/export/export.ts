@@ -1,4 +1,4 @@
-import { formatDecimal } from "@receipts/formats/ledger/minor.ts";
+import { formatDecimal } from "@receipts/formats/ledger/format-decimal.ts";
 import type {
   LedgerSnapshot,
   SnapshotGroup,

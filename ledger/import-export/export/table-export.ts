@@ -1,8 +1,8 @@
+import { formatDecimal } from "@receipts/formats/ledger/format-decimal.ts";
 import {
   isOriginalKind,
   type OriginalJournalKind,
 } from "@receipts/formats/ledger/journal-kinds.ts";
-import { formatDecimal } from "@receipts/formats/ledger/minor.ts";
 import { isPayingPosting } from "@receipts/formats/ledger/posting-kinds.ts";
 import type { SnapshotGroup, SnapshotJournal } from "@receipts/formats/ledger/snapshot.ts";
 import { getCurrencyExponent } from "../../money/currency.ts";

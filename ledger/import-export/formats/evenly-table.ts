@@ -1,4 +1,4 @@
-import { formatDecimal } from "@receipts/formats/ledger/minor.ts";
+import { formatDecimal } from "@receipts/formats/ledger/format-decimal.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { getCurrencyExponent } from "../../money/currency.ts";
 import type { ImportEntry, ImportTransfer, PersonAmount } from "../import-entry.ts";

@@ -1,4 +1,5 @@
-import { formatDecimal, isMinor } from "@receipts/formats/ledger/minor.ts";
+import { formatDecimal } from "@receipts/formats/ledger/format-decimal.ts";
+import { isMinor } from "@receipts/formats/ledger/minor.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
 import type { DecimalMark } from "@receipts/formats/tables/normalize-number.ts";
 import { parseScaledNumber } from "@receipts/formats/tables/scaled-number.ts";

@@ -1,5 +1,5 @@
 import type { Split } from "@receipts/formats/ledger/events.ts";
-import { formatDecimal } from "@receipts/formats/ledger/minor.ts";
+import { formatDecimal } from "@receipts/formats/ledger/format-decimal.ts";
 import { success } from "@receipts/formats/result.ts";
 import { getCurrencyExponent } from "../../money/currency.ts";
 import { splitAmount } from "../../money/split.ts";

@@ -18,7 +18,7 @@ export function checkForgivenAmount(
     force = false,
   }: Readonly<Record<"debtor" | "creditor", Party>> & { readonly force?: boolean },
 ): OperationResult<readonly string[]> {
-  if (minor <= -debtor.balance && minor <= creditor.balance) return success([]);
+  if (minor <= getForgivableAmount(debtor.balance, creditor.balance)) return success([]);
   const format = (amount: bigint) => formatMoney(amount, currency);
   const formatOnly = (amount: bigint) => (amount > 0n ? `only ${format(amount)}` : "nothing");
   const limit =
@@ -38,4 +38,9 @@ export function checkForgivenAmount(
     `${debtor.name} owes ${creditor.name} nothing (${balances}): name the creditor first, then the debtor, ${otherwise}`,
     debtor.name,
   );
+}
+
+/** Returns the smaller of the debtor's debt and the creditor's claim. It is positive only if both exist. */
+export function getForgivableAmount(debtorBalance: bigint, creditorBalance: bigint): bigint {
+  return -debtorBalance < creditorBalance ? -debtorBalance : creditorBalance;
 }

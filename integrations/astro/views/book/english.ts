@@ -28,6 +28,7 @@ const kinds = {
     EXCHANGE_GIVE: "gives",
     EXCHANGE_TAKE: "receives",
   } satisfies Record<PostingKind, string>,
+  reversedWriteOff: { WRITE_OFF_DEBTOR: "owes more", WRITE_OFF_CREDITOR: "is owed more" },
   // The labels that differ for an expense with a negative total.
   refund: {
     EXPENSE: "Refund",
@@ -35,6 +36,21 @@ const kinds = {
     EXPENSE_PAID: "received",
     EXPENSE_SHARE: "share",
   },
+};
+
+/** The labels of the buttons of `LedgerSteps`. */
+const steps = {
+  payment: (payer: string, payee: string) => `${payer} pays ${payee}`,
+  writeOff: (creditor: string, debtor: string) => `${creditor} forgives ${debtor}`,
+  settlingUp: "Settling up",
+  changes: {
+    edited: "edited",
+    deleted: "deleted",
+    undone: "undone",
+    editUndone: "edit undone",
+    restored: "restored",
+  },
+  changed: (entry: string, change: string) => `${entry}, ${change}`,
 };
 
 const findings = {
@@ -99,6 +115,8 @@ export function createEnglishText(translateTitle: Translate) {
     translateTitle,
     formatDate: formatEnglishDate,
     ...kinds,
+    steps,
+    stepsTitle: (group: string) => `Steps for ${translateTitle(group)}`,
     journalTable: (group: string) =>
       `Journals for ${translateTitle(group)}, in the order of recording`,
     journalsTitle: (group: string) => `Journals for ${translateTitle(group)}`,

@@ -23,12 +23,27 @@ const kinds = {
     EXCHANGE_GIVE: "渡す",
     EXCHANGE_TAKE: "受け取る",
   },
+  reversedWriteOff: { WRITE_OFF_DEBTOR: "借りが増える", WRITE_OFF_CREDITOR: "貸しが増える" },
   refund: {
     EXPENSE: "返金",
     EXPENSE_REVERSAL: "返金の逆仕訳",
     EXPENSE_PAID: "受け取り",
     EXPENSE_SHARE: "取り分",
   },
+};
+
+const steps: LedgerText["steps"] = {
+  payment: (payer, payee) => `${payer}から${payee}への支払い`,
+  writeOff: (creditor, debtor) => `${creditor}が${debtor}の借りを帳消し`,
+  settlingUp: "精算",
+  changes: {
+    edited: "修正",
+    deleted: "削除",
+    undone: "取り消し",
+    editUndone: "修正の取り消し",
+    restored: "復元",
+  },
+  changed: (entry, change) => `${entry}（${change}）`,
 };
 
 const findings = {
@@ -91,6 +106,8 @@ export function createJapaneseText(translateTitle: Translate): LedgerText {
     translateTitle,
     formatDate: formatJapaneseDate,
     ...kinds,
+    steps,
+    stepsTitle: (group) => `「${translateTitle(group)}」のステップ`,
     journalTable: (group) => `「${translateTitle(group)}」の仕訳（追記された順）`,
     journalsTitle: (group) => `「${translateTitle(group)}」の仕訳`,
     balanceTable: (group) => `「${translateTitle(group)}」の残高（プラスは貸し、マイナスは借り）`,

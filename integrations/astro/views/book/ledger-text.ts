@@ -1,4 +1,4 @@
-import { formatDecimal } from "@receipts/formats/ledger/minor.ts";
+import { formatDecimal } from "@receipts/formats/ledger/format-decimal.ts";
 import type {
   LedgerSnapshot,
   SnapshotGroup,
@@ -24,7 +24,12 @@ export function getKindLabels({ kind, postings }: SnapshotJournal, messages: Led
     .filter((posting) => posting.kind === "EXPENSE_PAID")
     .reduce((sum, { minor }) => sum + minor, 0n);
   const isRefund = kind === "EXPENSE_REVERSAL" ? paid > 0n : paid < 0n;
-  return { ...messages.journals, ...messages.postings, ...(isRefund && messages.refund) };
+  return {
+    ...messages.journals,
+    ...messages.postings,
+    ...(isRefund && messages.refund),
+    ...(kind === "WRITE_OFF_REVERSAL" && messages.reversedWriteOff),
+  };
 }
 
 /** Returns a member's name, or the end of the id if the member is unknown. */
