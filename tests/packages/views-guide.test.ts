@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { getPackageFileName } from "@receipts/formats/site/downloads.ts";
 import { parseHTML } from "linkedom";
-import type { Browser, Page } from "playwright-core";
+import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { openBrowser } from "../site/support/browser.ts";
 import { type SiteServer, serveSite } from "../site/support/static-server.ts";
@@ -38,9 +38,10 @@ test("the post shows the verdicts and the ledger, without an id", () => {
     "Friday has 3 seats left",
     "o3 Saturday 2 deferred",
     "Violated: not oversold.",
-    "balance is 158.1",
-    "Ann 158.1",
-    "Posters",
+    "Bea owed € 100.00 for the hall",
+    "Ann is owed €61.8",
+    "Posters, edited",
+    "Ann forgives Bea",
     "No findings",
   ])
     expect(text).toContain(part);
@@ -53,13 +54,16 @@ test("only the page with views loads their styles", async () => {
   expect((await runScript(site, script)).trim()).toBe("posts/theatre/index.html");
 });
 
-test("the audit compares a balance with the book", async () => {
+test("the audit compares a quoted balance, and one of a step, with the book", async () => {
   const original = readFileSync(postFile, "utf8");
   onTestFinished(() => writeFileSync(postFile, original));
-  writeFileSync(postFile, original.replace(/>158\.1\d</, ">958.10<"));
-  expect(await runScript(site, "npx --no -- receipts audit dist || true")).toMatch(
-    /958\.10.*book\.json|book\.json.*958\.10/,
+  writeFileSync(
+    postFile,
+    original.replace(">100.00<", ">958.10<").replace(">+200.00<", ">+777.00<"),
   );
+  const report = await runScript(site, "npx --no -- receipts audit dist || true");
+  expect(report).toMatch(/958\.10.*book\.json|book\.json.*958\.10/);
+  expect(report).toContain("+777.00");
 });
 
 test("a reviewer repeats the admission with the commands on its page", async () => {
@@ -85,8 +89,18 @@ test("a reviewer repeats every run with the commands on the audit page, without 
   const reviewer = mkdtempSync(path.join(scratch, "auditor-"));
   const environment = { PATH, SITE: origin, TMPDIR: scratch };
   expect(await runScript(reviewer, `${install}\n${audit}`, environment)).toMatch(
-    /reruns +passed +6 of 7 runs reproduced \(1 recorded\)/,
+    /reruns +passed +5 of 6 runs reproduced \(1 recorded\)/,
   );
+});
+
+test("add refuses a script that fills a stored ledger, and names --commands", async () => {
+  const script = `set -e; data=$(mktemp -d)/ledger
+evenly group add Flat Ann Bea --yes --data "$data"
+evenly verify-ledger --data "$data" --book stored.json`;
+  writeFileSync(path.join(site, "stored.sh"), script);
+  expect(
+    await runScript(site, "npx --no -- receipts add stored -- sh stored.sh 2>&1 || true"),
+  ).toContain("pass `--commands FILE`");
 });
 
 test("the page of the race names PostgreSQL", () => {
@@ -115,23 +129,30 @@ describe("in a browser, under a policy without inline scripts or styles", () => 
     const errors: string[] = [];
     page.on("console", (message) => message.type() === "error" && errors.push(message.text()));
     page.on("pageerror", (error) => errors.push(String(error)));
+    const requests: string[] = [];
+    page.on("request", (request) => requests.push(request.url()));
     await page.goto(`${server.origin}/posts/theatre/`);
-    return { page, errors };
+    return { page, errors, requests };
   }
+
+  const reach = (host: Locator, state: string) =>
+    host.and(host.page().locator(`[data-state=${state}]`)).waitFor();
 
   const readText = async (page: Page, selector: string) =>
     (await page.innerText(selector)).replaceAll(/\s+/g, " ");
 
   test("the views follow each edit, from the first one on, and the published ones stay intact", async () => {
     const { page, errors } = await open();
+    const host = page.locator("receipts-rerun").first();
+    const editor = host.getByRole("textbox");
     const published = await page.innerHTML(".receipts-published");
-    const orders = await page.inputValue("textarea");
+    const orders = await editor.inputValue();
     const edit = async (text: string, state: string) => {
-      await page.fill("textarea", text);
-      await page.waitForSelector(`receipts-rerun[data-state=${state}]`);
+      await editor.fill(text);
+      await reach(host, state);
       return readText(page, "receipts-rerun");
     };
-    await page.waitForSelector("receipts-rerun[data-state=idle]");
+    await reach(host, "idle");
     const own = await edit(orders.replace("o3,Saturday,2", "<i>o3,Saturday,1"), "edited");
     expect(own).toContain("<i>o3 Saturday 1 admitted");
     expect(own.match(/own result/g)).toHaveLength(1);
@@ -145,12 +166,49 @@ describe("in a browser, under a policy without inline scripts or styles", () => 
     const rows = Array.from({ length: 497 }, (_, index) => `n${index},Friday,1`).join("\n");
     expect(await edit(orders + rows, "edited")).toMatch(/more than 500 .* write round/);
 
-    await page.getByRole("button", { name: "Reset" }).press("Enter");
+    await edit(orders.replace("o4,Friday,3", "o4,Friday,7"), "edited");
+    await host.getByRole("tab", { name: "orders.csv" }).press("ArrowRight");
+    expect(await edit("show,seats\nFriday,11\nSaturday,7\n", "edited")).toMatch(
+      /o3 Saturday 2 admitted.*o4 Friday 7 admitted/,
+    );
+
+    await host.getByRole("button", { name: "Reset" }).press("Enter");
     expect(await readText(page, "receipts-rerun")).toContain("o3 Saturday 2 deferred");
     expect(await page.isVisible(".receipts-own")).toBe(false);
     expect(await page.innerHTML(".receipts-published")).toBe(published);
-    await page.getByRole("button", { name: "Run in your browser" }).press("Enter");
-    await page.waitForSelector("receipts-rerun[data-state=same]");
+    await host.getByRole("button", { name: "Run in your browser" }).press("Enter");
+    await reach(host, "same");
+    expect(errors).toEqual([]);
+  });
+
+  test("a ledger is downloaded only after a click, and then follows each edit in one worker", async () => {
+    const { page, errors, requests } = await open({ viewport: { width: 375, height: 800 } });
+    const host = page.locator("receipts-rerun").last();
+    const editor = host.getByRole("textbox");
+    const commands = await editor.inputValue();
+    const edit = async (text: string, state: string) => {
+      await editor.fill(text);
+      await reach(host, state);
+      return (await host.innerText()).replaceAll(/\s+/g, " ");
+    };
+    const listDownloads = () => requests.filter((url) => /rerun-(ledger|frame)/.test(url));
+    await reach(host, "idle");
+    expect(await editor.evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
+    expect(await edit(`${commands}undo`, "idle")).toContain("Select the button");
+    expect(listDownloads()).toEqual([]);
+
+    await host.getByRole("button", { name: /downloads \d+ MB/ }).press("Enter");
+    await reach(host, "edited");
+    expect(await host.getByRole("radio", { name: "Ann forgives Bea, undone" }).isChecked()).toBe(
+      true,
+    );
+    expect(await edit(commands.replace("Hall 300", '"<i>Hall" 150'), "edited")).toMatch(
+      /add "<i>Hall" 150 .* paid \+150\.00 share −50\.00 \+100\.00/,
+    );
+    expect(await host.locator(".receipts-own :is(a, i)").count()).toBe(0);
+    expect(await edit(`${commands}pay Cy Dov 1`, "failed")).toMatch(/costs\.txt:11: .*Dov/);
+    await edit(commands, "same");
+    expect(listDownloads()).toHaveLength(2);
     expect(errors).toEqual([]);
   });
 
@@ -180,17 +238,27 @@ describe("in a browser, under a policy without inline scripts or styles", () => 
     const { page } = await open({ javaScriptEnabled: false });
     expect(await readText(page, "article")).toMatch(/o3 Saturday 2 deferred.*Violated/);
     expect(await page.locator(":is(button, textarea):visible").count()).toBe(0);
+    const heading = page.getByRole("columnheader", { name: "Write-off" });
+    expect(await heading.isVisible()).toBe(false);
+    await page.getByRole("radio", { name: "Ann forgives Bea" }).check();
+    expect(await heading.isVisible()).toBe(true);
   });
 });
 
 test("the build refuses what a reader could not play, and names the line of a view without its document", async () => {
   const cases = [
     ['<Rerun run="last-seat" />', "use <Race>"],
-    ['<Rerun run="costs/ledger" />', "its command is not"],
+    ['<Rerun run="tickets" edit={["seats.csv", "seats.csv"]} />', "seats.csv twice"],
+    ['<JournalTable run="costs" about={["expense:", "none:"]} />', "begins with none:"],
+    ['<JournalTable run="costs" about={5} />', "<JournalTable>: The option about must be"],
+    ['<JournalTable run="costs" folded="false" />', "folded must be {true} or {false}"],
+    ['<Verdicts run="tickets" names={{ tickets: 1 }} />', "names must be an object of labels"],
+    ['<Balance run="costs" member="Ann" after={2} />', "after must be the first words"],
+    ['<Balance run="costs" member="Ann" format={{ currency: "USD" }} />', "the balance is in EUR"],
     ['<Rerun run="last-seat"><Verdicts run="tickets" /></Rerun>', 'shows the run "tickets"'],
     ['<Rerun run="tickets"><Race run="last-seat" /></Rerun>', "Move other views outside"],
     ['<Race run="last-seat" level="snapshot" />', 'no level "snapshot"'],
-    ['<Figure run="costs/ledger" file="book.json" at="/groups/0/balances/0/minor" />', "scale: -2"],
+    ['<Figure run="costs" file="book.json" at="/groups/0/balances/0/minor" />', "scale: -2"],
   ] as const;
   // An uncaught error would end the build, so each case would need its own.
   writeFileSync(
@@ -203,18 +271,18 @@ await Astro.slots.render("default").catch((error) => console.log("case", Astro.p
     path.join(site, "src/pages/attempts.astro"),
     `---
 import { Figure, Rerun } from "@receipts/astro/components";
+import { Balance, JournalTable } from "@receipts/astro/evenly";
 import { Race, Verdicts } from "@receipts/astro/yichus";
 import Attempt from "../attempt.astro";
 ---
 ${cases.map(([markup], n) => `<Attempt n="${n}">${markup}</Attempt>`).join("\n")}`,
   );
-  const body =
-    'import { Verdicts } from "@receipts/astro/yichus";\n\n<Verdicts run="costs/ledger" />';
+  const body = 'import { Verdicts } from "@receipts/astro/yichus";\n\n<Verdicts run="costs" />';
   writePost(site, "wrong.mdx", "date: 2026-01-01", body);
   const log = await runScript(site, "npm run build -- --outDir failed 2>&1 || true");
   for (const [n, [, message]] of cases.entries())
     expect(log.split(`case ${n} `)[1]?.split("\n")[0], log).toContain(message);
   expect(log).toContain(
-    'src/posts/wrong.mdx:8: <Verdicts run="costs/ledger">: the run "costs/ledger" publishes no yichus.admission document',
+    'src/posts/wrong.mdx:8: <Verdicts run="costs">: the run "costs" publishes no yichus.admission document',
   );
 });

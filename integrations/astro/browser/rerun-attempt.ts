@@ -8,7 +8,7 @@ import {
   type Report,
 } from "./rerun-report.ts";
 
-/** A script that takes longer is stopped. */
+/** A script that takes longer is stopped. The time of its downloads does not count. */
 const rerunSecondsMax = 60;
 
 /** What the runs of one `Rerun` share. `published` is the element that has its published views. */
@@ -19,25 +19,26 @@ export type RerunSetup = {
   readonly downloads: Map<string, Uint8Array>;
 };
 
-/** Executes the run with the editor's text, until it ends or `controller` stops it. Never rejects. */
+/** Executes the run with the editors' texts, until it ends or `controller` stops it. Never rejects. */
 export async function attemptRerun(
   { plan, format, published, downloads }: RerunSetup,
-  text: string | undefined,
+  texts: readonly string[],
   controller: AbortController,
 ): Promise<Report> {
-  const timer = setTimeout(
-    () => controller.abort(new Error(format("rerunTooSlow", { seconds: rerunSecondsMax }))),
-    rerunSecondsMax * 1000,
-  );
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const onStart = () => {
+    const error = new Error(format("rerunTooSlow", { seconds: rerunSecondsMax }));
+    timer = setTimeout(() => controller.abort(error), rerunSecondsMax * 1000);
+  };
   try {
     if (!isSecureContext) throw new Error(format("rerunNeedsHttps"));
     const { signal } = controller;
     const createError = (key: MessageKey, name = "") => new Error(format(key, { name }));
-    const job = await executePlan({ plan, text, signal, downloads, createError });
+    const job = await executePlan({ plan, texts, onStart, signal, downloads, createError });
     const report = await describeOutcome(plan, job, format);
     if (!job.isEdited || published === null || plan.viewsUrl === undefined) return report;
-    const { redraw }: typeof import("./admission-views.ts") = await import(plan.viewsUrl).catch(
-      () => Promise.reject(createError("rerunMissing", plan.viewsUrl)),
+    const { redraw }: typeof import("./redraw.ts") = await import(plan.viewsUrl).catch(() =>
+      Promise.reject(createError("rerunMissing", plan.viewsUrl)),
     );
     const drawing = redraw(published, job, format);
     if (drawing === undefined) return describeRefusal(job, format);

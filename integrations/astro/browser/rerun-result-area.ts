@@ -1,13 +1,14 @@
 import { createElement } from "./elements.ts";
+import type { Editors } from "./rerun-editors.ts";
 import type { Report } from "./rerun-report.ts";
 
 /**
  * Returns a function that shows a report below the controls. Views show the last result that had any: the published
- * ones are only ever hidden, and views that do not belong to the editor's text are dimmed.
+ * ones are only ever hidden, and views that do not belong to the editors' texts are dimmed.
  */
 export function createResultArea(
   host: HTMLElement,
-  editor: HTMLTextAreaElement | null,
+  editors: Editors,
   ownLabel: string,
 ): (report: Report) => void {
   const [messages, fold] = host.querySelectorAll<HTMLElement>(".receipts-outputs");
@@ -17,15 +18,15 @@ export function createResultArea(
     return ({ problem = "", outputs = [] }) => messages?.replaceChildren(problem, ...outputs);
   const label = createElement("p", ownLabel);
   label.className = "receipts-verdict receipts-inexact";
-  let drawnText = editor?.defaultValue;
+  let drawnTexts = editors.published;
   return ({ state, problem = "", outputs, drawing }) => {
     if (drawing) own.replaceChildren(label, drawing);
-    if (drawing || editor?.value === editor?.defaultValue) {
-      drawnText = editor?.value;
+    if (drawing || editors.have(editors.published)) {
+      drawnTexts = editors.read();
       published.hidden = drawing !== undefined;
       own.hidden = !published.hidden;
     }
-    host.toggleAttribute("data-stale", drawnText !== editor?.value);
+    host.toggleAttribute("data-stale", !editors.have(drawnTexts));
     // The page keeps its height while the reader types.
     if (state === "running") return;
     messages?.replaceChildren(problem);

@@ -72,7 +72,11 @@ function formatAdvice({ kind, amount }: ScaleProblem, format: object): string {
   return `${verb} format={${formatLiteral(format)}}. ${shorten}${keepAdvice}`;
 }
 
-function withScale(format: NumberFormat | undefined, { decimals }: Amount): NumberFormat {
+/** Returns a format that shows a stored integer as an amount with these decimals. */
+export function withScale(
+  format: NumberFormat | undefined,
+  { decimals }: Pick<Amount, "decimals">,
+): NumberFormat {
   const isRounded = Object.keys(format ?? {}).some((name) =>
     /(?:Fraction|Significant)Digits$/.test(name),
   );

@@ -25,7 +25,7 @@ test.for<[BalanceChoice, string, number]>([
   [{ member: "Ann", group: "Flat" }, "/groups/0/balances/0/minor", 2],
   [{ member: "id-Ann", group: "Trip", currency: "JPY" }, "/groups/1/balances/2/minor", 0],
 ])("the balance %j is at %s", ([choice, pointer, decimals]) => {
-  expect(selectBalance(book, choice)).toEqual({ pointer, decimals });
+  expect(selectBalance(book, choice)).toMatchObject({ pointer, decimals });
 });
 
 test.for<[BalanceChoice, string]>([
