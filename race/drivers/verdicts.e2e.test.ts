@@ -64,7 +64,10 @@ test.for([
 
 test.for([
   ["serializable", `begin isolation level serializable; ${readSql} ${incrementSql(1)} commit;`],
-  ["repeatable read", `begin; set transaction isolation level repeatable read; ${incrementSql(1)} commit;`],
+  [
+    "repeatable read",
+    `begin; set transaction isolation level repeatable read; ${incrementSql(1)} commit;`,
+  ],
   [
     "serializable",
     `set session characteristics as transaction isolation level serializable; ${incrementSql(1)}`,
@@ -140,7 +143,11 @@ test("the default rule does not rename the ids of the setup's rows", async () =>
 
 test("a rule that returns null in every interleaving passes, with a note that it checks nothing", async () => {
   expect(
-    await renderRace({ setup, ana: "update t set n = n + 1;", rule: "select max(n) > 0 from t where id = 3" }),
+    await renderRace({
+      setup,
+      ana: "update t set n = n + 1;",
+      rule: "select max(n) > 0 from t where id = 3",
+    }),
   ).toContain('Note: The rule "it is right" is null in every interleaving, so it checks nothing.');
 });
 
@@ -201,7 +208,9 @@ CREATE INDEX CONCURRENTLY ON public.notes (body);
 BEGIN; DELETE FROM public.notes; ROLLBACK;
 \unrestrict abc123`;
   const rule = String.raw`select count(*) = 1 from notes where body = e'it''s; -- a\ttab' and next is null`;
-  expect(await renderRace({ setup: dump, ana: "table notes for share;", rule })).toContain("good in all 2");
+  expect(await renderRace({ setup: dump, ana: "table notes for share;", rule })).toContain(
+    "good in all 2",
+  );
 });
 
 test("the report of a long interleaving shows the conflicting statements and the changed tables, and collapses the rest", async () => {
