@@ -41,8 +41,13 @@ test.for<[string, string, readonly string[], string?, string?]>([
   ["reads a balance through a view", `130 - ${readCy("balance", "everyone")}`, []],
   ["reads a column that follows a balance", `170 - ${readCy("doubled")}`, []],
   ["calls a built-in aggregate", `50 + ${aggregateCy("max")}`, [], "52"],
-  ["calls an aggregate whose name is overloaded, as by citext", `50 + ${aggregateCy("min")}`, []],
-  ["sorts instead of calling that aggregate", `50 + ${lowestOfCy}`, [], "52"],
+  [
+    "calls an aggregate whose name is overloaded, as by citext",
+    `50 + ${aggregateCy("min")}`,
+    [],
+    "52",
+  ],
+  ["sorts instead of calling an aggregate", `50 + ${lowestOfCy}`, [], "52"],
   ["reads a system column", `90 + 0 * length(${readCy("ctid::text")})`, []],
   ["reads a table that a write changes", "(select 90 + 20 * count(*) from history)", history],
   [
