@@ -22,7 +22,7 @@ test.for([
 ] as const)("if the publisher used %s, the error %j reports %s as missing", ([file, error, expected]) => {
   const parser = createTraceParser("/project");
   parser.add(`1 ${file.includes("/bin/") ? "execve" : "open"}("${file}", O_RDONLY) = 0`);
-  const accesses: Accesses = { machine: parser.finish().paths, project: new Map(), withoutGit: new Map(), hidden: new Map(), missedAbove: [], usedNetwork: false, probedStandardInput: false };
+  const accesses: Accesses = { machine: parser.finish().paths, project: new Map(), withoutGit: new Map(), hidden: new Map(), missedAbove: [], missedHomeLibrary: false, usedNetwork: false, probedStandardInput: false };
   const recorded = listSoftware({ accesses, readOnly: [] });
   expect(findMissingSoftware(recorded, { stderr: Buffer.from(error) })?.name).toBe(expected);
 });

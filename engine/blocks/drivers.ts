@@ -17,6 +17,9 @@ const firstLine = "# Executes the cells of a Receipts notebook.";
 /** The driver of 0.15.0. */
 const earlierPsqlDigests = ["0eafe64abe4abe34ecf703ba26b71c80f132c053a6ae36f82d1a17c2317a59ac"];
 
+/** The driver of 0.12.0 to 0.19.0. It lacks only the entry point `before_cell`. */
+const earlierPythonDigest = "1b6fe2c67187be5947102a8d26482c8f0fbf21887b2e30fac1fe635b4c1eeda2";
+
 /** Returns the current content for the path of a driver. */
 export function readDriver(file: string): Buffer {
   if (file.endsWith(psqlDriver)) return readFileSync(new URL("./run_cells.sh", import.meta.url));
@@ -25,7 +28,13 @@ export function readDriver(file: string): Buffer {
 
 /** Returns the digests of the drivers that this release and earlier ones copy to a path. */
 export function listDriverDigests(file: string): readonly string[] {
-  return [...(file.endsWith(psqlDriver) ? earlierPsqlDigests : []), sha256(readDriver(file))];
+  const earlier = file.endsWith(psqlDriver) ? earlierPsqlDigests : [earlierPythonDigest];
+  return [...earlier, sha256(readDriver(file))];
+}
+
+/** Returns whether a Python driver gives the same output as the current one, which a preview may then execute in its place. */
+export function behavesAsCurrentDriver(digest: string): boolean {
+  return digest === earlierPythonDigest || digest === sha256(readDriver(pythonDriver));
 }
 
 /** Returns the path of the driver, if the command needs one. */

@@ -63,7 +63,6 @@ test.for(anyMachine)(
       "birds/birds.csv": "mass\n3\n4\n",
       "birds/units.py": "grams = 1000\n",
     });
-    expect(wasPrepared()).toBe(machine.tracer);
     expect(previewed["stdout.txt"]).toContain("14000\n");
     expect(previewed["cell-output-1.svg"]).toContain("<svg");
     await expectAccepted(previewed);
@@ -72,27 +71,23 @@ test.for(anyMachine)(
 
 // matplotlib reads the variable when it is imported, and `this` prints then.
 test.for([
-  ["a later cell is edited", "import json", "import json\nprint(json.dumps([2]))", true],
-  ["an import is added", "import json", "import json\nimport csv\nprint(csv.excel)", true],
+  ["a later cell is edited", "import json", "import json\nprint(json.dumps([2]))"],
+  ["an import is added", "import json", "import json\nimport csv\nprint(csv.excel)"],
   [
     "a variable is set before an import",
     "import matplotlib",
     'import os\nos.environ["MPLBACKEND"] = "svg"\nimport matplotlib\nprint(matplotlib.get_backend())',
-    false,
   ],
-  ["an import is removed", "import sqlite3", 'import sys\nprint("sqlite3" in sys.modules)', false],
-  ["an import prints", "import this", "import this\nprint(2)", false],
-  ["the first import is the author's own", "import own", "import own\nprint(own.n)", false],
-] as const)(
-  "the preview equals the accepted result if %s",
-  async ([, before, after, isPrepared]) => {
-    newProject({ ...config, [post]: notebook("birds", before), "birds/own.py": "n = 1" });
-    await accept();
-    const previewed = await previewSave({ [post]: notebook("birds", after) });
-    expect(wasPrepared()).toBe(isPrepared);
-    await expectAccepted(previewed);
-  },
-);
+  ["an import is removed", "import sqlite3", 'import sys\nprint("sqlite3" in sys.modules)'],
+  ["an import prints", "import this", "import this\nprint(2)"],
+  ["the first import is the author's own", "import own", "import own\nprint(own.n)"],
+] as const)("the preview equals the accepted result if %s", async ([, before, after]) => {
+  newProject({ ...config, [post]: notebook("birds", before), "birds/own.py": "n = 1" });
+  await accept();
+  const previewed = await previewSave({ [post]: notebook("birds", after) });
+  expect(wasPrepared()).toBe(true);
+  await expectAccepted(previewed);
+});
 
 test.for(machines)(
   "a build executes a notebook again after a prepared process ($name)",
@@ -116,7 +111,7 @@ test.for(machines)(
     const server = `import { readdirSync } from "node:fs";
     import { refreshPreview } from ${JSON.stringify(new URL("../index.ts", import.meta.url))};
     (await refreshPreview({})).prepare();
-    const isImporting = () => readdirSync(process.env.TMPDIR, { recursive: true }).some((it) => it.endsWith("imports.log"));
+    const isImporting = () => readdirSync(process.env.TMPDIR, { recursive: true }).some((it) => it.endsWith("prepare_cells.py"));
     setInterval(() => isImporting() && process.kill(process.pid, "SIGKILL"), 20);`;
     const env = { ...process.env, TMPDIR: temporary };
     const { signal } = spawnSync(process.execPath, ["--input-type=module", "-e", server], { env });

@@ -11,7 +11,7 @@ import { compareWithPreviousDeploy } from "../publish/previous-deploy.ts";
 import { publish } from "../publish/publish.ts";
 import { withDigests } from "../runs/execution/execution.ts";
 import { readFiles, writeFiles } from "./files.testing.ts";
-import { changeFiles } from "./owned-directory.ts";
+import { changeFiles, checkWritable } from "./owned-directory.ts";
 import { formatRecord } from "./record.ts";
 
 /** Lets every change to the disk fail after some steps, as in a killed process. Returns whether that happened. */
@@ -229,4 +229,17 @@ describe("publishing over a copy of release 0.2.0", () => {
     }
     expect(steps).toBeGreaterThan(70);
   });
+});
+
+test("a file that another process replaces during a check is still owned", () => {
+  const directory = { base, record: path.join(base, ".owned") };
+  const writeCache = (text: string) =>
+    changeFiles(directory, { write: new Map([["reuse.json", Buffer.from(text)]]) });
+  writeCache("old");
+  // The listed files are read after the record.
+  const listed = () => {
+    if (fs.readFileSync(path.join(base, "reuse.json"), "utf8") === "old") writeCache("new");
+    return [];
+  };
+  expect(checkWritable({ ...directory, listed }, ["reuse.json"])).toEqual([]);
 });

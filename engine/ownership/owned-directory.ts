@@ -1,5 +1,6 @@
 import { existsSync, lstatSync, readdirSync, rmSync } from "node:fs";
 import path from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { describeFsError } from "@receipts/disk/fs-error.ts";
 import { deleteAbandonedStaging } from "@receipts/disk/staging.ts";
 import { replaceFiles } from "@receipts/disk/write.ts";
@@ -105,6 +106,22 @@ export function formatPath(base: string, name = ""): string {
 }
 
 function planChange(
+  directory: OwnedDirectory,
+  write: ReadonlyMap<string, Buffer | undefined>,
+  remove: FileChanges["remove"],
+) {
+  for (;;) {
+    const recorded = readRecord(directory.record);
+    try {
+      return planFromRecord(directory, write, remove);
+    } catch (error) {
+      // Another process, such as a development server, may have replaced a file since the record was read.
+      if (isDeepStrictEqual(readRecord(directory.record), recorded)) throw error;
+    }
+  }
+}
+
+function planFromRecord(
   directory: OwnedDirectory,
   write: ReadonlyMap<string, Buffer | undefined>,
   remove: FileChanges["remove"],

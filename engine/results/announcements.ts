@@ -23,6 +23,11 @@ export function findAnnouncements(lines: readonly string[]): readonly Announceme
   });
 }
 
+/** Returns whether an output has the name of an announced file. */
+export function isCellOutput(name: string): boolean {
+  return announcement.test(`[[file ${name}]]`);
+}
+
 /** Removes the announcements from the output of a JavaScript notebook, or the statements that print them from its script. */
 export function removeAnnouncements(text: string): string {
   return text

@@ -13,6 +13,10 @@ export type ChangeCheck = () => boolean | Promise<boolean>;
 const notSource =
   /\.(?:mdx?|markdown|log|sw[a-p])$|[~#]$|(?:^|\/)(?:\.(?:astro|idea|obsidian)\/|nohup\.out$)/;
 
+export function isSource(name: string): boolean {
+  return !notSource.test(name);
+}
+
 /** Notes the content of a project file, which may be missing. Any write to a large file counts as a change. */
 export function trackContent(name: string): ChangeCheck {
   const readVersion = () => {
@@ -41,7 +45,7 @@ export function trackSources(run: Run, runs: readonly Run[]): () => readonly str
     const view = createProjectViews(runs)(run);
     const sources = listSearchedDirectories(view)
       .flatMap((directory) => view.listEntries(directory))
-      .filter((name) => view.getKind(name) === "file" && !notSource.test(name));
+      .filter((name) => view.getKind(name) === "file" && isSource(name));
     return new Map(sources.map((name) => [name, getFileStamp(inRoot(name))]));
   };
   const before = readStamps();

@@ -13,13 +13,13 @@ export async function discoverRun(
   if (!getRunOptions(executed.run).isTraced) return executed;
   const { confirmInputs } = await import("./confirm.ts");
   const { run, execution } = await withoutSkippedMatches(executed, executor);
-  const confirmed = await confirmInputs(run, execution, executor);
+  const confirmed = await confirmInputs(run, execution, executor, context);
   const hasFailed =
     confirmed.differences.length > 0 || !isAsDeclared(confirmed.run, confirmed.execution);
   if (hasFailed) return confirmed;
   const repeated = await repeatRun(confirmed, executor, context);
-  // `add` has checked the times of the execution that it hands over.
-  if (context.isAccepting && context.first === undefined) {
+  // `add` has checked the times of the execution that it hands over, and a preview leaves them to `accept`.
+  if (context.isAccepting && !context.isPreview && context.first === undefined) {
     const { checkExecutedTimes } = await import("./time-dependence.ts");
     await checkExecutedTimes(repeated, executor);
   }

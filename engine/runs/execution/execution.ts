@@ -6,6 +6,7 @@ import { hasDigest, isBlank } from "../inputs/digest-keys.ts";
 import { passesAsInput, passesAsOutput } from "../inputs/passing-content.ts";
 import type { HiddenRepositories } from "./hidden-repositories.ts";
 import type { ProcessResult } from "./process.ts";
+import type { Accesses } from "./tracing/accesses.ts";
 import type { Footprint, TracedAccesses } from "./tracing/footprint.ts";
 
 /** The outputs of a run. File names are relative to the run's directory. */
@@ -15,7 +16,7 @@ export type RunOutputs = {
   readonly stderr: Buffer;
 };
 
-/** One execution of a run. `products` has only the declared outputs. */
+/** One execution of a run. `products` has only the declared outputs, and those that the cells of a prepared one announce. */
 export type Execution = RunOutputs &
   ProcessResult & {
     /** Other files that the command wrote, and inputs that it changed, by their path in the project. */
@@ -33,7 +34,9 @@ export type Execution = RunOutputs &
     /** The inputs that the command deleted or moved in its workspace. A cached execution does not have them. */
     readonly deletedInputs?: readonly string[];
     readonly traced?: TracedAccesses;
-    /** Whether the process was started before the inputs were saved. Only a development server uses such a result. */
+    /** If the command has failed under the tracer: this trace, and that of its observation if it had one. */
+    readonly failureTraces?: readonly Accesses[] | undefined;
+    /** Whether `prepare_cells.py` has started the process. Only a development server uses such a result. */
     readonly isPrepared?: true;
     /** Whether the command failed under the tracer, and this execution is the one without it. */
     readonly failsWhenTraced?: boolean;

@@ -1,79 +1,134 @@
-"""Usage: python3 prepare_cells.py LOG run_cells.py post.cells.py
+"""Usage: python3 prepare_cells.py COUNT run_cells.py post.cells.py
 
-Executes the imports at the start of a notebook, and waits until the notebook is saved. It
-then calls the driver, which finds those libraries loaded. Only imports that precede all other
-code are executed, so that nothing happens in another order than without this file.
+Executes the first COUNT cells of a notebook and the imports at the start of the next, and
+waits until the notebook is saved. It then executes the rest. Nothing happens in another order
+than without this file. The driver's code is that of the run_cells.py beside this file.
 
-Descriptor 3 is a socket. This program writes one byte when it is ready, reads one when the
-script has been saved, and writes another if it goes on. If the result could differ from that
-of a new process, it exits instead. It imports only modules that the driver imports too.
+Descriptor 3 is a socket. This program writes `y` when it is ready, reads one byte when the
+script has been saved, and writes another `y` if it goes on. If the result could differ from
+that of a new process, it writes `n` and exits instead.
 """
 
 from __future__ import annotations
 
 import ast
-import importlib
+import gc
+import importlib.machinery as machinery
+import linecache
 import os
 import sys
-from collections.abc import Iterator
-from typing import Any
+import types
+from collections.abc import Callable, Iterator
+from typing import Any, NoReturn
 
 CONTROL = 3
+COUNT = int(sys.argv[1])
+DRIVER, SCRIPT = map(os.path.abspath, sys.argv[2:])
+DIRECTORY = os.path.dirname(os.path.realpath(DRIVER))
+SEARCH_PATH = sys.path[1:]
 
 
 def main() -> None:
-    log = sys.argv[1]
+    with open(os.path.join(os.path.dirname(__file__), "run_cells.py"), encoding="utf-8") as file:
+        code = compile(file.read(), DRIVER, "exec", dont_inherit=True)
     del sys.argv[:2]
-    sys.path[0] = os.path.dirname(os.path.realpath(sys.argv[0]))
-    script = os.path.abspath(sys.argv[1])
-    driver = load_driver(os.path.abspath(sys.argv[0]))
-    # The session comes first, because its import hook seeds NumPy.
-    names = driver["prepare_session"](script)
-    driver["prepare_session"] = lambda _: names
-    loaded = preload(list(iterate_imports(driver, script)), script, log)
-    files = describe_libraries()
-    if not loaded:
-        os._exit(0)
-    os.write(CONTROL, b"r")
+    sys.path[0] = DIRECTORY
+    # Only Linux has a tracer, and other systems may ignore the case of a name.
+    if sys.platform == "linux":
+        sys.path_importer_cache[DIRECTORY] = ProbingFinder(
+            DIRECTORY,
+            (machinery.ExtensionFileLoader, machinery.EXTENSION_SUFFIXES),
+            (machinery.SourceFileLoader, machinery.SOURCE_SUFFIXES),
+            (machinery.SourcelessFileLoader, machinery.BYTECODE_SUFFIXES),
+        )
+    exec(code, {"__name__": "__main__", "__file__": DRIVER, "before_cell": before_cell})
+
+
+class ProbingFinder(machinery.FileFinder):
+    """Looks for each module by name. A listing would make every unused file a possible input."""
+
+    def find_spec(
+        self, fullname: str, target: types.ModuleType | None = None
+    ) -> machinery.ModuleSpec | None:
+        base = os.path.join(self.path, fullname.rpartition(".")[2])
+        found = [it for it in ["", *machinery.all_suffixes()] if os.path.exists(base + it)]
+        if found != [".py"] or not os.path.isfile(base + ".py"):
+            return super().find_spec(fullname, target) if found else None
+        loader = machinery.SourceFileLoader(fullname, base + ".py")
+        spec = machinery.ModuleSpec(fullname, loader, origin=loader.path)
+        spec.has_location = True
+        return spec
+
+
+def before_cell(at: int, cells: list[Any], read_cells: Callable[[], list[Any]]) -> list[Any]:
+    """Returns the cells with which the driver continues."""
+    if at not in (0, COUNT):
+        return cells
+    try:
+        imports = list(iterate_imports(cells[at]))
+        module = ast.Module(imports, [])
+        exec(compile(module, SCRIPT, "exec", dont_inherit=True), {"__name__": "__main__"})
+    except BaseException:
+        give_up()
+    if at == 0:
+        # Python would otherwise search all objects of the libraries for garbage when it exits.
+        gc.freeze()
+    if at != COUNT:
+        return cells
+    libraries = describe_libraries()
+    os.write(CONTROL, b"y")
     if not os.read(CONTROL, 1):
         os._exit(0)
-    saved = list(map(describe_statement, iterate_imports(driver, script)))
-    if saved[: len(loaded)] != loaded or describe_libraries() != files:
-        os._exit(0)
-    importlib.invalidate_caches()
+    saved = read_cells()
+    if len(saved) <= at or saved[:at] != cells[:at] or saved[at].name != cells[at].name:
+        give_up()
+    if not (is_invalid(saved[at]) or starts_with(saved[at], imports)):
+        give_up()
+    if describe_libraries() != libraries or describe_files(SEARCH_PATH) != INSTALLED:
+        give_up()
+    linecache.cache.pop(SCRIPT, None)
     os.write(CONTROL, b"y")
-    driver["main"]()
+    return saved
 
 
-def load_driver(file: str) -> dict[str, Any]:
-    """Executes the driver without its last statement, which would call `main`."""
-    with open(file, encoding="utf-8") as source:
-        tree = ast.parse(source.read(), file)
-    tree.body.pop()
-    driver: dict[str, Any] = {"__name__": "__main__", "__file__": file}
-    exec(compile(tree, file, "exec", dont_inherit=True), driver)
-    return driver
+def give_up() -> NoReturn:
+    try:
+        os.write(CONTROL, b"n")
+    finally:
+        os._exit(0)
 
 
-def iterate_imports(driver: dict[str, Any], script: str) -> Iterator[ast.stmt]:
+def parse(cell: Any) -> list[ast.stmt] | None:
+    try:
+        return ast.parse(cell.code, SCRIPT).body
+    except SyntaxError:
+        return None
+
+
+def is_invalid(cell: Any) -> bool:
+    """Returns whether a cell stops the notebook before it executes anything."""
+    return parse(cell) is None and not cell.may_fail
+
+
+def starts_with(cell: Any, imports: list[ast.stmt]) -> bool:
+    # A library's warning quotes the line, but only in standard error, which is no result.
+    statements = (parse(cell) or [])[: len(imports)]
+    return list(map(ast.dump, statements)) == list(map(ast.dump, imports))
+
+
+def iterate_imports(cell: Any) -> Iterator[ast.stmt]:
     """Yields the statements before the first one that is not an import of installed modules."""
-    with open(script, encoding="utf-8") as source:
-        cells = list(driver["split_cells"](source.read()))
-    for cell in cells:
-        try:
-            statements = ast.parse(cell.code, script).body
-        except SyntaxError:
+    # The driver must see the error of a cell that may fail.
+    for statement in [] if cell.may_fail else parse(cell) or []:
+        if isinstance(statement, ast.Import):
+            modules = [alias.name for alias in statement.names]
+        elif isinstance(statement, ast.ImportFrom) and statement.level == 0:
+            modules = [statement.module or ""]
+        else:
             return
-        for statement in statements:
-            if isinstance(statement, ast.Import):
-                modules = [alias.name for alias in statement.names]
-            elif isinstance(statement, ast.ImportFrom) and statement.level == 0:
-                modules = [statement.module or ""]
-            else:
-                return
-            if not all(is_installed(name.partition(".")[0]) for name in modules):
-                return
-            yield statement
+        if not all(is_installed(name.partition(".")[0]) for name in modules):
+            return
+        yield statement
 
 
 def is_installed(name: str) -> bool:
@@ -89,34 +144,19 @@ def is_installed(name: str) -> bool:
     )
 
 
-def preload(statements: list[ast.stmt], script: str, log: str) -> list[str]:
-    """Returns the executed statements, or none if they printed: that text belongs to a cell."""
-    target, original = os.open(log, os.O_WRONLY | os.O_CREAT), os.dup(1)
-    os.dup2(target, 1)
-    module = ast.Module(statements, [])
-    exec(compile(module, script, "exec", dont_inherit=True), {"__name__": "__main__"})
-    sys.stdout.flush()
-    os.dup2(original, 1)
-    os.close(original)
-    os.close(target)
-    return [] if os.path.getsize(log) > 0 else list(map(describe_statement, statements))
-
-
-def describe_statement(statement: ast.stmt) -> str:
-    # A library's warning quotes the line.
-    return ast.dump(statement, include_attributes=True)
-
-
 def describe_libraries() -> list[object]:
-    """Returns a value that changes if a package is installed, or a loaded module is edited."""
+    """Returns a value that changes if a loaded module is edited."""
     modules = [getattr(module, "__dict__", {}) for module in list(sys.modules.values())]
-    files = [*sys.path[1:], *(names.get("__file__") for names in modules)]
-    stats = [os.stat(it) for it in files if isinstance(it, str) and is_library_file(it)]
+    files = [names.get("__file__") for names in modules]
+    return describe_files([it for it in files if isinstance(it, str) and it != SCRIPT])
+
+
+def describe_files(files: list[str]) -> list[object]:
+    stats = [os.stat(it) for it in files if os.path.exists(it)]
     return [(stat.st_ino, stat.st_ctime_ns) for stat in stats]
 
 
-def is_library_file(file: str) -> bool:
-    return file != sys.modules["__main__"].__file__ and os.path.exists(file)
-
+# This changes when a package is installed.
+INSTALLED = describe_files(SEARCH_PATH)
 
 main()
