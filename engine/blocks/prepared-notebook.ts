@@ -1,7 +1,8 @@
+import { globSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { isNotebook } from "../paths/block-scripts.ts";
-import { root } from "../project.ts";
+import { inRoot, root } from "../project.ts";
 import { findAnnouncements } from "../results/announcements.ts";
 import type { Execution } from "../runs/execution/execution.ts";
 import {
@@ -60,6 +61,8 @@ function canPrepare(run: Run, inputs: InputContents): boolean {
   const driver = inputs.get(`${run.id}/${pythonDriver}`);
   const isPlain = isNotebook(run) && run.command[1] === pythonDriver && !run.recorded;
   if (!isPlain || !run.observed || run.requires.length > 0 || !driver) return false;
+  // `prepare_cells.py` does not look for the metadata of packages here.
+  if (globSync("*.{dist,egg}-info", { cwd: inRoot(run.directory) }).length > 0) return false;
   return behavesAsCurrentDriver(getContentDigest(driver));
 }
 

@@ -18,7 +18,10 @@ import {
 
 const equipped = allMachines.filter(({ tracer, sandbox }) => tracer && sandbox);
 
-const first = `rows = open("a.csv").read()
+// Many libraries look up a package's version, for which Python would list the notebook's directory.
+const first = `import importlib.metadata
+list(importlib.metadata.distributions(name="wren"))
+rows = open("a.csv").read()
 class Formula:
     def _repr_latex_(self): return "$x$"`;
 const withCell = (cell: string, above = first) => ({ [post]: formatNotebook([above, cell]) });

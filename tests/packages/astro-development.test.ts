@@ -271,3 +271,43 @@ test("the log names a cell that never ends, and a waiting request gets its corre
   save("echo $((3 * 111))");
   expect(await waiting).toContain("333");
 });
+
+test("a saved post is updated in place, and keeps its scroll position through a slow cell and an error", async () => {
+  const save = (code: string, prose = "") =>
+    write(
+      "src/posts/cells.mdx",
+      `---\nreceipt: cells\n---\n${"A line.\n\n".repeat(80)}${prose}\n\n~~~{sh}\n${code}\n~~~\n\nThe end.\n`,
+    );
+  const draw = (width: number) =>
+    `echo $((${width} * 111)); echo '<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="9"/>' >a.svg`;
+  const picture = '<Picture run="cells" alt="A bar." />';
+  save(draw(2), picture);
+  await expectPage("posts/cells", /222/);
+  const page = await browser?.newPage();
+  if (page === undefined) throw new Error("no browser");
+  const connected = page.waitForEvent("console", (it) => it.text() === "[vite] connected.");
+  await page.goto(`${url}posts/cells`, { waitUntil: "networkidle" });
+  await connected;
+  // A reload would lose the name.
+  await page.evaluate("document.body.dataset.name = 'kept'; scrollTo(0, 400)");
+  const expectText = (selector: string, text: string) =>
+    expect
+      .poll(() => page.locator(selector).allTextContents())
+      .toEqual([expect.stringContaining(text)]);
+  save("sleep 1000", picture);
+  await expectText("html > [role=status]", "Running");
+  save("mistake", picture);
+  await expectText("html > [role=alert]", "mistake: not found");
+  save(draw(3), `A new sentence.\n\n${picture}`);
+  await expectText("samp", "333");
+  await expectText("main", "A new sentence.");
+  await expect.poll(() => page.evaluate("document.images[0].naturalWidth")).toBe(3);
+  await expect.poll(() => page.locator("html > [role]").count()).toBe(0);
+  expect(await page.evaluate("[document.body.dataset.name, scrollY]")).toEqual(["kept", 400]);
+  // A site's scripts may have to decorate a new listing.
+  save(`${draw(3)}\n~~~\n\n~~~{sh}\necho again`, picture);
+  await page.waitForFunction(
+    "!document.body.dataset.name && document.body.textContent.includes('again')",
+  );
+  await page.close();
+});

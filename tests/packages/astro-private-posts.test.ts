@@ -55,8 +55,8 @@ async function serve(...flags: readonly string[]) {
     });
   const address = /http:\/\/localhost:\d+\//;
   await expect.poll(() => output).toMatch(address);
-  return async (name: string) => {
-    const response = await fetch(`${address.exec(output)?.[0]}${name}`);
+  return async (name: string, headers = {}) => {
+    const response = await fetch(`${address.exec(output)?.[0]}${name}`, { headers });
     return { name, status: response.status, text: await response.text() };
   };
 }
@@ -84,6 +84,12 @@ test("a server that others can reach serves the site, but no private or undecide
   ])
     expect(await get(name)).toMatchObject({ status: 403 });
   expect(await get("pay")).toMatchObject({ status: 503 });
+  // A page that is updated in place requests itself again.
+  const update = { accept: "text/html", "cache-control": "max-age=0", "sec-fetch-dest": "empty" };
+  expect(await get("pay", update)).toMatchObject({
+    status: 503,
+    text: expect.not.stringContaining("total 13"),
+  });
   expect(await get("receipts/artifacts/pay/stdout.txt")).toMatchObject({ status: 404 });
 });
 

@@ -115,6 +115,14 @@ export const benchmarkTitles = {
       title: "`receipts rerun --all`: 200 runs, all executed",
       reference: "`dvc repro --force` on the same steps",
     },
+    "manifest/pandas-chart": {
+      title: "a chart's new title below a cell that takes 4 s, until the page shows it",
+      reference: "an edit of the slow cell",
+    },
+    "manifest/pandas-typo": {
+      title: "a typo below a cell that takes 4 s, until the page shows the error",
+      reference: "a new title in the same cell",
+    },
     "manifest/pandas-save-5": {
       title: "a saved cell that imports pandas, until the page shows it: 5 posts",
       reference: "saved prose",

@@ -109,6 +109,14 @@ export const benchmarkTitles: BenchmarkTitles = {
       title: "`receipts rerun --all`：コマンド200件をすべて実行",
       reference: "同じステップに対する`dvc repro --force`",
     },
+    "manifest/pandas-chart": {
+      title: "4秒かかるセルの下でグラフのタイトルを変更してから、ページへの反映まで",
+      reference: "遅いセルそのものを編集した場合",
+    },
+    "manifest/pandas-typo": {
+      title: "4秒かかるセルの下で入力ミスをしてから、ページにエラーが出るまで",
+      reference: "同じセルでタイトルを変更した場合",
+    },
     "manifest/pandas-save-5": {
       title: "pandasをインポートするセルの保存からページへの反映まで：記事5件",
       reference: "文章だけを保存した場合",

@@ -26,6 +26,7 @@ COUNT = int(sys.argv[1])
 DRIVER, SCRIPT = map(os.path.abspath, sys.argv[2:])
 DIRECTORY = os.path.dirname(os.path.realpath(DRIVER))
 SEARCH_PATH = sys.path[1:]
+FIND_DISTRIBUTIONS: Any = machinery.PathFinder.find_distributions
 
 
 def main() -> None:
@@ -41,6 +42,8 @@ def main() -> None:
             (machinery.SourceFileLoader, machinery.SOURCE_SUFFIXES),
             (machinery.SourcelessFileLoader, machinery.BYTECODE_SUFFIXES),
         )
+        finder: Any = machinery.PathFinder
+        finder.find_distributions = staticmethod(find_distributions)
     exec(code, {"__name__": "__main__", "__file__": DRIVER, "before_cell": before_cell})
 
 
@@ -58,6 +61,15 @@ class ProbingFinder(machinery.FileFinder):
         spec = machinery.ModuleSpec(fullname, loader, origin=loader.path)
         spec.has_location = True
         return spec
+
+
+def find_distributions(context: Any = None) -> Any:
+    """Keeps `importlib.metadata` from listing the notebook's directory, which has no packages."""
+    from importlib.metadata import DistributionFinder
+
+    context = context or DistributionFinder.Context()
+    path = [it for it in context.path if it != DIRECTORY]
+    return FIND_DISTRIBUTIONS(DistributionFinder.Context(**{**vars(context), "path": path}))
 
 
 def before_cell(at: int, cells: list[Any], read_cells: Callable[[], list[Any]]) -> list[Any]:
@@ -100,7 +112,7 @@ def give_up() -> NoReturn:
 
 def parse(cell: Any) -> list[ast.stmt] | None:
     try:
-        return ast.parse(cell.code, SCRIPT).body
+        return list(ast.parse(cell.code, SCRIPT).body)
     except SyntaxError:
         return None
 
