@@ -38,9 +38,11 @@ test.each([
   ["Statut", "Validé", "Annulé", canceled],
   ["状態", "完了", "取引キャンセル", canceled],
   ["Cancelled", "FALSE", "TRUE", canceled],
-  ["Fee", "0.00", "4.00", "a fee"],
-  ["Amount (fee)", "", "$0.25", "a fee"],
-  ["Source fee (EUR)", "0", "6.80", "a fee"],
+  ["Fee", "0.00", "4.00", "a fee or a tip"],
+  ["Amount (fee)", "", "$0.25", "a fee or a tip"],
+  ["Source fee (EUR)", "0", "6.80", "a fee or a tip"],
+  ["Gratuity", "", "6.00", "a fee or a tip"],
+  ["Qty", "1", "6", "a quantity"],
   ["Split", "50/50", "60/40", "an unequal split"],
 ])("the column %j with %j and %j is refused for %s", async (headers, first, second, meaning) => {
   expect(await convert(headers, [`10,${first}`, `7,${second}`])).toMatchObject({

@@ -50,7 +50,7 @@ export async function tryForUpdate(
   let race: RaceResult | undefined;
   let verdict = createNegativeVerdict(
     "not applicable",
-    "the diagnosis found no stale read without that lock",
+    "the calls send no stale read without that lock, and no read inside a function is tried",
   );
   for (let [round, reads] = [0, staleReads]; round < lockRoundsMax; round += 1) {
     const lockedCount = lockedReads.length;
