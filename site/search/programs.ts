@@ -2,7 +2,7 @@
 export type NamedProgram = {
   /** The name as the query has it, such as "yichus race". */
   readonly name: string;
-  /** The addresses of the program's manuals. The first is that of its quick start. */
+  /** The addresses of the program's manuals, each of which opens with its quick start. */
   readonly manuals: readonly string[];
   readonly rest: string;
 };

@@ -5,7 +5,6 @@ import { tokenizeQuery } from "./tokens.ts";
 // A reader may ask in any language on any page, so the rules of all languages apply.
 const allTerms = Object.values(searchTerms);
 const stopWords = new Set(allTerms.flatMap((terms) => terms.stopWords));
-const startWords = new Set(allTerms.flatMap((terms) => terms.startWords));
 const matchNothing = "(?!)";
 const joinPatterns = (kind: "questionPatterns" | "grammarPatterns") =>
   new RegExp(allTerms.flatMap((terms) => terms[kind]).join("|") || matchNothing, "u");
@@ -34,11 +33,6 @@ export function listSubjectWords(
   return splitWords(query.replaceAll(/[?？]/g, " "))
     .flatMap((word) => splitSentence(word, isKnown))
     .filter((word) => !isStopWord(word));
-}
-
-/** Checks whether a text has no subject, or only asks how to begin. */
-export function asksForStart(text: string): boolean {
-  return listSubjectWords(text, () => false).every((word) => startWords.has(word.toLowerCase()));
 }
 
 /** Checks whether a word starts with a particle or an ending. */

@@ -41,6 +41,8 @@ test.for([
     ["ledger"],
     [],
   ],
+  ["a word finds its other forms", "deployed", ["f"], [], []],
+  ["the start of a word finds it, although its stem is shorter", "deployi", ["f"], [], []],
   ["a misspelled word matches approximately", "wattermark", ["d"], [], ["wattermark"]],
   [
     "a Japanese phrase matches approximately if a page contains part of it",
@@ -164,4 +166,29 @@ test("an excerpt omits the table rows above its match", () => {
   expect(getExcerpt("Command · Purpose\nmigrate · Upgrade a ledger", "upgrade", 180)).toBe(
     "migrate · Upgrade a ledger",
   );
+});
+
+test("the excerpt shows another form of the query's word", () => {
+  expect(getExcerpt("It is a ledger.\nInstall it first.", "installation", 180)).toBe(
+    "Install it first.",
+  );
+});
+
+test.for([
+  ["yichus deadlock", "docs/race/"],
+  ["yichus headroom", "docs/admit/"],
+  ["yichus interleave deadlock", "docs/interleave/"],
+] as const)("the third result for %s is the quick start %s", ([query, quickStart]) => {
+  const texts = { admit: "headroom", race: "deadlock", interleave: "a deadlock of models" };
+  const find = createSearch(
+    Object.entries(texts).flatMap(([manual, text]) =>
+      ["", "a/", "b/", "c/"].map((page) => ({
+        address: `docs/${manual}/${page}`,
+        title: "",
+        heading: "",
+        text: page && text,
+      })),
+    ),
+  );
+  expect(find(query).sections.findIndex(({ address }) => address === quickStart)).toBe(2);
 });

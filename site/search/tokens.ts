@@ -10,6 +10,7 @@ const segmentPattern = new RegExp(
   "gu",
 );
 const unspacedStart = new RegExp(`^[${unspacedLetters}]`, "u");
+const stemmers = new Set(Object.values(searchTerms).flatMap((terms) => terms.stemmers));
 
 /**
  * Returns the index terms of a text: its words in lower case. For scripts without spaces, such as Japanese, the terms
@@ -29,6 +30,11 @@ export function tokenizeQuery(query: string): readonly string[] {
   return splitSegments(query).flatMap((segment) =>
     isUnspaced(segment) && segment.length > 1 ? toBigrams(segment) : [segment],
   );
+}
+
+/** Returns the stem that the forms of a word share. */
+export function getStem(token: string): string {
+  return [...stemmers].reduce((word, stem) => stem(word), token);
 }
 
 /** Checks whether a token is in a script that is written without spaces. */

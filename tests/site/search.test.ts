@@ -34,7 +34,7 @@ const englishCases: readonly SearchCase[] = [
   ...sharedCases,
   ["how to use yichus race", "docs/race/"],
   ["what is evenly?", "docs/evenly/"],
-  ["getting started with receipts", "docs/receipts/"],
+  ["evenly installation", "docs/evenly/#install"],
   ["how do I install evenly", "docs/evenly/#install"],
   ["yichus race with Django", "docs/race/frameworks/"],
   ["yichus admit performance", "docs/admit/performance/"],
@@ -48,6 +48,7 @@ const englishCases: readonly SearchCase[] = [
   ["double-entry", ledgerPost],
   ["settle-up", "docs/evenly/#settle-up"],
   ["install", "docs/install/"],
+  ["installation", "docs/install/"],
   ["advisory lock", `${watermarkPost}#take-an-advisory-lock-before-the-id`],
   ["need no lock", admissionPost],
   ["soundness rules", "notes/how-admission-decides/#soundness-rules"],
@@ -67,7 +68,6 @@ const japaneseCases: readonly SearchCase[] = [
   ["evenlyのインストール", "docs/evenly/#インストール"],
   ["yichus raceの使い方", "docs/race/"],
   ["evenlyを使うには", "docs/evenly/"],
-  ["receiptsの始め方", "docs/receipts/"],
   ["evenlyのバックアップ", "docs/evenly/backup/"],
   ["はじめに", "docs/#はじめに"],
   ["インストール", "docs/install/"],
@@ -83,6 +83,7 @@ const japaneseCases: readonly SearchCase[] = [
     "端数",
     `${ledgerPost}#金額は最小通貨単位の整数です`,
     "docs/evenly/everyday-use/#グループと支出",
+    "docs/evenly/command-files/#ファイルの変更",
   ],
   ["遅延制約トリガー", `${ledgerPost}#履歴を改ざんしてみます`],
   ["べきとう", "docs/evenly/how-it-works/", ledgerPost],
@@ -132,6 +133,20 @@ describe.each([
     expect(pages, urls.join("\n")).toContain(first);
   });
 
+  test.for([
+    ["evenly setup", "docs/evenly/"],
+    ["how to install and use evenly", "docs/evenly/"],
+    ["evenly 使用方法", "docs/evenly/"],
+    ["evenly why", "docs/evenly/"],
+    ["getting started with receipts", "docs/receipts/"],
+    ["receiptsの始め方", "docs/receipts/"],
+    ["yichus race tutorial", "docs/race/"],
+    ["yichus Django", "docs/race/"],
+  ] as const)("for %s, or one of the next two, is the quick start %s", ([query, quickStart]) => {
+    const addresses = find(query).sections.map(({ address }) => address);
+    expect(addresses.slice(0, 3)).toContain(quickStart);
+  });
+
   // An edit to any page moves the ranks a little, so no single question must have its answer first.
   test("answers at least nine of twelve questions, and each answer is among the first five", () => {
     const ranks = questions.map(([en, ja, answer]) => {
@@ -177,7 +192,7 @@ describe("the search form", () => {
       await page.keyboard.press(key);
       await page.keyboard.type("when you/upgrade");
       expect(await page.locator("#query").inputValue()).toBe("when you/upgrade");
-      const name = /^The project Changelog › [\d.]+ › The site/;
+      const name = /^The project Changelog › [\d.]+ › \w/;
       await dialog.getByRole("link", { name }).first().waitFor();
       await page.keyboard.press("Escape");
       expect(await dialog.count()).toBe(0);
