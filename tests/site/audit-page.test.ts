@@ -127,7 +127,7 @@ async function startEndlessAudit(): Promise<void> {
 }
 
 async function getRowText(row: string): Promise<string> {
-  const parts = page.locator(`audit-here tr:is([data-row="${row}"], [data-reasons="${row}"])`);
+  const parts = page.locator(`audit-here :is([data-row="${row}"], [data-reasons="${row}"])`);
   return (await parts.allTextContents()).join("");
 }
 
@@ -178,6 +178,11 @@ test("an audit that is started by keyboard passes, and its report can be copied 
   await expect
     .poll(() => page.evaluate(() => navigator.clipboard.readText()))
     .toContain("Not checked:");
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(
+    new RegExp(
+      `reruns +partly +${listRerunnable(audited).length} of ${audited.runs.length} runs reproduced`,
+    ),
+  );
   await expectLegibleInUse(fullSite, ["html"]);
   expect(consoleErrors).toEqual([]);
 });
@@ -264,9 +269,6 @@ test("the audit detects a reader's edit to a published result and attributes it 
   await toggleOption("Include pages");
   expect(await runAudit()).toContain("You changed artifacts/admission/escrow/stdout.txt yourself.");
   expect(await findRowsWithMark("bad")).toEqual(["admission/escrow bad/good"]);
-  const getWidth = async (selector: string) =>
-    (await page.locator(`audit-here ${selector}`).boundingBox())?.width;
-  expect(await getWidth("[data-reasons] td")).toBe(await getWidth("thead"));
   await page.locator("forge-file button").press("Enter");
   await expect.poll(() => indicator.textContent()).toContain("Output matches");
   expect(await field.evaluate((element) => element === document.activeElement)).toBe(true);
@@ -277,7 +279,7 @@ test("if the manifest cannot be read, the audit says only that, and that it has 
   await openAuditPage();
   await page.locator("audit-here button.go").press("Enter");
   await getStatus().getByText("The manifest could not be read").waitFor();
-  expect(await page.locator("audit-here .found > *").allTextContents()).toEqual([
+  expect(await page.locator("audit-here :is(.problems, .found) > *").allTextContents()).toEqual([
     expect.stringContaining("deploy-manifest.json is not a JSON object"),
     expect.stringContaining("deploy-manifest.json"),
   ]);
@@ -323,7 +325,7 @@ test("the ledger runs are included by default, and can be skipped", async () => 
 });
 
 test("an altered program marks the runs whose outputs change as bad", async () => {
-  page = await openIsolatedTab(fullSite);
+  page = await openIsolatedTab(fullSite, { permissions: ["clipboard-read", "clipboard-write"] });
   const scripts = readdirSync(path.join(reducedSite.directory, "_astro")).filter((name) =>
     name.endsWith(".js"),
   );
@@ -347,7 +349,6 @@ test("an altered program marks the runs whose outputs change as bad", async () =
     expect.stringMatching(/^failed .* 1 run produced different output\. Rerunning programs/),
   );
   expect(texts).toEqual([...new Set(texts)]);
-  expect(await isTableVisible()).toBe(true);
   const admissions = rerunnableRuns.filter(({ id }) => id.startsWith("admission/"));
   expect(await findRowsWithMark("bad")).toEqual([
     ...nightly("pages bad/none"),
@@ -360,12 +361,17 @@ test("an altered program marks the runs whose outputs change as bad", async () =
     readSiteFile("artifacts/admission/escrow/admission.json").toString(),
   );
   expect(await downloadFile("here-admission.json")).toContain('"schema": "yichus.admission/9"');
+  await page.getByText("Copy the report as text").press("Enter");
+  await page.getByText("Copied.").waitFor();
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(
+    /^failed: .*reruns +failed/s,
+  );
 });
 
 /** Downloads a file from the row of `admission/escrow`, and returns its text. */
 async function downloadFile(name: string): Promise<string> {
   const download = page.waitForEvent("download");
-  await page.locator(`tr[data-reasons="admission/escrow"] a[download="${name}"]`).press("Enter");
+  await page.locator(`[data-reasons="admission/escrow"] a[download="${name}"]`).press("Enter");
   return readFile(await (await download).path(), "utf8");
 }
 
@@ -472,12 +478,17 @@ test("during the reruns, the progress is beside the button, and matching files a
   expect(Math.abs(Number(bar?.y) - Number(button?.y))).toBeLessThan(Number(button?.height));
 });
 
-test("a changed file fails the audit and unfolds the table before the reruns end", async () => {
-  editSiteFiles(["artifacts/ledger/rebuild/rebuild.json"], (text) => `${text} `);
+test("on a phone, a changed file fails the audit before the reruns end, and is named once, directly below the verdict", async () => {
+  const name = "artifacts/ledger/rebuild/rebuild.json";
+  editSiteFiles([name], (text) => `${text} `);
+  page = await openFreshTab({ viewport: { width: 390, height: 844 } });
   await openAuditPage();
   await startEndlessAudit();
   expect(await getStatus().textContent()).toMatch(/^failed \d file problems? w\w+ found\./);
-  expect(await isTableVisible()).toBe(true);
+  const verdict = await getStatus().boundingBox();
+  const problem = await page.locator("audit-here p", { hasText: name }).boundingBox();
+  expect(Number(problem?.y) - Number(verdict?.y) - Number(verdict?.height)).toBeLessThan(30);
+  expect((await page.locator("audit-here").innerText()).split(name)).toHaveLength(2);
 });
 
 test("stopping the audit marks the unchecked runs as unknown", async () => {
@@ -487,6 +498,7 @@ test("stopping the audit marks the unchecked runs as unknown", async () => {
   await page.locator("audit-here .not-checked").waitFor();
   expect(await getStatus().textContent()).toMatch(/^not finished You stopped the audit/);
   expect((await findRowsWithMark("unknown")).length).toBe(rerunnableRuns.length);
+  expect(await page.locator("audit-here .problems > *").count()).toBe(0);
   expect(await isTableVisible()).toBe(false);
   expect(await isFocused("button.go")).toBe(true);
 });
@@ -513,8 +525,8 @@ test.for([
     await page.locator("audit-here button.stop").press("Enter");
     await getStatus().getByText(stopped).waitFor();
     expect(await getStatus().textContent()).toBe(expected);
-    expect(await page.locator("audit-here .found b").allTextContents()).toEqual(
-      changed.map((name) => `changed: ${name}`),
+    expect(await page.locator("audit-here .problems p").allTextContents()).toEqual(
+      changed.map((name) => expect.stringContaining(`changed: ${name}`)),
     );
   },
 );

@@ -19,6 +19,7 @@ import { createProgressMeter, createTask } from "../widget/task.ts";
 import type { AuditedRun, AuditModule } from "./audit-module.ts";
 import { createInputEditor, type InputEditor } from "./input-editor.ts";
 import { createOptionsForm } from "./options-form.ts";
+import { createProblemLine, explainFiles, explainRun } from "./problems.ts";
 import { createReportFooter } from "./report-footer.ts";
 import {
   type BrowserAuditOptions,
@@ -28,7 +29,7 @@ import {
 } from "./run-checks.ts";
 import { fetchSiteSize } from "./site-size.ts";
 import { summarizeAudit, summarizeUnfinishedAudit } from "./summary.ts";
-import { createAuditTable, createProblemLine } from "./table.ts";
+import { createAuditTable } from "./table.ts";
 import { getUnavailableVerdict } from "./verdicts.ts";
 
 const messages = auditMessages[pageLanguage];
@@ -48,6 +49,7 @@ defineWidget("audit-here", (host) => {
     workers: JSON.parse(host.dataset["workers"] ?? "{}"),
     status: createStatusArea(),
     meter: createProgressMeter(),
+    problemsArea: element("div", "problems"),
     resultsArea: element("div", "found"),
   };
   const form = createOptionsForm(createSourceEditor(state));
@@ -57,7 +59,8 @@ defineWidget("audit-here", (host) => {
   const update = (): void => {
     const isOutdated =
       auditedOptions !== undefined && auditedOptions !== JSON.stringify(form.read());
-    for (const part of [state.status, state.resultsArea]) part.hidden = isOutdated;
+    for (const part of [state.status, state.problemsArea, state.resultsArea])
+      part.hidden = isOutdated;
     if (outdatedNotice.hasChildNodes() === isOutdated) return;
     showStatus(outdatedNotice, ...(isOutdated ? [messages.optionsChanged] : []));
   };
@@ -82,6 +85,7 @@ defineWidget("audit-here", (host) => {
     host,
     buttonRow(startButton, stopButton, state.meter.host),
     state.status,
+    state.problemsArea,
     outdatedNotice,
     notice,
     form.host,
@@ -98,6 +102,8 @@ type AuditState = {
   readonly workers: Readonly<Record<string, string>>;
   readonly status: HTMLElement;
   readonly meter: ReturnType<typeof createProgressMeter>;
+  /** Directly below the verdict, in `status`. */
+  readonly problemsArea: HTMLElement;
   readonly resultsArea: HTMLElement;
 };
 
@@ -107,7 +113,8 @@ async function runAudit(
   signal: AbortSignal,
   state: AuditState,
 ): Promise<void> {
-  const { base, titles, status, meter, resultsArea } = state;
+  const { base, titles, status, meter, problemsArea, resultsArea } = state;
+  setContent(problemsArea);
   setContent(resultsArea);
   const insecureMessage = getInsecureContextMessage();
   showStatus(status, insecureMessage ?? messages.starting);
@@ -116,7 +123,7 @@ async function runAudit(
   const { run, end } = createCommandRunner();
   try {
     const module = withWorkers(await loadAudit(base), state.workers);
-    const results = createAuditTable(titles, signal);
+    const results = createAuditTable(titles);
     const auditResult = await runBrowserAudit(options, {
       module,
       base,
@@ -129,8 +136,16 @@ async function runAudit(
       },
       onProgress: (kind, done, total) => meter.show(done, total, messages[kind](done, total)),
       onPause: () => showStatus(status, messages.rateLimited),
-      onFiles: results.showFiles,
-      onRun: results.showRun,
+      onFiles(files) {
+        results.showFiles(files);
+        setContent(problemsArea, explainFiles(files));
+      },
+      onRun(manifestRun, verdict) {
+        results.showRun(manifestRun, verdict);
+        // The verdict explains the runs that the reader has stopped.
+        if (!signal.aborted || verdict.mark !== "unknown")
+          problemsArea.append(...explainRun(manifestRun, verdict));
+      },
       onPartialResult: (result) => showPartialResult(status, result),
     });
     const { tampered } = options;
@@ -162,15 +177,19 @@ async function runAudit(
 }
 
 /** Says only that the manifest cannot be read, because nothing else can be checked without it. */
-function showUnreadableManifest({ status, resultsArea }: AuditState, report: AuditReport): void {
+function showUnreadableManifest(
+  { status, problemsArea, resultsArea }: AuditState,
+  report: AuditReport,
+): void {
   const mark = report.status === 1 ? "bad" : "unknown";
   setContent(status, verdictLine(mark, messages.results[mark], messages.manifestUnreadable));
-  setContent(resultsArea, report.problems.map(createProblemLine));
+  setContent(problemsArea, report.problems.map(createProblemLine));
+  setContent(resultsArea);
 }
 
 /** Says that the audit was stopped. A difference that it had already found still fails it. */
 function showInterruption(
-  { status, resultsArea }: AuditState,
+  { status, problemsArea, resultsArea }: AuditState,
   { differences }: InterruptedAudit,
   tamperNotes: readonly string[],
 ): void {
@@ -181,7 +200,8 @@ function showInterruption(
       ? verdictLine("unknown", messages.unfinished, messages.stopped)
       : verdictLine("bad", messages.results.bad, reasons.join(messages.sentenceSeparator)),
   );
-  setContent(resultsArea, differences.map(createProblemLine));
+  setContent(problemsArea, differences.map(createProblemLine));
+  setContent(resultsArea);
 }
 
 /** Shows what is known while the runs are repeated. Unchanged text is kept, or a screen reader would repeat it. */

@@ -1,4 +1,4 @@
-import type { AuditReport } from "receipts/audit/standalone/index.ts";
+import type { AuditReport, Problem } from "receipts/audit/standalone/index.ts";
 import type { AuditMessages } from "../../i18n/en/audit.ts";
 import type { RerunResult } from "../rerun/rerun.ts";
 import type { AuditModule } from "./audit-module.ts";
@@ -80,7 +80,26 @@ export function formatReportText(
     ([id, verdict]) =>
       `${id.padEnd(width)}  ${textVerdicts[verdict.mark] ?? verdict.mark}${formatReason(verdict)}`,
   );
-  return `${module.auditText(audit.report)}\nRerun in ${userAgent}:\n${lines.join("\n")}\n`;
+  return `${module.auditText(addReruns(audit))}\nRerun in ${userAgent}:\n${lines.join("\n")}\n`;
+}
+
+/** Adds the browser's reruns to the report of the audit program, which has only checked the files. */
+function addReruns({ report, runs }: BrowserAuditResult): AuditReport {
+  const problems = [...runs].flatMap(([id, verdict]): Problem[] => {
+    if (verdict.mark !== "bad" && verdict.mark !== "unknown") return [];
+    const kind = verdict.mark === "bad" ? "other result" : "could not check";
+    return [{ kind, name: id, run: id, level: "reruns", sentence: id + formatReason(verdict) }];
+  });
+  const count = (mark: AuditMark) => [...runs.values()].filter((run) => run.mark === mark).length;
+  const status = report.status === 0 && problems.length > 0 ? 2 : report.status;
+  return {
+    ...report,
+    status: count("bad") > 0 ? 1 : status,
+    problems: [...report.problems, ...problems],
+    notChecked: report.notChecked.filter(({ gap }) => gap !== "rerun"),
+    reran: count("good") + count("bad"),
+    reproduced: count("good"),
+  };
 }
 
 /** Formats the report as JSON. */
