@@ -1,5 +1,5 @@
 import type { Locator, Page } from "playwright-core";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { encodeFragment } from "../../site/islands/workbench/fragment.ts";
 import { presetNames, sampleState } from "../../site/islands/workbench/presets.ts";
 import { readSiteFile } from "../support/built-site.ts";
@@ -62,6 +62,29 @@ const measureBand = (account: string) =>
   chartRow(account)
     .locator("rect")
     .evaluateAll((parts) => parts.reduce((sum, it) => sum + it.getBoundingClientRect().width, 0));
+
+/** Lists the labels that the chart's edge cuts off, and the ends of bands that have no label. */
+const listChartFaults = () =>
+  workbench()
+    .locator(".chart svg:visible")
+    .evaluate((chart) => {
+      const { left, right } = chart.getBoundingClientRect();
+      const cut = [...chart.querySelectorAll("text")].filter((label) => {
+        const box = label.getBoundingClientRect();
+        return box.left < left - 1 || box.right > right + 1;
+      });
+      const described = chart.querySelector("desc")?.textContent.split(". ") ?? [];
+      const missing = [...chart.querySelectorAll("[data-key]")].flatMap((row, index) => {
+        const labels = [...row.querySelectorAll("text")].map((it) =>
+          it.textContent.split(" ").at(-1),
+        );
+        return (described[index]?.match(/\d+/g) ?? ["any"]).filter((it) => !labels.includes(it));
+      });
+      return [
+        ...cut.map((it) => `cut: ${it.textContent}`),
+        ...missing.map((it) => `missing: ${it}`),
+      ];
+    });
 
 async function expectInWindow(...selectors: readonly string[]): Promise<void> {
   for (const selector of selectors) {
@@ -358,6 +381,75 @@ describe("the admission workbench", () => {
     expect(await readStyles(".excess.within", "stroke")).toEqual(
       await readStyles(".mark.deferred", "color"),
     );
+  });
+
+  test("after a preset in the text is followed, the URL restores it, and the keyboard continues in the workbench", async () => {
+    await openDemo();
+    await button("parity").press("Enter");
+    await waitForStatus("good");
+    await page.getByRole("link", { name: "Credit twice" }).click();
+    await expect.poll(() => readText(".tiles")).toContain("diverges");
+    await expectInWindow(".presets");
+    const focusCount = await workbench().locator(":focus").count();
+    const url = page.url();
+    page = await openFreshTab();
+    await page.goto(url);
+    await workbench().hover();
+    await workbench().locator("[role=status] .mark").waitFor();
+    expect(await readText(".tiles")).toContain("diverges");
+    expect(focusCount).toBe(1);
+  });
+
+  test("offline, a preset shows its verdict, and says that it was not compared", async () => {
+    await openDemo();
+    await workbench().hover();
+    await results().getByText("claims hold").waitFor({ state: "attached" });
+    await page.context().setOffline(true);
+    onTestFinished(() => page.context().setOffline(false));
+    await button("parity").press("Enter");
+    expect(await waitForStatus("unknown")).toContain("was not compared");
+    expect(await chartRow("D").textContent()).toContain("t5: no safe order");
+    await button("credit-twice").press("Enter");
+    expect(await waitForStatus("edited")).toContain("was not compared");
+    expect(await readText(".tiles")).toContain("diverges");
+    pageErrors = [];
+  });
+
+  test("the notice that Reset replaced an edit goes with the next edit", async () => {
+    await openDemo();
+    await control("amount").fill("70");
+    await waitForStatus("edited");
+    await button("reset").press("Enter");
+    await waitForStatus("good");
+    expect(await readText(".widget-notice")).toContain("This replaced your edit");
+    await control("amount").fill("60");
+    await waitForStatus("edited");
+    expect(await workbench().locator(".widget-notice").count()).toBe(0);
+  });
+
+  test.for([1280, 390])(
+    "at %d pixels, each band has whole labels for its ends at any hot-account share",
+    async (width) => {
+      page = await openFreshTab({ viewport: { width, height: 800 } });
+      await openDemo();
+      for (const share of ["30", ...nightly("0", "15", "50", "100")]) {
+        await control("hotShare").fill(share);
+        await waitForStatus("edited");
+        expect(await listChartFaults(), share).toEqual([]);
+      }
+    },
+  );
+
+  test("a distant cap leaves the bands readable", async () => {
+    await openDemo();
+    const width = await measureBand("A");
+    const source = readSiteFile("sources/content/demos/admission/ledger.bosatsu").toString();
+    const texts = new Map([["ledger", source.replace("-> Int: 200", "-> Int: 5000")]] as const);
+    await openDemo(`#${(await encodeFragment({ ...sampleState, texts })).text}`);
+    await waitForStatus("edited");
+    expect(await chartRow("D").textContent()).toContain("cap 5000");
+    expect(await measureBand("A")).toBeGreaterThan(width / 2);
+    expect(await listChartFaults()).toEqual([]);
   });
 
   test("decides a batch of 8190 operations", async () => {

@@ -144,6 +144,9 @@ const messages = {
     `${id === null ? "Initially" : `After ${id}`}, ${key} should be ${expected ?? "missing"} and is ${got ?? "missing"}.`,
   elapsed: (milliseconds: string) => `Decided in ${milliseconds} ms.`,
   couldNotRun: "could not run",
+  notComparedBadge: "not compared",
+  notComparedText: (name: string) =>
+    `The published ${name} could not be fetched, so this result was not compared with it.`,
   matchesBadge: "reproduced",
   matchesText: (name: string, bytes: number) =>
     `The output matches the published ${name} byte for byte (${bytes} bytes).`,

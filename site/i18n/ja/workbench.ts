@@ -127,6 +127,8 @@ export const messages: WorkbenchMessages = {
     `${id === null ? "開始時" : `${id}の後`}、${key}は${expected ?? "なし"}のはずが${got ?? "なし"}です。`,
   elapsed: (milliseconds) => `判定時間は${milliseconds}ミリ秒です。`,
   couldNotRun: "実行できず",
+  notComparedBadge: "未比較",
+  notComparedText: (name) => `公開中の${name}を取得できなかったため、この結果は比較していません。`,
   matchesBadge: "再現",
   matchesText: (name, bytes) => `公開中の${name}とバイト単位で一致しました（${bytes}バイト）。`,
   differsBadge: "不一致",

@@ -20,7 +20,11 @@ export async function renderComparison(
     ` ${messages.changedInputs(changes)} `,
   ];
   if (changes.includes("batch") || changes.includes("generated")) return editedNotice;
-  const published = await fetchBytes(url, { cache: "no-cache" });
+  const published = await fetchBytes(url, { cache: "no-cache" }).catch(() => undefined);
+  if (published === undefined) {
+    const badge = [createVerdictBadge("unknown", messages.notComparedBadge), " "];
+    return [changes.length > 0 ? editedNotice : badge, messages.notComparedText(path)];
+  }
   if (changes.length > 0)
     return [editedNotice, differsOnlyInDigests(published, bytes) ? messages.onlyDigestsDiffer : ""];
   const { verdict } = await compareBytes(path, published, bytes);

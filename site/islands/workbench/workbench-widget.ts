@@ -39,11 +39,10 @@ defineWidget("admission-workbench", (host) => {
     if (!signal.aborted) void loadThen();
   });
   host.addEventListener("click", onClick, { signal });
-  slot.onArrival(loadForShareLink);
+  slot.onArrival(({ isTarget }) => {
+    // The page scrolls to the workbench, so the keyboard must continue there.
+    if (isTarget) queryRequired(host, "button").focus({ preventScroll: true });
+    loadForShareLink();
+  });
   loadForShareLink();
-  // A link in the text presses the button of its preset: `data-preset="parity"`.
-  for (const link of document.querySelectorAll<HTMLElement>("a[data-preset]")) {
-    const button = queryRequired(host, `button[data-does="${link.dataset["preset"]}"]`);
-    link.addEventListener("click", () => button.click());
-  }
 });

@@ -1,9 +1,9 @@
 import {
   bandCenterY,
-  renderBand,
   renderChartFrame,
   renderCross,
   renderExcess,
+  renderFixedBand,
   renderLabel,
 } from "@receipts/astro/views/admission/band-chart.ts";
 import type { BandFrame } from "@receipts/astro/views/admission/band-frame.ts";
@@ -23,6 +23,7 @@ import { element, type Markup, withSources } from "@receipts/markup/markup.ts";
 import type { AdmissionMessages } from "../../i18n/en/admission.ts";
 import type { WorkbenchMessages } from "../../i18n/en/workbench.ts";
 import { type AdmissionView, listDeferringKeys } from "../../workers/admission-view.ts";
+import { breakAxis } from "./broken-axis.ts";
 import { listObstacles } from "./selection.ts";
 
 /** A result with its selected operation, and the messages of the page's language. */
@@ -39,7 +40,7 @@ const idLengthMax = 8;
 /** Renders the escrow bands, with the selected operation, the holders of its headroom, and any model drift. */
 export function renderWorkbenchChart(scene: Scene, frame: BandFrame, name: string): Markup {
   const { admission } = scene.view;
-  const layout = layOutBands(scene, frame);
+  const { layout, breaks } = layOutBands(scene, frame);
   const options = { frame, messages: scene.admissionText.bands, name };
   const obstacles = listObstacles(admission, scene.selected);
   const rows = layout.rows.map((row, index) => {
@@ -54,7 +55,8 @@ export function renderWorkbenchChart(scene: Scene, frame: BandFrame, name: strin
     const band = element(
       "g",
       { transform: `translate(0 ${index * fixedRowHeight})`, "data-key": row.key.key },
-      renderBand(row, layout, { ...options, getEmphasis }),
+      renderFixedBand(row, layout, { ...options, getEmphasis }),
+      breaks.map(renderBreak),
       admission.replay.drift?.key === row.key.key
         ? renderDrift(admission.replay.drift, layout, scene)
         : renderDeferrals(row, layout, scene),
@@ -65,16 +67,26 @@ export function renderWorkbenchChart(scene: Scene, frame: BandFrame, name: strin
 }
 
 /** Lays out the bands. A deferral may widen the scale by half, so that a large amount does not shrink every band. */
-function layOutBands(scene: Scene, frame: BandFrame): BandLayout {
+function layOutBands(scene: Scene, frame: BandFrame) {
   const bands = { keys: scene.view.admission.keys, operations: [] };
   const { low, high } = findRange([0n, ...listBalances(bands, new Map())]);
-  const margin = (high - low) / 2n + 1n;
   const { drifts, overshoots } = listMarkedBalances(scene);
+  const { gaps, warp } = breakAxis([
+    ...bands.keys.map(({ interval }) => findRange([interval.low, interval.high].map(BigInt))),
+    ...[0n, ...listBalances(bands, new Map()), ...drifts].map((it) => ({ low: it, high: it })),
+  ]);
+  const margin = (warp(high) - warp(low)) / 2n + 1n;
   const clamp = (balance: bigint) => {
     if (balance < low - margin) return low - margin;
     return balance > high + margin ? high + margin : balance;
   };
-  return layOutEscrowBands(bands, frame, [...drifts, ...overshoots.map(clamp)]);
+  const layout = layOutEscrowBands(bands, frame, [...drifts, ...overshoots.map(clamp)], warp);
+  return { layout, breaks: gaps.map((gap) => layout.scale((gap.low + gap.high) / 2n)) };
+}
+
+/** Draws two slashes where a stretch of the axis is cut out. */
+function renderBreak(x: number): Markup {
+  return element("path", { class: "axis-break", d: `M${x} ${bandCenterY}m-5 6l5 -12m0 12l5 -12` });
 }
 
 /** Lists the balances that any selection may draw, so that selecting another operation does not change the scale. */

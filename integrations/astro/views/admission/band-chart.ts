@@ -50,10 +50,8 @@ export function renderBandChart(
   const { frame } = options;
   let addedHeight = 0;
   const rows = layout.rows.map((row, index) => {
-    const labels = listValueLabels(row, layout, options);
     const ends = listEndLabels(row, frame);
-    const hasAllEnds = ends.every(({ text }) => row.ends.some((end) => end.text === text));
-    const isCrowded = !hasAllEnds || !areLabelsLegible(labels, frame);
+    const isCrowded = isBandCrowded(row, layout, options);
     const above = isCrowded ? spreadHeight.above : 0;
     const below = isCrowded && ends.length > 0 ? spreadHeight.below : 0;
     const y = row.y + addedHeight + above;
@@ -132,6 +130,34 @@ export function renderBand(row: BandRow, layout: BandLayout, options: BandOption
     ),
     renderTick("start", row.start.x),
   ];
+}
+
+/** Draws a band in a row of fixed height. If its labels do not fit at their values, they are spread in the line above it. */
+export function renderFixedBand(row: BandRow, layout: BandLayout, options: BandOptions): Markup {
+  if (!isBandCrowded(row, layout, options)) return renderBand(row, layout, options);
+  const { frame } = options;
+  const labels = [
+    ...listValueLabels(row, layout, options).filter(({ name }) => name !== "end"),
+    ...listEndLabels(row, frame),
+  ];
+  return [
+    renderName(row, frame, 0),
+    renderRange(row, layout, options),
+    spreadLabels(labels, frame.width).map(({ lineX, ...label }) => [
+      element("line", { class: "leader", x1: lineX, x2: label.x, y1: bandTop, y2: 14 }),
+      renderLabel(label.name, { ...label, y: 12 }, label.text),
+    ]),
+    renderTick("start", row.start.x),
+  ];
+}
+
+function isBandCrowded(row: BandRow, layout: BandLayout, options: BandOptions): boolean {
+  const { frame } = options;
+  const isShown = ({ text }: ValueLabel) => row.ends.some((end) => end.text === text);
+  return (
+    !listEndLabels(row, frame).every(isShown) ||
+    !areLabelsLegible(listValueLabels(row, layout, options), frame)
+  );
 }
 
 /** Draws a band whose labels do not fit at their values. They are spread above and below it, each with a leader line. */

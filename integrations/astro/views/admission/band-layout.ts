@@ -103,25 +103,33 @@ const endGap = 4;
 /** The fields of a batch admission result that the chart needs. */
 export type BandData = Pick<Admission, "operations"> & { readonly keys: readonly BandKey[] };
 
-/** Lays out the chart. Its scale also covers `markedBalances`, which the caller draws itself. */
+/**
+ * Lays out the chart. Its scale also covers `markedBalances`, which the caller draws itself, and is linear
+ * in the values that `warp` returns.
+ */
 export function layOutEscrowBands(
   admission: BandData,
   frame: BandFrame,
   markedBalances: readonly bigint[] = [],
+  warp = (balance: bigint) => balance,
 ): BandLayout {
+  const createScale = (range: { low: bigint; high: bigint }, axis: typeof fullAxis): Scale => {
+    const linear = createLinearScale(warp(range.low), warp(range.high), axis);
+    return (balance) => linear(warp(balance));
+  };
   const deferrals = groupDeferralsByKey(admission);
-  const { low, high } = findRange([0n, ...listBalances(admission, deferrals), ...markedBalances]);
+  const range = findRange([0n, ...listBalances(admission, deferrals), ...markedBalances]);
   const fullAxis = { left: frame.gutter, width: frame.width - frame.gutter };
-  const rightMargin = getRightMargin(admission, createLinearScale(low, high, fullAxis), frame);
+  const rightMargin = getRightMargin(admission, createScale(range, fullAxis), frame);
   const axis = { ...fullAxis, width: fullAxis.width - rightMargin };
-  const scale = createLinearScale(low, high, axis);
+  const scale = createScale(range, axis);
   const rows: BandRow[] = [];
   let y = 0;
   for (const key of admission.keys) {
-    const own = frame.hasOwnScales ? findKeyRange(key, deferrals) : { low, high };
+    const own = frame.hasOwnScales ? findKeyRange(key, deferrals) : range;
     const row = layOutRow(key, deferrals.get(key.key) ?? [], {
       y: y + (frame.hasNamesAbove ? nameHeight : 0),
-      scale: createLinearScale(own.low, own.high, axis),
+      scale: createScale(own, axis),
       frame,
     });
     rows.push(row);
