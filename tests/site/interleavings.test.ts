@@ -230,8 +230,11 @@ test("the edit that the page suggests fixes its scenario, also during a run, and
   await openEditor();
   await choose("lost-update");
   await expect.poll(() => page.url()).toMatch(/lost-update$/);
+  await page.reload();
+  await status.getByText("Violated").waitFor();
   await choose("correction-in-two");
-  await expect.poll(() => page.url()).toMatch(/&in-two\.json=/);
+  await expect.poll(() => page.url()).toMatch(/correction-in-two/);
+  expect(page.url()).toMatch(/&in-two\.json=/);
   await page.reload();
   await run("Every property holds.");
 });
@@ -258,6 +261,7 @@ test("the repair that the page describes outdates the last result, also after a 
   const getOpacity = () =>
     workbench.locator(".drawn").evaluate((it) => getComputedStyle(it).opacity);
   expect(await getOpacity()).toBe("0.45");
+  expect(await workbench.locator(".drawn button.go").isDisabled()).toBe(true);
   await run("Every property holds.");
   expect(await getOpacity()).toBe("1");
   await workbench.getByRole("button", { name: "Run it on PostgreSQL" }).press("Enter");

@@ -28,9 +28,12 @@ export function isScenario(name: string): boolean {
 }
 
 /** Fetches a demo's inputs. Rejects if any of them cannot be fetched. */
-export async function fetchDrafts({ plan }: InterleavingDemo): Promise<DemoDrafts> {
+export async function fetchDrafts(
+  { plan }: InterleavingDemo,
+  edited: DemoDrafts["edited"],
+): Promise<DemoDrafts> {
   const texts = plan.inputs.map(async ({ name, url }): Promise<[string, string]> => {
     return [name, await fetchText(url, { cache: "no-cache" })];
   });
-  return { published: new Map(await Promise.all(texts)), edited: new Map() };
+  return { published: new Map(await Promise.all(texts)), edited };
 }

@@ -7,6 +7,7 @@ import { createStateSlot } from "../widget/saved-state.ts";
 import { showLoading } from "../widget/show-loading.ts";
 import type { InterleavingDemo } from "./demo.ts";
 import type { Lab } from "./lab.ts";
+import { createLabEdits } from "./lab-edits.ts";
 
 /**
  * `<interleave-here data-demos="…">` offers concurrency scenarios to edit and run. It loads the lab (the editor and
@@ -20,7 +21,8 @@ defineWidget("interleave-here", (host) => {
   const status = createStatusArea();
   const container = element("div", "lab", status);
   const slot = createStateSlot((text) => /^i\d+:/.test(text));
-  const page = { widget: host, host: container, status, demos, demoSelect, slot };
+  const edits = createLabEdits();
+  const page = { widget: host, host: container, status, demos, demoSelect, slot, edits };
   const load = lazy(async () => (await import("./lab.ts")).mountLab(page));
   const runLabAction = async (action: keyof Lab) => (await showLoading(status, load()))?.[action]();
   const editButton = button(messages.edit, "edit", () => runLabAction("update"));

@@ -26,10 +26,11 @@ export type OpenDemo = {
  */
 export async function openLabEditor(
   demo: InterleavingDemo,
+  edited: DemoDrafts["edited"],
   worker: EditorWorker,
   onEdit: () => void,
 ): Promise<OpenDemo> {
-  const drafts = await fetchDrafts(demo);
+  const drafts = await fetchDrafts(demo, edited);
   const names = [...drafts.published.keys()];
   const host = element("div", { class: "editor-panel", id: "lab" });
   const getTexts = (predicate: (name: string) => boolean): readonly SourceText[] =>
