@@ -63,7 +63,8 @@ describe("the live ledger", () => {
     throw new Error(`the keyboard does not reach ${selector}`);
   }
 
-  const section = (title: string) => page.locator("details.part", { hasText: title });
+  const section = (title: string) =>
+    page.locator("details.part", { has: page.locator("> summary", { hasText: title }) });
   const form = (title: string) =>
     page.locator(".form", { has: page.locator(`h4:text-is("${title}")`) });
   const journals = () => page.locator(".journal-list tbody");
@@ -208,6 +209,28 @@ describe("the live ledger", () => {
       expect(await press("Rewrite the event and the hash chain")).toContain("Nothing is forged");
     });
 
+    test("removes the tour's forgery with one undo, as the tour advises", async () => {
+      const before = await readBalances();
+      await press("Forge and verify");
+      expect(await press("Rebuild again")).toContain("undo the step");
+      const undo = section("Undo and reset").getByRole("button").first();
+      const label = `${await undo.textContent()}`;
+      await press(label);
+      expect(await readBalances()).toBe(before);
+      expect(label).toBe("Undo “Forge a journal”");
+    });
+
+    test("says how shares are rounded, unless the amounts are exact or an amendment keeps another rule", async () => {
+      const note = form("Expense").getByText("rounded down or up");
+      expect(await note.isVisible()).toBe(true);
+      await form("Expense").getByLabel("Split").selectOption("exact");
+      expect(await note.isVisible()).toBe(false);
+      await load("Rail passes");
+      expect(await note.isVisible()).toBe(false);
+      await page.getByRole("button", { name: "Start a new expense" }).press("Enter");
+      expect(await note.isVisible()).toBe(true);
+    });
+
     test("moves no money if an expense is saved unchanged", async () => {
       const before = await readBalances();
       await load("Rail passes");
@@ -222,6 +245,16 @@ describe("the live ledger", () => {
       await form("Expense").getByLabel("Description").fill("Tea");
       await form("Expense").getByLabel("Asha: Paid").fill("600");
       expect(await press("Add the expense")).toContain("“Tea”, 600 JPY");
+    });
+
+    test("keeps the focus in an amount after Enter has added the expense", async () => {
+      const amount = form("Expense").getByLabel("Asha: Paid");
+      await form("Expense").getByLabel("Description").fill("Buns");
+      await amount.fill("300");
+      await amount.press("Enter");
+      await form("Expense").getByText("“Buns”, 300 JPY").waitFor();
+      expect(await amount.inputValue()).toBe("");
+      expect(await amount.evaluate((it) => it === document.activeElement)).toBe(true);
     });
 
     test("accepts a percentage with its sign, and refuses a direction override", async () => {
@@ -245,7 +278,7 @@ describe("the live ledger", () => {
       expect(await press("Write off the debt")).toMatch(/^rejected .* pending events/);
       await press("Record a payment");
       expect(await press("Deliver pending events")).toContain("Events delivered: 2.");
-      await press("Undo the last step");
+      await press("Undo “Deliver pending events”");
       expect(await page.locator(".outbox td", { hasText: "pending" }).count()).toBe(2);
       await press("Deliver pending events");
       await delivery.press("Space");
@@ -443,9 +476,12 @@ describe("the live ledger", () => {
     expect(await pressAndReadStatus(corruptSection, "Verify the ledger")).toContain(
       "journals that break the hash chain",
     );
-    expect(await pressAndReadStatus(section("Undo and reset"), "Undo the last step")).toContain(
-      "The last step was undone",
-    );
+    expect(
+      await pressAndReadStatus(
+        section("Undo and reset"),
+        "Undo “Delete a journal from the middle”",
+      ),
+    ).toContain("was undone");
     expect(await pressAndReadStatus(corruptSection, "Verify the ledger")).toContain(
       "No problems found",
     );
@@ -621,6 +657,42 @@ describe("the live ledger", () => {
     const balances = await page.locator(".current-balances").boundingBox();
     const field = await form("Expense").getByLabel("Description").boundingBox();
     expect(field?.y).toBeGreaterThan(Number(balances?.y) + Number(balances?.height));
+  });
+
+  test("keeps the amounts in view on a phone beside a name of 47 letters", async () => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    const measure = () =>
+      page.locator(".current-balances .scroll").evaluate((it) => it.scrollWidth);
+    const width = await measure();
+    await form("New member").locator("input").fill("W".repeat(47));
+    await pressAndReadStatus(form("New member"), "Add the member");
+    expect(await measure()).toBe(width);
+  });
+
+  test("says that a step beyond the limit is not saved, and still undoes only that step", async () => {
+    await page.evaluate(() => {
+      const step = { tag: "statements", as: "owner", sql: "select 1" };
+      sessionStorage.setItem("ledger-live/1", JSON.stringify(Array(500).fill(step)));
+    });
+    await page.reload();
+    await open();
+    const press = (name: string) => pressAndReadStatus(page.locator("ledger-live"), name);
+    expect(await press("Edit and verify")).toContain("saves only the first 500 steps");
+    await section("Undo and reset").locator("> summary").press("Enter");
+    await press("Undo “Edit a balance”");
+    expect(await page.locator("ledger-live .widget-notice").count()).toBe(0);
+    expect(await section("Undo and reset").textContent()).toContain("Saved steps: 500");
+  });
+
+  test("says that a step is not saved if the browser refuses to store it", async () => {
+    await page.evaluate(() => {
+      Storage.prototype.setItem = () => {
+        throw new DOMException("blocked", "SecurityError");
+      };
+    });
+    expect(await pressAndReadStatus(page.locator("ledger-live"), "Edit and verify")).toContain(
+      "did not let this tab save",
+    );
   });
 
   test("has made no cross-origin request and caused no console error", () => {

@@ -125,6 +125,8 @@ const messages = {
     percent: "by percentage",
     adjustments: "equally, with adjustments",
   },
+  rounding:
+    "Shares are rounded down or up and add up. The chance of rounding up equals the fraction, so shares are exact on average.",
   // The column heading for each way of splitting an expense.
   parts: {
     equal: "Included",
@@ -270,7 +272,7 @@ const messages = {
   failedChecks: (count: number) => `Failed checks: ${count}.`,
   repaired: "The balances match the postings again.",
   notRepaired:
-    "A rebuild recomputes balances from postings. It cannot repair postings, journals, triggers or privileges. On a server you would restore a backup; here you can undo the step.",
+    "A rebuild recomputes balances from postings. It cannot repair postings, journals, triggers or privileges. On a server you would restore a backup; here, under “Undo and reset”, undo the step that did the damage, and any later ones.",
 
   forgery: {
     title: "Forge the whole hash chain",
@@ -311,9 +313,18 @@ const messages = {
   undoIntro:
     "This tab saves your steps and replays them on a fresh database after a reload. Nothing is uploaded, and closing the tab discards them.",
   savedSteps: (count: number) => `Saved steps: ${count}.`,
+  saveProblems: {
+    blocked: (_: number) =>
+      "The browser did not let this tab save your latest steps. They will be lost if you reload or leave the page.",
+    limit: (count: number) =>
+      `This tab saves only the first ${count} steps. The later ones will be lost if you reload or leave the page.`,
+  },
   undo: "Undo the last step",
+  undoStep: (step: string) => `Undo “${step}”`,
+  forgeJournal: "Forge a journal",
   reset: "Start over",
-  undone: "The last step was undone. The others were replayed on a fresh database.",
+  undone: (step: string) =>
+    `“${step}” was undone. The other steps were replayed on a fresh database.`,
   nothingToUndo: "There is nothing to undo.",
   resetDone: "The ledger was reset to its initial state.",
 

@@ -13,7 +13,7 @@ export type LedgerAction =
   | { readonly tag: "statements"; readonly as: "owner"; readonly sql: string }
   | { readonly tag: "rebuild" };
 
-/** Actions beyond this limit still run, but are not saved. */
+/** Actions beyond this limit still run, but do not survive a reload, and the page says so. */
 export const MAX_SAVED_ACTIONS = 500;
 
 const STORAGE_KEY = "ledger-live/1";
@@ -31,11 +31,14 @@ export function loadActions(): readonly LedgerAction[] {
   }
 }
 
-export function saveActions(actions: readonly LedgerAction[]): void {
+/** Saves the actions, up to the limit. Returns whether the browser stored them. */
+export function saveActions(actions: readonly LedgerAction[]): boolean {
   try {
     sessionStorage.setItem(STORAGE_KEY, JSON.stringify(actions.slice(0, MAX_SAVED_ACTIONS)));
+    return true;
   } catch {
     // Without storage the ledger still works until the reader leaves the page.
+    return false;
   }
 }
 

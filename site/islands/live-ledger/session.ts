@@ -20,9 +20,11 @@ export type LedgerSession = {
   /** Whether saved actions failed to replay and were discarded. */
   readonly hasDroppedActions: boolean;
   readonly actions: () => readonly LedgerAction[];
+  /** Says why a reload would not restore every action, if it would not. */
+  readonly getSaveProblem: () => "blocked" | "limit" | undefined;
   /** Sends a request that changes nothing. */
   readonly send: LedgerClient["send"];
-  /** Runs an action, and saves it if it succeeds. */
+  /** Runs an action, and saves it if it changes the ledger. */
   readonly perform: <Tag extends LedgerAction["tag"]>(
     action: Extract<LedgerAction, { readonly tag: Tag }>,
   ) => Promise<LedgerResponses[Tag]>;
@@ -41,6 +43,11 @@ export async function openSession(
   options: OpenDatabaseOptions,
 ): Promise<LedgerSession> {
   let actions = loadActions();
+  let isStored = true;
+  const setActions = (next: readonly LedgerAction[]) => {
+    actions = next;
+    isStored = saveActions(actions);
+  };
   let { ledger, files } = await startLedger(ledgerFiles, options);
   const initialState = compareWithPublished(
     await ledger.send({ tag: "snapshot" }),
@@ -55,28 +62,27 @@ export async function openSession(
     if (options.signal.aborted) throw error;
     ledger.end();
     hasDroppedActions = true;
-    actions = [];
-    saveActions(actions);
+    setActions([]);
     ({ ledger, files } = await startLedger(files, options));
   }
   return {
     initialState,
     hasDroppedActions,
     actions: () => actions,
+    getSaveProblem: () => {
+      if (!isStored) return actions.length > 0 ? "blocked" : undefined;
+      return actions.length > MAX_SAVED_ACTIONS ? "limit" : undefined;
+    },
     send: (call, options) => ledger.send(call, options),
     perform: async (action) => {
       const response = await ledger.send(action);
-      if (isAccepted(response) && actions.length < MAX_SAVED_ACTIONS) {
-        actions = [...actions, action];
-        saveActions(actions);
-      }
+      if (hasChangedLedger(response)) setActions([...actions, action]);
       return response;
     },
     interrupt: () => ledger.end(),
     restart: async (actionsToReplay) => {
       ledger.end();
-      actions = actionsToReplay;
-      saveActions(actions);
+      setActions(actionsToReplay);
       const silentOptions = { onStage: () => undefined, signal: new AbortController().signal };
       ({ ledger, files } = await startLedger(files, silentOptions));
       for (const action of actions) await ledger.send(action);
@@ -108,9 +114,9 @@ function compareWithPublished(
   return { tag: "same", bytes: new TextEncoder().encode(snapshot).length };
 }
 
-/** Returns whether an action was accepted. A rejected action changes nothing and needs no replay. */
-function isAccepted(response: LedgerResponses[LedgerAction["tag"]]): boolean {
-  if (!("ok" in response)) return true;
+/** An action that is rejected, or a rebuild that corrects nothing, needs no replay and is no step to undo. */
+function hasChangedLedger(response: LedgerResponses[LedgerAction["tag"]]): boolean {
+  if (!("ok" in response)) return !("report" in response) || response.report.changed.length > 0;
   if (!response.ok) return false;
   return !("value" in response) || response.value.every(({ outcome }) => outcome !== "refused");
 }
