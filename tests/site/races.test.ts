@@ -264,9 +264,9 @@ describe("a share link of a race", () => {
     await expect.poll(() => boxes.count()).toBeLessThan(stepCount);
     await button("link").press("Enter");
     await race.locator(".widget-notice").waitFor();
-    const link = page.url();
+    const link = await page.evaluate(() => navigator.clipboard.readText());
     await race.locator(".your-turn").waitFor({ state: "attached" });
-    expect(page.url()).toBe(link);
+    await expect.poll(() => page.url()).toBe(link);
     expect(await status.textContent()).not.toContain(
       await race.locator(".widget-notice").textContent(),
     );
@@ -324,6 +324,33 @@ test("a cell of the anomaly table replays that anomaly at that isolation level, 
   expect(await race.evaluate((element) => element.getBoundingClientRect().top)).toBeLessThan(900);
   expect(await page.locator(".race-case race-here:visible").count()).toBe(1);
 });
+
+test.for([
+  ["the same row", "g2"],
+  ["another row", "p4"],
+])(
+  "after a second cell in %s of the table of anomalies, Back shows the first",
+  async ([, second]) => {
+    const page = await open("en/blog/races/");
+    const shown = page.locator(".race-case race-here:visible");
+    const readBoard = () =>
+      shown.evaluate((it) => {
+        const level = [...it.querySelectorAll("input")].findIndex(({ checked }) => checked);
+        return `${it.dataset["run"]} ${level}`;
+      });
+    const select = async (run: string, level: number) => {
+      await page.locator(`.race-table a[data-race="${run}"][data-level="${level}"]`).press("Enter");
+      await expect.poll(readBoard).toBe(`${run} ${level}`);
+    };
+    // A board that has loaded changes before the browser follows the cell's link.
+    await select("race/g2", 1);
+    await expect.poll(() => page.url()).toContain("level=repeatable-read");
+    await select("race/g2", 2);
+    await select(`race/${second}`, 0);
+    await page.goBack();
+    await expect.poll(readBoard).toBe("race/g2 2");
+  },
+);
 
 test("three transactions show their whole statements on a phone", async () => {
   const page = await openFreshTab({ viewport: { width: 390, height: 844 } });

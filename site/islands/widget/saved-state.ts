@@ -8,8 +8,6 @@ type StoredState = EncodedState & { readonly isTrusted: boolean };
 
 /** A state that a widget must show. */
 export type ArrivedState = StoredState & {
-  /** Whether no other widget's state was changed later. */
-  readonly isLatest: boolean;
   /** Whether the reader has followed a link to this widget, and did not return to it. */
   readonly isTarget: boolean;
 };
@@ -18,6 +16,8 @@ export type ArrivedState = StoredState & {
 export type StateSlot = {
   /** Returns the state that arrived last, if any. */
   readonly read: () => ArrivedState | undefined;
+  /** Returns whether the current history entry was opened with this widget's state as its latest. */
+  readonly isLatest: () => boolean;
   /** Saves a state after those that were passed before it. Undefined keeps the saved state. */
   readonly save: (state: EncodedState | Promise<EncodedState | undefined> | undefined) => void;
   /** Starts a new history entry, so that Back returns to the state that was last saved. */
@@ -57,6 +57,7 @@ export function createStateSlot(owns: Slot["owns"]): StateSlot {
   adopt([slot]);
   return {
     read: () => slot.arrived,
+    isLatest: () => entry.slice(-1).some(({ text }) => owns(text)),
     save: (encoding) => {
       // A failure to encode is reported by the widget's next run.
       const settled = Promise.resolve(encoding).catch(() => undefined);
@@ -111,17 +112,20 @@ function readEntry(): readonly ArrivedState[] {
   const stored: readonly StoredState[] = isLink
     ? texts.map((text) => ({ text, fitsInLink: true, isTrusted: false }))
     : states;
-  return stored.map((state, index) => {
-    const isLatest = index === stored.length - 1;
-    return { ...state, isLatest, isTarget: isLink && isLatest };
-  });
+  return stored.map((state, index) => ({
+    ...state,
+    isTarget: isLink && index === stored.length - 1,
+  }));
 }
 
 /** Shows the states of the entry that the reader has moved to. A widget of which the entry has no state keeps its own. */
 function followEntry(): void {
+  const isUnwritten = timer !== undefined;
   clearTimeout(timer);
-  timer = undefined;
   entry = readEntry();
+  // A link that has also changed a widget must leave that change in the URL.
+  const isLink = entry.some(({ isTarget }) => isTarget);
+  timer = isUnwritten && isLink ? setTimeout(write, writeDelayMilliseconds) : undefined;
   const changed = adopt([...slots]);
   // The URL stays, because it may name a heading.
   history.replaceState({ entryId, states: listStates(), fragment: formatStatesFragment() }, "");
