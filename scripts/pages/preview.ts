@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import type { Server } from "node:http";
 import path from "node:path";
+import { unescape as unescapeUrl } from "node:querystring";
 import { preview } from "astro";
 import { inRoot } from "../common/paths.ts";
 import { findFreePort } from "../servers/free-port.ts";
@@ -31,8 +32,27 @@ export async function startPreview(
     server: { port: port ?? (await findFreePort()), host },
   });
   const base = (process.env["RECEIPTS_BASE"] ?? "/").replace(/\/*$/, "/");
-  if ("server" in server) applyMediaTypes(server.server as Server, outDir, base);
+  if ("server" in server) {
+    redirectDirectories(server.server as Server, outDir, base);
+    applyMediaTypes(server.server as Server, outDir, base);
+  }
   return { url: `http://localhost:${server.port}${base}`, stop: () => server.stop() };
+}
+
+/** Adds the final slash to a page's address, as hosts do. Without it, the page's relative links lead elsewhere. */
+function redirectDirectories(server: Server, directory: string, base: string): void {
+  const listeners = server.listeners("request");
+  server.removeAllListeners("request").on("request", (request, response) => {
+    const [, pathname = "", query = ""] = /^([^?]*)(.*)/s.exec(request.url ?? "") ?? [];
+    const isPage =
+      !pathname.endsWith("/") &&
+      `${pathname}/`.startsWith(base) &&
+      existsSync(path.join(directory, unescapeUrl(pathname.slice(base.length)), "index.html"));
+    // Browsers remember a permanent redirect, which would outlast this site on the port.
+    if (isPage)
+      response.writeHead(302, { location: `./${path.posix.basename(pathname)}/${query}` }).end();
+    else for (const listener of listeners) listener.call(server, request, response);
+  });
 }
 
 /** Sends the media types that `_headers` gives. Astro's server reads no such file, and takes no plugins. */

@@ -33,6 +33,15 @@ test("the preview server names the encoding of raw files, but not for the page o
   );
 });
 
+test("the preview server redirects a page's address without its final slash, but not that of a file", async () => {
+  const { url, stop } = await startPreview(dist);
+  onTestFinished(stop);
+  const follow = async (name: string) => (await fetch(url + name)).url.slice(url.length);
+  expect(await follow("en/blog/races?q=1")).toBe("en/blog/races/?q=1");
+  for (const name of ["en/blog/races/", "bench.json", "en/no-such-page"])
+    expect(await follow(name)).toBe(name);
+});
+
 describe.skipIf(nginx === undefined)("on nginx", () => {
   let host: Awaited<ReturnType<typeof serveWithNginx>>;
   const site = setUpSite({ rendersFrames: false });
