@@ -1,25 +1,22 @@
 import { readFileSync } from "node:fs";
 import { decodeBenchmark } from "@receipts/formats/site/benchmark.ts";
-import { compareWithBaseline, formatFactor } from "@receipts/formats/site/benchmark-format.ts";
 import { expect, test } from "vitest";
-import { addCurvePoints } from "../../site/data/benchmark-curve-points.ts";
+import { listResults } from "../../content/demos/speed/compare.mjs";
 
 // Compares what the pages say in words about speed with the published results. If new results fail a test, rewrite
 // the sentence. The numbers come from the run speed/summary.
 
+type Result = Readonly<Record<"id" | "figure" | "baseline" | "verdict", string>> & {
+  readonly gain: number;
+};
+
 const readReport = (name: string) =>
   decodeBenchmark(readFileSync(`bench/results/${name}.json`, "utf8"));
-const results = ["published", "admission"]
-  .flatMap((name) => addCurvePoints(readReport(name)).figures)
-  .flatMap(({ id, unit, better, reference, outcome }) => {
-    if (outcome.status !== "measured") return [];
-    const { factor, verdict } = compareWithBaseline(outcome, better);
-    const isAhead = outcome.value.median > outcome.reference.median === (better === "more");
-    const gain = isAhead ? factor : 1 / factor;
-    return [{ id, unit, baseline: reference.en, gain, verdict }];
-  });
+const reports = ["published", "admission"].map(readReport);
+const results: readonly Result[] = reports.flatMap(listResults);
+const units = new Map(reports.flatMap(({ figures }) => figures.map(({ id, unit }) => [id, unit])));
 const besideSql = results.filter(({ baseline }) => baseline.includes("SQL statement per transfer"));
-const throughputs = besideSql.filter(({ unit }) => unit === "per second");
+const throughputs = besideSql.filter(({ figure }) => units.get(figure) === "per second");
 
 /** The workloads behind each clause of the sentence on when plain SQL is faster. */
 const lossPatterns = {
@@ -70,21 +67,6 @@ test("the recorded run gains with many callers, most on the hot account, and had
   expect(Math.min(...uniform)).toBeGreaterThan(1);
   expect(Math.min(...hot)).toBeGreaterThan(Math.max(...uniform));
   expect(readReport("admission").machine.processors).toBe(2);
-});
-
-const summary = JSON.parse(readFileSync("accepted/speed/summary/speed.json", "utf8"));
-
-test("speed/summary rounds its ratios as the benchmark page does", () => {
-  const gains = selectGains(results, /postgres-funds-paying-100$|race-doctors$/);
-  expect(gains.map(formatFactor)).toEqual([summary.race.factor, summary.hot.factor]);
-});
-
-test("speed/summary finds the ties and the hand-written batch's wins that the benchmark page does", () => {
-  const ties = results.filter(({ verdict }) => verdict === "unclear");
-  expect(summary.ties).toEqual(ties.map(({ id }) => id));
-  const batches = results.filter(({ id }) => id.includes("postgres-loop-"));
-  const wins = batches.filter(({ verdict }) => verdict === "worse");
-  expect(summary.batch).toEqual({ wins: wins.length, workloads: batches.length });
 });
 
 test.for([

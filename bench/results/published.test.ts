@@ -2,9 +2,8 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { benchmarkSubjects, decodeBenchmark } from "@receipts/formats/site/benchmark.ts";
 import { expect, test } from "vitest";
+import { rankResults } from "../../content/demos/speed/page.mjs";
 import packageJson from "../../package.json" with { type: "json" };
-import { createRate } from "../../site/data/benchmark.testing.ts";
-import { rankResults } from "../../site/data/benchmark-headlines.ts";
 import { omitRecorded } from "../harness/result-files.ts";
 import { loadBenchmarks } from "../harness/subjects.ts";
 
@@ -48,8 +47,8 @@ test.for([
 ] as const)(
   "the page's comparison %s covers every model once it is measured",
   ([rival, suffix]) => {
-    const results = rankResults(
-      plannedIds.map((id) => createRate(id, 1, 2)),
+    const results: readonly { readonly id: string }[] = rankResults(
+      plannedIds.map((id) => ({ id, gain: 1 })),
       rival,
     );
     expect(results.map(({ id }) => id).toSorted()).toEqual(

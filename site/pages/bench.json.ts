@@ -1,7 +1,7 @@
 import { encodeBenchmark } from "@receipts/formats/site/benchmark.ts";
 import { loadBenchmark } from "../data/benchmark.ts";
 
-/** Serves every result of the benchmarks page. The audit does not cover this file. */
+/** Serves the recorded timings behind the benchmarks page, as one report. */
 export function GET(): Response {
   return new Response(encodeBenchmark(loadBenchmark()));
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createRate } from "../data/benchmark.testing.ts";
+import { createPage, createRate } from "../data/benchmark.testing.ts";
 import { benchmarkMessages } from "../i18n/en/benchmark.ts";
 import { listWorkloadCaveats } from "./benchmark-caveats.ts";
 
@@ -10,7 +10,7 @@ test.for(["en", "ja"] as const)(
     const { caveats } = messages.workloads;
     const roundTrip = createRate("admission/network-round-trip", 1.25, 0.125);
     expect(listWorkloadCaveats([], messages)).toEqual(caveats);
-    expect(listWorkloadCaveats([roundTrip], messages)).toEqual([
+    expect(listWorkloadCaveats(createPage([roundTrip]).rows, messages)).toEqual([
       expect.stringMatching(/1\.25.*0\.125/),
       ...caveats,
     ]);

@@ -1,15 +1,8 @@
-import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
-import { compareWithBaseline } from "@receipts/formats/site/benchmark-format.ts";
 import { type Language, localize } from "@receipts/formats/site/languages.ts";
 import { element, type Markup, type MarkupElement } from "@receipts/markup/markup.ts";
-import {
-  type Headline,
-  type MeasuredFigure,
-  programs,
-  selectHeadlines,
-} from "../data/benchmark-headlines.ts";
+import type { BenchmarkPage, Comparison, RivalResults } from "../data/benchmark-page.ts";
 import type { BenchmarkMessages } from "../i18n/en/benchmark.ts";
-import { formatGainTick, formatVerdict, verdictClasses } from "./benchmark-ratio.ts";
+import { formatVerdict, verdictClasses } from "./benchmark-ratio.ts";
 import { getFigureAnchor } from "./benchmark-table.ts";
 import { renderInlineCode } from "./inline-code.ts";
 
@@ -18,42 +11,56 @@ type RenderContext = {
   readonly messages: BenchmarkMessages;
 };
 
+/** The groups of the chart, in order. */
+const programs = [
+  {
+    name: "yichus admit",
+    anchor: "yichus",
+    rivals: ["hotAccount", "statements", "statementLatency", "batch"],
+  },
+  { name: "yichus race", anchor: "yichus-race", rivals: ["isolationtester"] },
+  { name: "yichus interleave", anchor: "yichus-interleave", rivals: ["spin", "spinWithCompiling"] },
+  { name: "evenly", anchor: "evenly", rivals: ["pgledger", "hledger", "ledger"] },
+  { name: "receipts", anchor: "receipts", rivals: ["dvc"] },
+] as const;
+
 /** On the axis, 10× falls at the centre of an outer third. A longer bar is cut off. */
 const extent = Math.log(10 ** 1.5);
 
 /** Renders each program's main comparisons on one logarithmic axis: wins extend to the right, and losses to the left. */
 export function renderBenchmarkChart(
-  figures: readonly BenchmarkFigure[],
+  { getRival }: BenchmarkPage,
   context: RenderContext,
 ): MarkupElement {
-  const ticks = [0.1, 1, 10].map((gain) =>
-    element("span", {}, formatGainTick(gain, context.messages)),
+  const { times, slower, faster, chart } = context.messages;
+  const ticks = [slower(times("10")), times("1"), faster(times("10"))].map((text) =>
+    element("span", {}, text),
   );
   const groups = programs.map(({ name, anchor, rivals }) => {
-    const headlines = rivals.flatMap((rival) => selectHeadlines(figures, rival));
-    return [
-      element("h3", { id: anchor }, name),
-      element(
-        "ul",
-        {},
-        headlines.map((headline) => renderRow(headline, context)),
-      ),
-    ];
+    const rows = rivals.map((rival) => {
+      const results = getRival(rival);
+      const render = (rank: "median" | "worst") =>
+        renderRow(renderInlineCode(chart.rivals[rival]), results, rank, context);
+      return [results.median && render("median"), render("worst")];
+    });
+    return [element("h3", { id: anchor }, name), element("ul", {}, rows)];
   });
   return element(
     "figure",
     { class: "wide benchmark-chart" },
     element("div", { class: "axis", "aria-hidden": "true" }, element("div", {}, ticks)),
     groups,
-    element("figcaption", {}, context.messages.chart.caption),
+    element("figcaption", {}, chart.caption),
   );
 }
 
 function renderRow(
-  { rival, rank, count, figure }: Headline,
+  name: Markup,
+  { count, ...bars }: RivalResults,
+  rank: "median" | "worst",
   { language, messages }: RenderContext,
 ): Markup {
-  const name = renderInlineCode(messages.chart.rivals[rival]);
+  const figure = bars[rank];
   if (figure === undefined)
     return element(
       "li",
@@ -65,27 +72,26 @@ function renderRow(
   const workload = renderInlineCode(localize(figure.title, language));
   return element(
     "li",
-    { class: verdictClasses[compareWithBaseline(outcome, figure.better).verdict] },
+    { class: verdictClasses[outcome.verdict] },
     element(
       "span",
       {},
       element("a", { href: `#${getFigureAnchor(figure.id)}` }, name),
       rank === "worst" ? element("span", { class: "beside" }, workload) : undefined,
     ),
-    renderBar(figure),
+    renderBar(outcome),
     element(
       "span",
       {},
-      element("b", {}, formatVerdict(outcome, figure, messages)),
-      count > 1 ? element("span", { class: "range" }, messages.chart[rank](count)) : undefined,
+      element("b", {}, formatVerdict(figure, messages)),
+      count && element("span", { class: "range" }, messages.chart[rank](count)),
       outcome.rounds === 1 ? element("span", { class: "range" }, messages.rounds(1)) : undefined,
     ),
   );
 }
 
-function renderBar({ outcome, better }: MeasuredFigure): Markup {
-  const { factor, verdict } = compareWithBaseline(outcome, better);
-  const length = verdict === "unclear" ? 0 : 50 * Math.min(1, Math.log(factor) / extent);
+function renderBar({ gain, verdict }: Comparison): Markup {
+  const length = verdict === "unclear" ? 0 : 50 * Math.min(1, Math.abs(Math.log(gain)) / extent);
   const start = verdict === "worse" ? 50 - length : 50;
   return element(
     "svg",

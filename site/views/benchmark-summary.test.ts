@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createRate } from "../data/benchmark.testing.ts";
+import { createPage, createRate } from "../data/benchmark.testing.ts";
 import { benchmarkMessages } from "../i18n/en/benchmark.ts";
 import { summarizePrograms } from "./benchmark-summary.ts";
 
@@ -10,14 +10,18 @@ test.for([
   [[], "not measured against"],
 ] as const)("with the rates %j against 10, the summary says %s", ([rates, words]) => {
   const figures = rates.map((rate) => createRate(`ledger/add-clients-${rate}`, rate, 10));
-  expect(summarizePrograms(figures, benchmarkMessages.en).join()).toContain(`${words} pgledger`);
+  expect(summarizePrograms(createPage(figures), benchmarkMessages.en).join()).toContain(
+    `${words} pgledger`,
+  );
 });
 
 test("the summary counts the hand-written batch's wins, but not its ties", () => {
   const figures = [4, 5, 10, 20].map((rate) =>
     createRate(`admission/postgres-loop-history-${rate}`, rate, 10),
   );
-  expect(summarizePrograms(figures, benchmarkMessages.en)[0]).toContain("in 2 of 4 workloads");
+  expect(summarizePrograms(createPage(figures), benchmarkMessages.en)[0]).toContain(
+    "in 2 of 4 workloads",
+  );
 });
 
 test("the summary keeps SPIN's two times and its memory apart", () => {
@@ -32,7 +36,7 @@ test("the summary keeps SPIN's two times and its memory apart", () => {
     createCost("-compile", "ms", 300),
     createCost("-memory", "MB", 10),
   ];
-  expect(summarizePrograms(figures, benchmarkMessages.en)[2]).toMatch(
+  expect(summarizePrograms(createPage(figures), benchmarkMessages.en)[2]).toMatch(
     /5.0× slower than SPIN’s compiled verifier, and 3.0× faster than SPIN with .*: 10× larger/,
   );
 });

@@ -1,11 +1,4 @@
-import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
-import { compareWithBaseline } from "@receipts/formats/site/benchmark-format.ts";
-import {
-  hotAccountCallers,
-  type MeasuredFigure,
-  type Rival,
-  rankResults,
-} from "../data/benchmark-headlines.ts";
+import type { BenchmarkPage, MeasuredRow, Rival } from "../data/benchmark-page.ts";
 import type { BenchmarkMessages } from "../i18n/en/benchmark.ts";
 import { formatVerdict } from "./benchmark-ratio.ts";
 
@@ -14,17 +7,15 @@ import { formatVerdict } from "./benchmark-ratio.ts";
  * cannot outdate a sentence.
  */
 export function summarizePrograms(
-  figures: readonly BenchmarkFigure[],
+  { getRival, batch }: BenchmarkPage,
   messages: BenchmarkMessages,
 ): readonly string[] {
   const { summary } = messages;
-  const worst = (rival: Rival) => formatComparison(rankResults(figures, rival)[0], messages);
-  const batches = rankResults(figures, "batch");
-  const losses = batches.filter((figure) => getVerdict(figure) === "worse");
-  const [memory] = rankResults(figures, "spinMemory");
-  const memoryVerdict = memory && formatVerdict(memory.outcome, memory, messages);
+  const worst = (rival: Rival) => formatComparison(getRival(rival).worst, messages);
+  const memory = getRival("spinMemory").worst;
+  const memoryVerdict = memory && formatVerdict(memory, messages);
   return [
-    summary.admit(hotAccountCallers, worst("hotAccount"), losses.length, batches.length),
+    summary.admit(worst("hotAccount"), batch.wins, batch.workloads),
     summary.race(worst("isolationtester")),
     summary.interleave(worst("spin"), worst("spinWithCompiling"), memoryVerdict),
     summary.evenly(worst("pgledger"), worst("hledger"), worst("ledger")),
@@ -33,14 +24,8 @@ export function summarizePrograms(
 }
 
 /** Formats the words beside a rival's name, as in `2.5× faster than`. */
-function formatComparison(figure: MeasuredFigure | undefined, messages: BenchmarkMessages): string {
+function formatComparison(row: MeasuredRow | undefined, messages: BenchmarkMessages): string {
   const { unmeasured, unclear, than } = messages.summary;
-  if (figure === undefined) return unmeasured;
-  return getVerdict(figure) === "unclear"
-    ? unclear
-    : than(formatVerdict(figure.outcome, figure, messages));
-}
-
-function getVerdict({ outcome, better }: MeasuredFigure) {
-  return compareWithBaseline(outcome, better).verdict;
+  if (row === undefined) return unmeasured;
+  return row.outcome.verdict === "unclear" ? unclear : than(formatVerdict(row, messages));
 }

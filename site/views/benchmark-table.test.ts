@@ -1,6 +1,7 @@
 import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
 import { renderHtml } from "@receipts/markup/html.ts";
 import { expect, test } from "vitest";
+import { createPage } from "../data/benchmark.testing.ts";
 import { benchmarkMessages } from "../i18n/en/benchmark.ts";
 import { renderBenchmarkTable } from "./benchmark-table.ts";
 
@@ -63,7 +64,9 @@ const cases: readonly (readonly [string, BenchmarkFigure, readonly string[], rea
 test.each(cases)(
   "renders the row of a benchmark figure %s",
   (_, benchmarkFigure, expectedParts, unexpectedParts) => {
-    const html = renderHtml(renderBenchmarkTable("A table", [benchmarkFigure], context));
+    const html = renderHtml(
+      renderBenchmarkTable("A table", createPage([benchmarkFigure]).rows, context),
+    );
     expect(html).toContain('<tr id="ledger-relay"');
     expect(html).toContain("relaying with <code>evenly</code>");
     expect(html).toContain("reading &lt;rows&gt;");
@@ -90,9 +93,9 @@ test.for([
       ratio: { low, median, high },
     };
     const figure = { ...createFigure(outcome), unit, better };
-    expect(renderHtml(renderBenchmarkTable("A table", [figure], context))).toContain(
-      `>${text}</td>`,
-    );
+    expect(
+      renderHtml(renderBenchmarkTable("A table", createPage([figure]).rows, context)),
+    ).toContain(`>${text}</td>`);
   },
 );
 
@@ -107,7 +110,9 @@ test.for([
     ratio: { low: 0.23, median: 0.24, high: 0.26 },
   };
   const figure = { ...createFigure(outcome), id };
-  expect(renderHtml(renderBenchmarkTable("A table", [figure], context))).toContain(`>${text}</td>`);
+  expect(renderHtml(renderBenchmarkTable("A table", createPage([figure]).rows, context))).toContain(
+    `>${text}</td>`,
+  );
 });
 
 test("the table row of a benchmark links only to the model file that it was measured on", () => {
@@ -116,7 +121,10 @@ test("the table row of a benchmark links only to the model file that it was meas
     { name: "b.pml", href: "/b.pml", figures: ["ledger/other"] },
   ];
   const html = renderHtml(
-    renderBenchmarkTable("A table", [createFigure(unavailable)], { ...context, models }),
+    renderBenchmarkTable("A table", createPage([createFigure(unavailable)]).rows, {
+      ...context,
+      models,
+    }),
   );
   expect(html.match(/<a href.*?<\/a>/g)).toEqual(['<a href="/a.pml">a.pml</a>']);
 });

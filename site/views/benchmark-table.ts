@@ -1,5 +1,5 @@
-import type { BenchmarkFigure, UnavailableMeasurement } from "@receipts/formats/site/benchmark.ts";
-import { formatWithUnit, isCountUnit } from "@receipts/formats/site/benchmark-format.ts";
+import type { UnavailableMeasurement } from "@receipts/formats/site/benchmark.ts";
+import { isCountUnit } from "@receipts/formats/site/benchmark-format.ts";
 import { type Language, localize } from "@receipts/formats/site/languages.ts";
 import {
   createVerdictBadge,
@@ -8,6 +8,7 @@ import {
   type MarkupElement,
 } from "@receipts/markup/markup.ts";
 import { scrollable } from "@receipts/markup/table.ts";
+import type { BenchmarkRow } from "../data/benchmark-page.ts";
 import { type BenchmarkMessages, translateUnit } from "../i18n/en/benchmark.ts";
 import { formatVerdict } from "./benchmark-ratio.ts";
 import { renderInlineCode } from "./inline-code.ts";
@@ -31,7 +32,7 @@ type RenderContext = {
 /** Renders a row for each figure (one benchmark result), with its measurement and its reference measurement. */
 export function renderBenchmarkTable(
   title: string,
-  figures: readonly BenchmarkFigure[],
+  figures: readonly BenchmarkRow[],
   context: RenderContext,
 ): MarkupElement {
   const { columns } = context.messages;
@@ -57,7 +58,7 @@ export function getFigureAnchor(id: string): string {
 }
 
 function renderRow(
-  figure: BenchmarkFigure,
+  figure: BenchmarkRow,
   { language, messages, models = [] }: RenderContext,
 ): Markup {
   const { id, title, reference, outcome } = figure;
@@ -68,7 +69,7 @@ function renderRow(
     .map(({ name, href }) => [" · ", element("a", { href }, name)]);
   const rounds =
     measurement && element("span", { class: "range" }, messages.rounds(measurement.rounds));
-  const ratio = measurement && formatVerdict(measurement, figure, messages);
+  const ratio = measurement && formatVerdict({ ...figure, outcome: measurement }, messages);
   // On a phone each cell shows its column's name, and the header row is exposed only to screen readers.
   const { columns } = messages;
   const cell = (column: string, ...content: readonly Markup[]) =>
@@ -96,12 +97,10 @@ function renderRow(
     ),
     cell(
       columns.measured,
-      outcome.status === "measured"
-        ? formatWithUnit(unit, outcome.value.median)
-        : renderAbsence(outcome, messages),
+      outcome.status === "measured" ? `${outcome.ours} ${unit}` : renderAbsence(outcome, messages),
       rounds,
     ),
-    cell(columns.reference, measurement && formatWithUnit(unit, measurement.reference.median)),
+    cell(columns.reference, measurement && `${measurement.theirs} ${unit}`),
     cell(columns.ratio, isCountUnit(figure.unit) ? undefined : ratio),
   );
 }

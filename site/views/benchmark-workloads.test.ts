@@ -1,6 +1,6 @@
 import { renderHtml } from "@receipts/markup/html.ts";
 import { expect, test } from "vitest";
-import { createRate } from "../data/benchmark.testing.ts";
+import { createPage, createRate } from "../data/benchmark.testing.ts";
 import { benchmarkMessages } from "../i18n/en/benchmark.ts";
 import { renderWorkloadTable } from "./benchmark-workloads.ts";
 
@@ -9,7 +9,7 @@ const rate = (name: string, value: number, baseline: number, rounds?: number) =>
 
 /** Returns the text of the row of uniform accounts with 100 in flight, with `|` after each cell. */
 function renderRow(...figures: readonly ReturnType<typeof rate>[]): string | undefined {
-  const html = renderHtml(renderWorkloadTable(figures, benchmarkMessages.en));
+  const html = renderHtml(renderWorkloadTable(createPage(figures).workloads, benchmarkMessages.en));
   const text = html
     .replaceAll("</tr>", "\n")
     .replaceAll(/<\/t[hd]>/g, "|")
@@ -47,4 +47,13 @@ test.for([
   const figure = rate("history-uniform-100", 6117, 8311, rounds);
   const outcome = { ...figure.outcome, ratio: { low: 0.712, median: 0.9, high: 1.031 } };
   expect(renderRow({ ...figure, outcome })).toContain(`|8,311 no clear difference ${range}|`);
+});
+
+test.for([
+  [9923, "0.99× to 1.11×"],
+  [8000, "0.90× to 1.10×"],
+] as const)("the range of %d against 8,934 is widened to its quotient: %s", ([value, range]) => {
+  const figure = rate("history-uniform-100", value, 8934);
+  const outcome = { ...figure.outcome, ratio: { low: 0.99, median: 1.05, high: 1.1 } };
+  expect(renderRow({ ...figure, outcome })).toContain(`|8,934 no clear difference ${range}|`);
 });

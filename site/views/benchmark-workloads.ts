@@ -1,14 +1,12 @@
-import type { BenchmarkFigure, BenchmarkMeasurement } from "@receipts/formats/site/benchmark.ts";
-import { compareWithBaseline, formatMeasurement } from "@receipts/formats/site/benchmark-format.ts";
 import { element, type Markup } from "@receipts/markup/markup.ts";
 import { columnHead, numberCell, numberHead, row, rowHead, table } from "@receipts/markup/table.ts";
-import { selectWorkloads, type WorkloadRow } from "../data/benchmark-workloads.ts";
+import type { Comparison, MeasuredRow, WorkloadRow } from "../data/benchmark-page.ts";
 import type { BenchmarkMessages } from "../i18n/en/benchmark.ts";
-import { formatGain, verdictClasses } from "./benchmark-ratio.ts";
+import { formatVerdict, verdictClasses } from "./benchmark-ratio.ts";
 
 /** Renders the throughput of `yichus/postgres` and both of its baselines, with a row for each main workload. */
 export function renderWorkloadTable(
-  figures: readonly BenchmarkFigure[],
+  workloads: readonly WorkloadRow[],
   messages: BenchmarkMessages,
 ): Markup {
   const { caption, workload, statements, batch } = messages.workloads;
@@ -16,53 +14,50 @@ export function renderWorkloadTable(
     class: "workloads",
     caption,
     head: [columnHead(workload), ["yichus", statements, batch].map(numberHead)],
-    rows: selectWorkloads(figures).map((each) => renderRow(each, messages)),
+    rows: workloads.map((each) => renderRow(each, messages)),
   });
 }
 
 function renderRow(
-  { name, inFlight, besideStatements, besideBatch }: WorkloadRow,
+  { name, inFlight, statements, batch }: WorkloadRow,
   messages: BenchmarkMessages,
 ): Markup {
-  const rate = besideStatements && [
-    formatMeasurement(besideStatements.value.median),
-    besideStatements.rounds === 1 ? [" ", element("small", {}, messages.rounds(1))] : undefined,
+  const names: Readonly<Record<string, string>> = messages.workloads.names;
+  const rate = statements && [
+    statements.outcome.ours,
+    statements.outcome.rounds === 1 ? [" ", element("small", {}, messages.rounds(1))] : undefined,
   ];
-  const statements = besideStatements && renderBaseline(besideStatements, messages);
-  const batch = besideBatch && renderBaseline(besideBatch, messages);
+  const baselines = [statements, batch].map((each) => each && renderBaseline(each, messages));
   return row(
     rowHead([
-      messages.workloads.names[name],
+      names[name] ?? name,
       " ",
       element("small", {}, messages.workloads.inFlight(inFlight)),
     ]),
-    [rate, statements, batch].map((content) =>
+    [rate, ...baselines].map((content) =>
       numberCell(content ?? element("small", {}, messages.unavailable)),
     ),
   );
 }
 
 /** The verdict names yichus, because it stands under the baseline's rate. */
-function renderBaseline(measurement: BenchmarkMeasurement, messages: BenchmarkMessages): Markup {
-  const { factor, verdict } = compareWithBaseline(measurement, "more");
-  const gain = verdict === "better" ? factor : 1 / factor;
-  const text =
-    verdict === "unclear"
-      ? messages.noClearDifference
-      : messages.workloads.verdict(formatGain(gain, messages));
+function renderBaseline(result: MeasuredRow, messages: BenchmarkMessages): Markup {
+  const { theirs, verdict, range } = result.outcome;
+  const text = formatVerdict(result, messages);
+  const isUnclear = verdict === "unclear";
   return [
-    formatMeasurement(measurement.reference.median),
+    theirs,
     " ",
-    element("small", { class: verdictClasses[verdict] }, text),
-    verdict === "unclear"
-      ? [" ", element("small", {}, formatRange(measurement, messages))]
-      : undefined,
+    element(
+      "small",
+      { class: verdictClasses[verdict] },
+      isUnclear ? text : messages.workloads.verdict(text),
+    ),
+    isUnclear ? [" ", element("small", {}, formatRange(range, messages))] : undefined,
   ];
 }
 
-/** Formats the quartiles of the rounds' ratios, as in `0.71× to 1.03×`. With one decimal, that range would seem to end at 1. */
-function formatRange({ rounds, ratio }: BenchmarkMeasurement, messages: BenchmarkMessages): string {
-  if (rounds === 1) return messages.noRange;
-  const [low, high] = [messages.times(ratio.low.toFixed(2)), messages.times(ratio.high.toFixed(2))];
-  return low === high ? low : messages.range(low, high);
+function formatRange(range: Comparison["range"], messages: BenchmarkMessages): string {
+  if (range === null) return messages.noRange;
+  return messages.range(messages.times(range.low), messages.times(range.high));
 }

@@ -39,6 +39,24 @@ test.each(pages)(
   },
 );
 
+test.for([
+  ["en/bench/index.html", /(?<=<b><span data-receipts-mark=[^>]*>)[^<]+/],
+  ["ja/bench/index.html", /(?<=<td[^>]*><span data-receipts-mark=[^>]*>)[^<]+/],
+  ["en/blog/races/index.html", /(?<=data-level="\d"[^>]*>\s*<span data-receipts-mark=[^>]*>)\d+/],
+  ["ja/blog/races/index.html", /(?<=\/<span data-receipts-mark=[^>]*>)\d+(?=<\/span>通り)/],
+] as const)(
+  "the audit names a changed number in a table or a bar of %s",
+  async ([page, pattern]) => {
+    const html = readSiteFile(page).toString();
+    expect((await auditForged(page, html)).problems).toEqual([]);
+    const forged = pattern.exec(html)?.[0].replace(/\d$/, (last) => (last === "7" ? "8" : "7"));
+    const { problems } = await auditForged(page, html.replace(pattern, `${forged}`));
+    expect(problems.map(({ sentence }) => sentence)).toEqual([
+      expect.stringContaining(`the page says ${forged}.`),
+    ]);
+  },
+);
+
 test("the audit reports each changed source and transcript of an article", async () => {
   const page = "en/blog/the-append-only-ledger/index.html";
   const html = readSiteFile(page).toString();

@@ -1,5 +1,5 @@
 // The lists `admission` and `others` of speed.json, which name the faster side of each row and give its lead.
-import { formatFactor } from "./results.mjs";
+import { formatFactor } from "./compare.mjs";
 
 /** A pattern for each baseline's title, and its name in English and Japanese. */
 const rivals = [

@@ -1,61 +1,13 @@
-// Reads the published benchmarks, and compares each result with its baseline.
+// Reads the published benchmarks.
 import { readFileSync } from "node:fs";
+import { listResults } from "./compare.mjs";
 
-/** Every measured result. `gain` is above one if our program is ahead, and is the quotient of the printed medians. */
-export const results = ["published", "admission"].flatMap((name) => {
-  const report = JSON.parse(readFileSync(`../../../bench/results/${name}.json`, "utf8"));
-  return report.figures
-    .filter(({ outcome }) => outcome.status === "measured")
-    .flatMap((figure) => listPoints(figure, report.curves).map((point) => compare(figure, point)));
-});
+export const results = ["published", "admission"].flatMap((name) =>
+  listResults(JSON.parse(readFileSync(`../../../bench/results/${name}.json`, "utf8"))),
+);
 
 export function getResult(id) {
   const result = results.find((each) => each.id === id);
   if (result === undefined) throw new Error(`${id} was not measured`);
   return result;
-}
-
-/** Formats three significant digits, but keeps all digits before the point. */
-export function formatAmount(amount) {
-  return round(amount).toLocaleString("en-US", { maximumFractionDigits: 6 });
-}
-
-/** Formats two significant digits, or three below 1.1, where two would hide the difference or double it. */
-export function formatFactor(factor) {
-  if (factor < 1.095) return factor.toFixed(2);
-  const rounded = Number(factor.toPrecision(2));
-  return rounded < 10 ? rounded.toFixed(1) : formatAmount(rounded);
-}
-
-/** Formats a result's gain, as in `0.31` or `2.4`. A tie reads `≈1`, and nothing else is rounded to one. */
-export function formatGain({ gain, verdict }) {
-  if (verdict === "unclear") return "≈1";
-  if (Math.abs(gain - 1) <= 0.005) return gain.toFixed(3);
-  return gain > 1 ? formatFactor(gain) : gain.toPrecision(2);
-}
-
-/** Lists a figure's own result. The largest point of a curve is such a figure, and stands for the smaller ones too. */
-function listPoints({ id, outcome }, curves) {
-  const curve = curves.find((each) => id === `${each.id}-${each.series[0].points.at(-1).at}`);
-  const smaller = (curve?.series[0].points ?? []).slice(0, -1).flatMap(({ at, value }) => {
-    const reference = curve.series[1]?.points.find((point) => point.at === at)?.value;
-    if (reference === undefined) return [];
-    // A curve does not pair its rounds, so this is the widest range that its quartiles allow.
-    const ratio = { low: value.low / reference.high, high: value.high / reference.low };
-    return [{ id: `${curve.id}-${at}`, value, reference, ratio }];
-  });
-  return [...smaller, { id, ...outcome }];
-}
-
-/** Applies the rule of the benchmarks page: a side wins only if the middle half of the rounds agrees with the medians. */
-function compare({ better, reference: title }, { id, value, reference, ratio }) {
-  const [ours, theirs] = [round(value.median), round(reference.median)];
-  const gain = better === "more" ? ours / theirs : theirs / ours;
-  const roundsAgree = ours > theirs ? ratio.low > 1 : ours < theirs && ratio.high < 1;
-  const lead = gain > 1 ? "better" : "worse";
-  return { id, baseline: title.en, ours, theirs, gain, verdict: roundsAgree ? lead : "unclear" };
-}
-
-function round(amount) {
-  return amount >= 100 ? Math.round(amount) : Number(amount.toPrecision(3));
 }

@@ -1,8 +1,10 @@
-// Derives the figures of the README and of docs/why.md from the published benchmarks.
+// Derives the figures of the README, of docs/why.md and of the benchmark page from the published benchmarks.
 import { writeFileSync } from "node:fs";
+import { formatAmount, formatFactor, formatGain } from "./compare.mjs";
 import { admissionRows, otherRows, requiredResults } from "./comparisons.mjs";
 import { listLeads } from "./leads.mjs";
-import { formatAmount, formatFactor, formatGain, getResult, results } from "./results.mjs";
+import { computePage, countBatchWins } from "./page.mjs";
+import { getResult, results } from "./results.mjs";
 
 const unlisted = new Set(requiredResults);
 const [admission, others] = [admissionRows.map(selectFamily), otherRows.map(selectFamily)];
@@ -11,16 +13,12 @@ if (unlisted.size > 0)
 
 const hot = "admission/postgres-funds-paying-100";
 const adds = results.filter(({ id }) => id.startsWith("ledger/add-clients-"));
-const batches = results.filter(({ id }) => id.startsWith("admission/postgres-loop-"));
 const summary = {
   hot: {
     ...describe(hot, "better"),
     connections: /(\d+) connection/.exec(getResult(hot).baseline)[1],
   },
-  batch: {
-    wins: batches.filter(({ verdict }) => verdict === "worse").length,
-    workloads: batches.length,
-  },
+  batch: countBatchWins(results),
   race: describe("interleaving/race-doctors", "better"),
   add: {
     ...describe("ledger/add-clients-8", "worse"),
@@ -38,6 +36,7 @@ const summary = {
   others: others.flatMap(listLeads),
   ranges: { admission: admission.map(toRanges), others: others.map(toRanges) },
   ties: results.filter(({ verdict }) => verdict === "unclear").map(({ id }) => id),
+  page: computePage(results),
 };
 writeFileSync("speed.json", `${JSON.stringify(summary, null, 2)}\n`);
 

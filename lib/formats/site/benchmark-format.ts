@@ -1,5 +1,5 @@
 import { formatThousands } from "../text/thousands.ts";
-import type { BenchmarkFigure, BenchmarkMeasurement, BenchmarkTarget } from "./benchmark.ts";
+import type { BenchmarkFigure, BenchmarkTarget } from "./benchmark.ts";
 
 const countUnits: ReadonlySet<BenchmarkFigure["unit"]> = new Set([
   "operations",
@@ -32,40 +32,6 @@ export function formatWithUnit(unit: string, amount: number): string {
 /** Formats a ratio as in `0.57×`. */
 export function formatRatio(ratio: number): string {
   return `${formatMeasurement(ratio)}×`;
-}
-
-/**
- * Formats the factor between two amounts, given their ratio in either order: 2.5 and 0.4 are both `2.5`. It has two
- * significant digits, or three below 1.1, where two would hide the difference or double it.
- */
-export function formatFactor(ratio: number): string {
-  const factor = Math.max(ratio, 1 / ratio);
-  if (factor < 1.095) return factor.toFixed(2);
-  const rounded = Number(factor.toPrecision(2));
-  return rounded < 10 ? rounded.toFixed(1) : formatMeasurement(rounded);
-}
-
-type BaselineComparison = {
-  /** The larger median divided by the smaller, each as `formatMeasurement` prints it. It is never below one. */
-  readonly factor: number;
-  readonly verdict: "better" | "worse" | "unclear";
-};
-
-/**
- * Compares a measurement with its baseline, so that a reader can check the factor against the two printed medians. The
- * verdict is `unclear` unless the whole range of the rounds' ratios is on the same side of one as the medians.
- */
-export function compareWithBaseline(
-  { value, reference, ratio }: Pick<BenchmarkMeasurement, "value" | "reference" | "ratio">,
-  better: BenchmarkFigure["better"],
-): BaselineComparison {
-  const measured = Number(roundToSignificant(value.median));
-  const baseline = Number(roundToSignificant(reference.median));
-  const isAbove = measured > baseline;
-  const factor = isAbove ? measured / baseline : baseline / measured;
-  const roundsAgree = isAbove ? ratio.low > 1 : measured < baseline && ratio.high < 1;
-  if (!roundsAgree) return { factor, verdict: "unclear" };
-  return { factor, verdict: isAbove === (better === "more") ? "better" : "worse" };
 }
 
 /**

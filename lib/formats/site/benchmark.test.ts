@@ -7,12 +7,7 @@ import {
   encodeBenchmark,
   isTargetMet,
 } from "./benchmark.ts";
-import {
-  formatFactor,
-  formatMeasurement,
-  formatTarget,
-  formatWithUnit,
-} from "./benchmark-format.ts";
+import { formatMeasurement, formatTarget, formatWithUnit } from "./benchmark-format.ts";
 
 const localizedText = { en: "one", ja: "一" };
 const spreadAround = (median: number) => ({ median, low: median / 2, high: median * 2 });
@@ -157,20 +152,6 @@ test.each([
   [3.366e24, "3.37 × 10²⁴"],
 ])("formats the measurement %d as %s", (amount, text) => {
   expect(formatMeasurement(amount)).toBe(text);
-});
-
-test.each([
-  [2.51, "2.5"],
-  [0.2321, "4.3"],
-  [2, "2.0"],
-  [9.97, "10"],
-  [818.6, "820"],
-  [1234, "1,200"],
-  [1.066, "1.07"],
-  [0.9929, "1.01"],
-  [1.097, "1.1"],
-])("formats the ratio %d as a factor of %s", (ratio, text) => {
-  expect(formatFactor(ratio)).toBe(text);
 });
 
 test("formats amounts and targets with their unit, and targets with their direction", () => {
