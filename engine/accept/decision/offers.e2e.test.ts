@@ -60,6 +60,13 @@ test("one command publishes what a post shows, and neither its private input nor
   expect(read("../site/sources/pay/teams.csv")).toContain("Legal");
 });
 
+test("a withheld output is traced to the private input, and not to one that is published with it", async () => {
+  newBlog(cell("cat floors.csv >>rows.csv") + table("floors.csv"));
+  write("pay/floors.csv", "floor\n2\n");
+  const { stdout } = acceptAtTerminal("y\n", "pay");
+  expect(stdout).toContain("rows.csv is withheld: the run reads the private pay/staff.csv.");
+});
+
 test("one answer decides a post, and one more its next recording", async () => {
   await newRefusedPost();
   for (const count of [1, 2]) {
