@@ -86,7 +86,7 @@ test.for(equipped)(
     });
     await openPost();
     const { starts, preview } = await save({ [post]: shell("cat a.txt ../elm/b.csv") });
-    expect(starts).toBe(1);
+    expect([starts, preview.directories]).toEqual([1, []]);
     const files = ["wren/a.txt", "elm/b.csv", "wren/post.cells.sh", "wren/c.txt", "site.css"];
     expect(files.filter((file) => preview.mayRepair?.(file))).toEqual(["wren/a.txt", "elm/b.csv"]);
     expect((await save({ "posts/elm.mdx": shell("echo 2", "elm") })).starts).toBe(1);

@@ -8,7 +8,8 @@ import { isSource } from "./saved-files.ts";
 
 type Failure = {
   readonly mayRepair: (file: string) => boolean;
-  readonly listed: readonly string[];
+  /** Undefined without a trace. */
+  readonly listed?: readonly string[];
 };
 
 const layoutFile = /\.(?:astro|p?css|s[ac]ss|less|styl)$/i;
@@ -29,7 +30,7 @@ export function findFailures(rerun: RerunResult): ReadonlyMap<string, Failure> {
 function describeFailure(execution: Execution | undefined): Failure {
   // Without a trace, the command may have needed anything but the site's own text and styles.
   if (execution?.failureTraces === undefined)
-    return { mayRepair: (file) => isSource(file) && !layoutFile.test(file), listed: [] };
+    return { mayRepair: (file) => isSource(file) && !layoutFile.test(file) };
   const accesses = execution.failureTraces
     .flatMap(({ withoutGit }) => [...withoutGit])
     .filter(([name]) => !isNeverInput(name));

@@ -294,10 +294,10 @@ test("a saved post is updated in place, and keeps its scroll position through a 
     expect
       .poll(() => page.locator(selector).allTextContents())
       .toEqual([expect.stringContaining(text)]);
-  save("sleep 1000", picture);
-  await expectText("html > [role=status]", "Running");
   save("mistake", picture);
   await expectText("html > [role=alert]", "mistake: not found");
+  save("sleep 1000", picture);
+  await expectText("html > [role=status]", "Running");
   save(draw(3), `A new sentence.\n\n${picture}`);
   await expectText("samp", "333");
   await expectText("main", "A new sentence.");
