@@ -10,7 +10,7 @@ type Executions = ReadonlyMap<string, Execution>;
 /** A warning only counts the further lines of standard error. */
 const warningLinesMax = 20;
 
-/** Warns of each block that succeeded and wrote to standard error, as `grep 404 typo.log | wc -l` does. */
+/** Warns of each block that succeeded and wrote to standard error, as `seq 1 ten | wc -l` does. */
 export function formatStderrWarnings(
   executions: Executions,
   blocks: readonly JoinedBlock[],
