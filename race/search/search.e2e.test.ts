@@ -58,12 +58,7 @@ const inTransaction = (work: ClientCallback) =>
 const counterSchema = "create table c (n int); insert into c values (0);";
 
 test.for([
-  [
-    "caught-exception",
-    "read committed",
-    "2 of 8",
-    [expect.stringContaining("is_new ran as one step")],
-  ],
+  ["caught-exception", "read committed", "2 of 8"],
   ["now-is-taken-early", "read committed", "2 of 6"],
   ["clock-in-two-tables", "read committed", "3 of 6"],
   ["savepoint-frees-row", "read committed", "11 of 18"],
@@ -72,10 +67,10 @@ test.for([
   ["create-table-at-start", "read committed", "2 of 4"],
 ] as const)(
   "the race in %s.sql at isolation level %s breaks a rule in %s interleavings",
-  async ([name, level, expected, notes]) => {
+  async ([name, level, expected]) => {
     const result = await raceCaseFile(name, { levels: [level] });
     expect(getCounts(result)).toEqual([expected]);
-    expect(result.levels[0]?.notes).toEqual(notes);
+    expect(result.levels[0]?.notes).toBeUndefined();
   },
 );
 
@@ -125,7 +120,7 @@ test.for([
   },
 );
 
-test("a commit inside a multi-statement query is not reordered with a reader, and the report notes the query", async () => {
+test("a commit inside a multi-statement query is not reordered with a reader", async () => {
   const { race: result } = await runRace({
     schema: `${counterSchema} create table other (n int); create table seen (n int)`,
     calls: {
@@ -135,9 +130,6 @@ test("a commit inside a multi-statement query is not reordered with a reader, an
     rule: async (db) => (await db.query("table seen")).rows[0].n === 1,
   });
   expect(getCounts(result)).toEqual(["5 of 6"]);
-  expect(renderRaceText(result, 100)).toContain(
-    "Note: ana sends a query text that runs several statements",
-  );
 });
 
 test.for([...nightly("shop-eu"), "shop--eu", "shop/*eu"])(

@@ -69,7 +69,7 @@ describe.for(usualMachines)("with $name", (machine) => {
     newProjectOn(machine, { "a.csv": "1\n", ".gitignore": "rate\n" });
     installProgram("helper", "echo 1");
     await added("demo/files", "cat *.csv", { reads: ["a.csv"] });
-    await added("demo/ignored", "cat rate || :");
+    await added("demo/ignored", "cat rate 2>/dev/null || :");
     await added("demo/program", "helper");
     await acceptAll();
     runInProject("echo 2 > b.csv; echo 2 > rate; echo 'echo 2' >> ../bin/helper");
