@@ -135,7 +135,7 @@ test("an edited run that looks for a missing withheld file is refused, until the
   write("other.sh", "echo 1");
   await receipts("add other --publish other.sh -- sh other.sh");
   await receipts("accept other");
-  write("other.sh", "cat hr/pay.csv | wc -l");
+  write("other.sh", "cat hr/pay.csv 2>/dev/null | wc -l");
   const report = await receipts("accept other", 1);
   expect(read("accepted/other/stdout.txt")).toBe("1\n");
   await followAdvice(report, "gone for good");
