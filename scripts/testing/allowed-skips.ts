@@ -67,6 +67,12 @@ export const allowedSkips: readonly AllowedSkip[] = [
     title: /PostgreSQL's isolation spec/,
     reason: "They need PostgreSQL's sources (ISOLATION_SPECS), and some specs are not about races.",
   },
+  {
+    file: "engine/audit/rerun-published.test.ts",
+    title: /^the rest of the auditor's project stays hidden$/,
+    reason: "It needs bubblewrap, and the quick tests install nothing.",
+    when: ({ bubblewrap }) => !bubblewrap.isInstalled || bubblewrap.problem !== undefined,
+  },
   ...bubblewrapTests.map((tests) => ({
     ...tests,
     reason: "Ubuntu and most containers do not let unprivileged processes create a sandbox.",
