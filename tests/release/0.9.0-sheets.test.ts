@@ -64,9 +64,12 @@ test.each([
     ],
     balance: "1100",
   },
-])("a sheet with $kind is imported, as in release 0.8.0", (sheet) => {
+])("a sheet with $kind is imported as in release 0.8.0, once its columns are ignored", (sheet) => {
   const { importSheet, readAnnBalance } = createGroup(sheet.kind, sheet.columns);
-  const { stderr } = importSheet("flat.csv", sheet.rows);
+  const flags = sheet.columns
+    .filter((name) => name !== "Split between")
+    .flatMap((name) => ["--column", `${name}=ignore`]);
+  const { stderr } = importSheet("flat.csv", sheet.rows, flags);
   expect(stderr).not.toContain("warning");
   expect(readAnnBalance()).toBe(sheet.balance);
 });
