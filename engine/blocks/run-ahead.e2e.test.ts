@@ -1,5 +1,9 @@
+import { randomUUID } from "node:crypto";
+import { rmSync } from "node:fs";
+import os from "node:os";
+import path from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { allMachines } from "../runs/discovery/machines.testing.ts";
 import {
   expectPreviewAccepted,
@@ -10,6 +14,9 @@ import {
   readOutputs,
   save,
 } from "./saved-notebook.testing.ts";
+
+/** `accept` observes a new notebook with the machine's own temporary directory, in which a cell creates this one. */
+const scratchName = `wren-${randomUUID()}`;
 
 /** State that a first cell leaves behind, and a later cell that depends on it. Each save gives `N` another value. */
 const traps = [
@@ -25,7 +32,7 @@ const traps = [
   // Later cell writes to /tmp and ~.
   [
     "import os, tempfile",
-    "os.mkdir(tempfile.gettempdir() + '/wren')\nos.mkdir(os.path.expanduser('~/lark'))\nprint(N)",
+    `os.mkdir(tempfile.gettempdir() + '/${scratchName}')\nos.mkdir(os.path.expanduser('~/lark'))\nprint(N)`,
   ],
   // Later cell appends to an earlier file.
   [
@@ -94,6 +101,9 @@ test.for(allMachines.filter(({ sandbox, tracer }) => sandbox && tracer))(
         ...traps.map(([, later]) => later.replace(/\bN\b/, String(number))),
       ]),
     });
+    onTestFinished(() =>
+      rmSync(path.join(os.tmpdir(), scratchName), { recursive: true, force: true }),
+    );
     newBlog(machine, { ...format(0), "wren/data.csv": "a,b\n1,2\n1,3\n" });
     await openPost();
     await save(format(1));
