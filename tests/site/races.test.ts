@@ -244,6 +244,8 @@ describe("a share link of a race", () => {
     const page = await open("en/blog/races/");
     const { race, button, boxes } = getRaceWidget(page, "doctors");
     await race.locator("input[type=radio]").nth(2).press("Space");
+    // The player draws the board again once it has loaded, which could replace a button between its focus and the key.
+    await expect.poll(() => page.url()).toContain("level=serializable");
     for (const action of ["play", "go 1", "go 0", "go 1"]) await button(action).press("Enter");
     await expect.poll(() => boxes.count()).toBe(3);
     await button("link").press("Enter");
