@@ -48,7 +48,7 @@ test("the components' examples in the reference and in the guide to showing resu
   // The starter has no runs of yichus or evenly. views-guide.test.ts covers their components.
   const body = listExamples("receipts/components")
     .map(({ text }) => text)
-    .filter((text) => !/run="(?:tickets|last-seat|costs\/ledger|credits)"/.test(text))
+    .filter((text) => !/run="(?:tickets|last-seat|costs|credits)"/.test(text))
     .join("\n");
   writeFileSync(
     `${directory}/src/posts/all.mdx`,
