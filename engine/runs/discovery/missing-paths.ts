@@ -15,8 +15,14 @@ export type SearchEvidence = { readonly accesses: Accesses | undefined; readonly
 export function describeMissingPath(run: Run, evidence: SearchEvidence): string | undefined {
   const errors = isNotebook(run) ? [] : listOpenErrors(evidence.stderr);
   if (errors.length === 0) return undefined;
+  const lines = errors.map((line) => line.normalize());
+  const text = lines.join("\n");
   for (const name of listAbsentPaths(evidence.accesses)) {
-    const error = errors.find((line) => namesFile(line, path.posix.basename(name)));
+    const base = path.posix.basename(name).normalize();
+    // A command can miss thousands of paths, of which the errors mention few.
+    if (!text.includes(base)) continue;
+    const pattern = createNamePattern(base);
+    const error = lines.find((line) => pattern.test(line));
     if (error !== undefined && getKindOnDisk(name) === undefined)
       return `cannot open ${name}, so its result may be wrong:\n  ${error.trim()}\nCorrect the name. If the file is optional, silence that error, as with 2>/dev/null, or show it in the result with 2>&1.`;
   }
@@ -31,8 +37,7 @@ export function listAbsentPaths(accesses: Accesses | undefined): readonly string
 }
 
 /** Matches `a.log` in "grep: logs/a.log: No such file", but not in `data.log`, `a.log.1` or `a.log/b`. */
-function namesFile(line: string, name: string): boolean {
-  const text = line.normalize();
-  const whole = `(?<![\\p{L}\\p{N}_.-])${RegExp.escape(name.normalize())}(?![\\p{L}\\p{N}_/-]|\\.\\S)`;
-  return text.includes(name.normalize()) && new RegExp(whole, "u").test(text);
+function createNamePattern(name: string): RegExp {
+  const whole = `(?<![\\p{L}\\p{N}_.-])${RegExp.escape(name)}(?![\\p{L}\\p{N}_/-]|\\.\\S)`;
+  return new RegExp(whole, "u");
 }
