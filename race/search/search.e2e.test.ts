@@ -132,6 +132,20 @@ test("a commit inside a multi-statement query is not reordered with a reader", a
   expect(getCounts(result)).toEqual(["5 of 6"]);
 });
 
+test("a race that passes notes a query text with several transactions, which it cannot pause", async () => {
+  const { race: result } = await runRace({
+    schema: counterSchema,
+    calls: {
+      ana: sendStatements(
+        "begin; update c set n = n + 1; commit; begin; update c set n = n + 1; commit",
+      ),
+      ben: sendStatements("update c set n = n + 1"),
+    },
+  });
+  expect(isPassingRace(result)).toBe(true);
+  expect(renderRaceText(result, 100)).toContain("Note: ana sends a query text");
+});
+
 test.for([...nightly("shop-eu"), "shop--eu", "shop/*eu"])(
   "a query that follows BEGIN and a setting with the value %j in one text is scheduled",
   async (name) => {
