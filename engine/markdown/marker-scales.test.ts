@@ -32,6 +32,8 @@ test.for([
     "a.json /keys as table key, final=Left with scale:final=-2",
     /\| 7 \| 25\.50 \|\n\| 8 \| -0\.05/,
   ],
+  ["a.json /keys as table key=Time with scale=1", /\| Time with scale=1 \|/],
+  ["a.json /keys as table key=Key with scale: large", /\| Key with scale: large \|/],
   ["a.json /keys with scale=-2", /must name one of its columns/],
   ["a.json /keys with scale:finale=-2", /must name one of its columns/],
   ["a.json /schema with scale=-2", /is not an integer/],
