@@ -26,6 +26,7 @@ test.for([
   ["grep 404 acess.log | wc -l", "acess.log"],
   ["cd data; cat 'b c.csv' | wc -l", "data/b c.csv"],
   ["cat data/*.cvs | wc -l", "data/*.cvs"],
+  ["PATH=$PWD/node_modules/.bin:$PATH; grep 404 acess.log | wc -l", "acess.log"],
 ] as const)("add and accept refuse %j, which goes on without a file", async ([script, name]) => {
   await newPipeline({ count: "cat data/a.csv | wc -l" });
   editScripts({ count: script });
@@ -42,6 +43,21 @@ test("a command may handle a missing file, silence its error, or print it as a r
   await receipts("add count -- sh count.sh");
   await receipts("accept");
   expect(readResult("count")).toContain("gone.txt");
+});
+
+test("the search for a program along PATH does not make its error a missing file", async () => {
+  newRepository({
+    "count.sh": "PATH=$PWD/node_modules/.bin:$PWD/.venv/bin:$PATH; cat /etc/no-such.conf; echo 1",
+  });
+  await receipts("add count -- sh count.sh");
+});
+
+test("a run may show a missing file's error, if it expects to fail and keeps standard error", async () => {
+  newRepository({});
+  await receipts("add shown --exit 1 --stderr -- cat nothing.txt");
+  await receipts("accept");
+  expect(read("accepted/shown/stderr.txt")).toContain("nothing.txt");
+  expect(await receipts("add hidden --exit 1 -- cat nothing.txt", 2)).toContain("cannot open");
 });
 
 test.for([
