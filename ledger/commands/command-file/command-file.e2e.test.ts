@@ -96,6 +96,18 @@ test("a refusal by the ledger names its line, and no book is written", async () 
   expect(err).toMatch(/a\.txt:3: .*Anne/);
 });
 
+test("a line with nothing to record says so, with its number", async () => {
+  const text = `group add Flat Ann Bea
+add Tea 4 EUR --paid Ann --date 2026-03-05
+forgive Bea Ann --all
+forgive Ann Bea --all
+settle-up --record`;
+  expect(await run(text, "balances")).toMatchObject({
+    status: 0,
+    err: "a.txt:3: nothing to forgive in Flat: Ann owes Bea nothing\na.txt:5: nothing to settle in Flat\n",
+  });
+});
+
 test.for(["balances", "settle-up", "log", "why Ann", "export --to table"])(
   "%s reads the ledger of a command file",
   async (command) => {

@@ -14,25 +14,30 @@ export async function executeCommands(
   const stepsByGroup = new Map<string, SnapshotStep[]>();
   for (const line of commands) {
     context.progress(`executing ${line.place}`);
-    await executeCommand(context, database, line);
+    const output = await executeCommand(context, database, line);
+    let isStep = false;
     for (const { group, journalCount, balances } of await readGroupStates(database)) {
       const steps = stepsByGroup.get(group) ?? [];
       stepsByGroup.set(group, steps);
       const before = steps.at(-1)?.journals.at(-1) ?? 0;
       const journals = Array.from({ length: journalCount - before }, (_, at) => before + at + 1);
-      if (journals.length > 0)
-        steps.push({ command: line.text, comment: line.comment, journals, balances });
+      if (journals.length === 0) continue;
+      steps.push({ command: line.text, comment: line.comment, journals, balances });
+      isStep = true;
     }
+    // For example, `forgive --all` may find nothing to forgive.
+    if (!isStep && line.words[0] !== "group") context.error(`${line.place}: ${output}`);
   }
   return stepsByGroup;
 }
 
-/** The fixed ids and clock exist only in this context, whose `open` returns nothing but the in-memory ledger. */
+/** Returns what the command printed. The fixed ids and clock exist only in this context, whose `open` returns nothing but the in-memory ledger. */
 async function executeCommand(
   context: LedgerCommandContext,
   database: Database,
   { command, args, place, seed, today }: FileCommand,
-): Promise<void> {
+): Promise<string> {
+  let output = "";
   const lineContext: LedgerCommandContext = {
     ...context,
     open: async () => ({ ...database, close: async () => undefined }),
@@ -43,11 +48,14 @@ async function executeCommand(
       ask: async () => undefined,
     },
     progress: () => undefined,
-    out: () => undefined,
+    out: (text) => {
+      output += text;
+    },
     error: (text) => context.error(`${place}: ${text}`),
   };
   try {
     await command.run?.({ ...args, yes: true }, lineContext);
+    return output;
   } catch (error) {
     if (error instanceof CannotRunError) error.message = `${place}: ${error.message}`;
     throw error;
