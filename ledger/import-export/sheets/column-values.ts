@@ -12,6 +12,10 @@ const sharePattern = /^(?:[\d.,]+ ?%|\d ?[/:] ?\d|50 ?[/:] ?50)$/;
 /** Matches zero, and the dash that accounting formats show for it. */
 const zeroPattern = /^[-+]?[.,]?0[0.,]* ?[-%]?$|^\p{Sc}? ?\p{Pd}+ ?\p{Sc}?$/u;
 
+/** Matches a yes, a no or a check mark. */
+const answerPattern =
+  /^(?:y(?:es)?|no?|x|true|false|ja?|nein|nee|wahr|falsch|oui|non|vrai|faux|s[iíì]|sim|n[aã]o|verdadero|vero|fals[oa]|はい|いいえ|済み?|未|[✓✔✅☑☐✗✘❌×○◯〇]\uFE0F?)$/u;
+
 /** Returns the form in which values are compared. Every spelling of zero equals an empty cell. */
 export function toValueKey(text: string): string {
   const line = toLine(text);
@@ -35,8 +39,17 @@ export function findOpenColumn(
     .sort((one, other) => other.rows.length - one.rows.length);
   if (values.length === 0) return undefined;
   const marked = new Set(changing.flatMap((each) => each.rows));
-  const role = ignored === undefined ? chooseRole(values, marked) : undefined;
-  return { name, values, role, isRestricted: ignored !== undefined };
+  const needsEachValue = ignored !== undefined || hasAnswers(values);
+  const role = needsEachValue ? undefined : chooseRole(values, marked);
+  return { name, values, role, needsEachValue };
+}
+
+/** Only its header says what a yes or a no means: under "Repaid" a yes does not count, and under "Shared" a no. */
+function hasAnswers(values: readonly ColumnValue[]): boolean {
+  const keys = values.map(({ text }) => toValueKey(text));
+  const [commonest = "", ...others] = keys;
+  if (commonest === "1") return others.length === 1 && others[0] === "";
+  return keys.length <= valuesMax && answerPattern.test(commonest);
 }
 
 /** Returns the role that ignores only what is usual, or undefined if nothing is. `values` start with the commonest. */
