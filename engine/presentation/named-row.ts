@@ -3,24 +3,13 @@ import { toPlainNumber } from "../results/csv.ts";
 import { isNumeric } from "../results/figure-format.ts";
 import { shapeAdvice } from "../results/shape-advice.ts";
 import { formatLiteral } from "./format-literal.ts";
-import {
-  findNames,
-  formatNames,
-  listedNamesMax,
-  normalizeName,
-  type TableIndex,
-} from "./table-index.ts";
+import { type Rows, suggestRows } from "./row-suggestions.ts";
+import { findNames, formatNames, normalizeName, type TableIndex } from "./table-index.ts";
 
 /** The values that identify a row, by column: `{ clients: 100, policy: "jitter" }`. */
 export type RowValues = Readonly<Record<string, RowValue>>;
 
 type RowValue = string | number | boolean;
-
-/** Positions of rows, counted from 0. */
-type Rows = readonly number[];
-
-/** A column with normalized cells. */
-type Column = { readonly key: string; readonly cells: readonly string[] };
 
 /** Returns whether `row` is a plain object. Anything else stands for a row's first value. */
 export function isRowValues(row: unknown): row is RowValues {
@@ -42,20 +31,26 @@ export function findNamedRow(
   row: string | RowValues,
   { source, column }: { readonly source: string; readonly column: string },
 ): Result<number, string> {
+  const [found, keys] =
+    typeof row === "string"
+      ? [findRowsByName(table, row, { source, column }), table.columns.slice(0, 1)]
+      : [findRowsByValues(table, row, source), Object.keys(row)];
+  if (!found.ok) return found;
+  const rows = found.value;
+  const [first] = rows;
+  if (first !== undefined && rows.length === 1) return { ok: true, value: first };
+  return fail(`${rows.length} rows of ${source} match. ${suggestRows(table, rows, keys, column)}`);
+}
+
+/** Returns the rows whose first cell is a name, as for `row="Oslo"`. */
+function findRowsByName(
+  table: TableIndex,
+  name: string,
+  { source, column }: { readonly source: string; readonly column: string },
+): Result<Rows, string> {
   const { rowNames, columns, decimalMark } = table;
-  const getOnly = (rows: Rows, keys: readonly string[]): Result<number, string> => {
-    const [first] = rows;
-    if (first !== undefined && rows.length === 1) return { ok: true, value: first };
-    return fail(
-      `${rows.length} rows of ${source} match. ${suggestRows(table, rows, keys, column)}`,
-    );
-  };
-  if (typeof row !== "string") {
-    const found = filterRows(table, row, source);
-    return found.ok ? getOnly(found.value, Object.keys(row)) : found;
-  }
-  const rows = findNames(rowNames, toPlainNumber(row, decimalMark));
-  if (rows.length > 0) return getOnly(rows, columns.slice(0, 1));
+  const rows = findNames(rowNames, toPlainNumber(name, decimalMark));
+  if (rows.length > 0) return { ok: true, value: rows };
   if (rowNames.every((each) => each === ""))
     return fail(
       `the first column of ${source} is empty. ${suggestRows(table, [...rowNames.keys()], [], column)}`,
@@ -63,16 +58,16 @@ export function findNamedRow(
   const otherColumns =
     columns.length > 1 ? "To match other columns, write row={{ COLUMN: VALUE }}" : shapeAdvice;
   return fail(
-    `no row of ${source} starts with ${row}. Available rows: ${formatNames(rowNames)}. ${otherColumns}`,
+    `no row of ${source} starts with ${name}. Available rows: ${formatNames(rowNames)}. ${otherColumns}`,
   );
 }
 
-function fail(error: string) {
-  return { ok: false, error } as const;
-}
-
-/** Returns the rows that have all the values, or an error about the first value that leaves none. */
-function filterRows(table: TableIndex, values: RowValues, source: string): Result<Rows, string> {
+/** Returns the rows that have all the values, as for `row={{ city: "Oslo", year: 2020 }}`. An error names the first value that leaves none. */
+function findRowsByValues(
+  table: TableIndex,
+  values: RowValues,
+  source: string,
+): Result<Rows, string> {
   const entries = Object.entries(values);
   let rows = [...table.rowNames.keys()];
   for (const [position, [key, value]] of entries.entries()) {
@@ -106,67 +101,6 @@ function createMatcher({ decimalMark }: TableIndex, value: RowValue): (cell: str
   return (cell) => normalizeName(cell) === text;
 }
 
-/** Lists a `row` attribute for each row that one can select. It has the author's `keys`, and never adds the `shown` column. */
-function suggestRows(
-  table: TableIndex,
-  rows: Rows,
-  keys: readonly string[],
-  shown: string,
-): string {
-  const read = (key: string): readonly Column[] => {
-    const cells = table.readColumn(key)?.map(normalizeName);
-    return cells === undefined ? [] : [{ key: key.trim(), cells }];
-  };
-  // pandas and R write positions under an empty heading, and a position moves when a row is added.
-  const excluded = ["", normalizeName(shown)];
-  const others = table.columns.filter((key) => !excluded.includes(normalizeName(key)));
-  const columns = addDistinguishingColumns(rows, keys.flatMap(read), others.flatMap(read));
-  const unique = new Set(
-    groupRows([...table.rowNames.keys()], columns)
-      .filter((group) => group.length === 1)
-      .flat(),
-  );
-  const selectable = columns.length === 0 ? [] : rows.filter((row) => unique.has(row));
-  if (selectable.length === 0)
-    return `No other column tells them apart. Add one in the run. ${shapeAdvice}`;
-  const attributes = selectable.slice(0, listedNamesMax).map((row) => {
-    const values = columns.map((column) => [column.key, toRowValue(table, column, row)]);
-    return `row={${formatLiteral(Object.fromEntries(values))}}`;
-  });
-  const advice = `Choose one of: ${formatNames(attributes, selectable.length)}`;
-  return selectable.length === rows.length
-    ? advice
-    : `${advice}. No other column tells the rest apart. ${shapeAdvice}`;
-}
-
-/** Adds each candidate that tells more rows apart. Text comes first, because numbers may be results, which change. */
-function addDistinguishingColumns(
-  rows: Rows,
-  given: readonly Column[],
-  candidates: readonly Column[],
-): readonly Column[] {
-  const hasNumbers = ({ cells }: Column) => rows.some((row) => isNumeric(cells[row] ?? ""));
-  const chosen = [...given];
-  for (const column of [
-    ...candidates.filter((each) => !hasNumbers(each)),
-    ...candidates.filter(hasNumbers),
-  ]) {
-    if (groupRows(rows, [...chosen, column]).length > groupRows(rows, chosen).length)
-      chosen.push(column);
-  }
-  return chosen;
-}
-
-function groupRows(rows: Rows, columns: readonly Column[]): readonly Rows[] {
-  const getKey = (row: number) => JSON.stringify(columns.map(({ cells }) => cells[row]));
-  return [...Map.groupBy(rows, getKey).values()];
-}
-
-/** Returns a value that matches only this cell's text: 100, but "3.1" if the column also has 3.10. */
-function toRowValue({ decimalMark = "." }: TableIndex, { cells }: Column, row: number): RowValue {
-  const cell = cells[row] ?? "";
-  if (!isNumeric(cell)) return cell;
-  const number = Number(cell);
-  const hasOneSpelling = cells.every((each) => Number(each) !== number || each === String(number));
-  return hasOneSpelling ? number : cell.replace(".", decimalMark);
+function fail(error: string) {
+  return { ok: false, error } as const;
 }
