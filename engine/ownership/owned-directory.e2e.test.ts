@@ -9,6 +9,7 @@ import { sha256 } from "../bytes.ts";
 import { describeThisBuilder } from "../publish/builders.ts";
 import { compareWithPreviousDeploy } from "../publish/previous-deploy.ts";
 import { publish } from "../publish/publish.ts";
+import { withWithheldFiles } from "../publish/published-results.ts";
 import { withDigests } from "../runs/execution/execution.ts";
 import { readFiles, writeFiles } from "./files.testing.ts";
 import { changeFiles, checkWritable } from "./owned-directory.ts";
@@ -158,7 +159,11 @@ async function publishRun(id: string, input = "in.txt") {
     execution,
   );
   const after = { schema: "receipts.manifest/1" as const, runs: [run] };
-  const executed = { executions: new Map([[id, execution]]), unavailable: new Map(), after };
+  const executed = withWithheldFiles({
+    executions: new Map([[id, execution]]),
+    unavailable: new Map(),
+    after,
+  });
   const since = await compareWithPreviousDeploy(undefined, executed);
   const builders = describeThisBuilder({ before: after, comparisons: [] });
   await publish(base, executed, { startedOn: new Date(0), since, builders });

@@ -6,6 +6,7 @@ import { describeThisBuilder } from "./builders.ts";
 import type { ProjectFiles } from "./index.ts";
 import { compareWithPreviousDeploy } from "./previous-deploy.ts";
 import { publish } from "./publish.ts";
+import { withWithheldFiles } from "./published-results.ts";
 
 /** Files that a project publishes beside its results. */
 const own: ProjectFiles = {
@@ -27,7 +28,7 @@ export async function publishCopy(
 ): Promise<Manifest> {
   const after: Manifest = { schema: "receipts.manifest/1", runs: runs.map(([run]) => run) };
   const executions = new Map(runs.map(([{ id }, execution]) => [id, execution]));
-  const executed = { executions, unavailable: new Map(), after };
+  const executed = withWithheldFiles({ executions, unavailable: new Map(), after });
   const since = await compareWithPreviousDeploy(undefined, executed);
   const builders = describeThisBuilder({ before: after, comparisons: [] });
   await publish(directory, executed, {

@@ -15,3 +15,4 @@ export {
 } from "./previous-deploy.ts";
 export type { ProjectFiles } from "./publish.ts";
 export { publishSite } from "./publish-site.ts";
+export { withWithheldFiles } from "./published-results.ts";

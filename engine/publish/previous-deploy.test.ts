@@ -10,6 +10,7 @@ import { type Execution, withDigests } from "../runs/execution/execution.ts";
 import { describeThisBuilder } from "./builders.ts";
 import { compareWithPreviousDeploy, readPreviousDeploy } from "./previous-deploy.ts";
 import { publish } from "./publish.ts";
+import { withWithheldFiles } from "./published-results.ts";
 
 // The tests publish three deploys, each on top of the previous one.
 
@@ -50,7 +51,7 @@ async function deploy(
   const runs = values.map(([id, value]) => executed(id, value));
   const after: Manifest = { schema: "receipts.manifest/1", runs: runs.map(([run]) => run) };
   const executions = new Map(runs.map(([{ id }, execution]) => [id, execution]));
-  const rerun = { executions, unavailable: new Map(), after };
+  const rerun = withWithheldFiles({ executions, unavailable: new Map(), after });
   const before =
     previous === undefined
       ? undefined
@@ -180,11 +181,10 @@ describe("the deploy history", () => {
     const [run, execution] = executed("a/one", { sum: 2, list: [1, 3] });
     const after: Manifest = { schema: "receipts.manifest/1", runs: [run] };
     const executions = new Map([[run.id, execution]]);
-    const { diff } = await compareWithPreviousDeploy(before, {
-      after,
-      executions,
-      unavailable: new Map(),
-    });
+    const { diff } = await compareWithPreviousDeploy(
+      before,
+      withWithheldFiles({ after, executions, unavailable: new Map() }),
+    );
     expect(diff.runs.map(({ id, change }) => `${change} ${id}`)).toEqual([
       "removed a/three",
       "removed temps/stats",
@@ -216,7 +216,7 @@ describe("the deploy history", () => {
       expect(logged).toHaveLength(1);
       expect(logged[0]).toContain(`${name} of the previous deploy cannot be read`);
       const after: Manifest = { schema: "receipts.manifest/1", runs: [] };
-      const rerun = { after, executions: new Map(), unavailable: new Map() };
+      const rerun = withWithheldFiles({ after, executions: new Map(), unavailable: new Map() });
       const { diff } = await compareWithPreviousDeploy(before, rerun);
       expect(diff.before === null).toBe(name === "deploy-manifest.json");
     },

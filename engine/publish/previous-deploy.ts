@@ -13,9 +13,9 @@ import { z } from "zod";
 import { type PublishedCopy, placeOf } from "../audit/standalone/index.ts";
 import { sha256 } from "../bytes.ts";
 import { toPublicManifest } from "../privacy/withheld-inputs.ts";
-import { root } from "../project.ts";
 import { findDifferences } from "../runs/comparison/differences.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
+import type { PublishedResults } from "./published-results.ts";
 
 /** The deploy that is live while another one is built. */
 export type PreviousDeploy = {
@@ -105,13 +105,10 @@ export type DeployComparison = {
 /** Returns the changes since a deploy, with JSON pointers where the old output can still be read. */
 export async function compareWithPreviousDeploy(
   previous: PreviousDeploy | undefined,
-  {
-    after: pinned,
-    executions,
-    unavailable,
-  }: Pick<RerunResult, "after" | "executions" | "unavailable">,
+  results: PublishedResults,
 ): Promise<DeployComparison> {
-  const after = toPublicManifest(pinned, root);
+  const { executions, unavailable } = results;
+  const after = toPublicManifest(results.after, results.withheld);
   const { unchanged, runs } = diffManifests(previous?.manifest, after);
   const detailedRuns = await Promise.all(
     runs.map(async (runDiff) => {

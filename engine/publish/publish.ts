@@ -21,7 +21,6 @@ import { toPublicManifest } from "../privacy/withheld-inputs.ts";
 import { root } from "../project.ts";
 import { type Execution, getOutputFiles, type RunOutputs } from "../runs/execution/execution.ts";
 import { getContentBytes } from "../runs/inputs/content.ts";
-import type { RerunResult } from "../runs/report/rerun-result.ts";
 import { UnusableFileError } from "../unusable-file.ts";
 import { describeSettings, type SiteLocation } from "./build-settings.ts";
 import {
@@ -31,15 +30,13 @@ import {
 } from "./execution-report.ts";
 import { appendToHistory, type DeployComparison } from "./previous-deploy.ts";
 import type { Published } from "./published.ts";
+import type { PublishedResults } from "./published-results.ts";
 import { formatRoCrate, type License } from "./ro-crate.ts";
 import { renderEngineSchemas } from "./schemas.ts";
 import { listSiteFiles } from "./site-files.ts";
 import { listUnservedFiles } from "./unserved-files.ts";
 import { checkWithheldCopies } from "./withheld-copies.ts";
 import { checkWithheldLinks } from "./withheld-links.ts";
-
-/** The part of a rerun that is published. */
-type PublishedResults = Pick<RerunResult, "executions" | "unavailable" | "after">;
 
 /** The metadata of a build. */
 export type BuildInfo = {
@@ -88,7 +85,7 @@ export async function publish(
   }: BuildInfo,
   warn: (line: string) => void = () => undefined,
 ): Promise<Published> {
-  const executed = { ...rerun, after: toPublicManifest(rerun.after, root) };
+  const executed = { ...rerun, after: toPublicManifest(rerun.after, rerun.withheld) };
   const top = path.resolve(root, out);
   const directory = path.join(top, copyPath);
   const reproducible = new Map([...(await collectReproducibleFiles(executed)), ...own.files]);
@@ -108,7 +105,7 @@ export async function publish(
     ] as const,
   ]);
   for (const warning of checkWithheldCopies(top, directory, rerun, reproducible)) warn(warning);
-  checkWithheldLinks(top, rerun.after.runs, [...files.keys()]);
+  checkWithheldLinks(top, rerun.withheld, [...files.keys()]);
   if (copyPath !== "") checkSiteLink(top);
   replacePublished(directory, files);
   if (copyPath !== "") writeSiteLink(top, copyPath);

@@ -1,11 +1,9 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
-import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { formatPath } from "../ownership/owned-directory.ts";
 import { listRunOutputs } from "../paths/outputs.ts";
 import { formatPublishCommand } from "../privacy/accept-command.ts";
-import { findWithheldFiles } from "../privacy/withheld-files.ts";
-import { root } from "../project.ts";
+import type { WithheldFiles } from "../privacy/withheld-files.ts";
 import { UnusableFileError } from "../unusable-file.ts";
 
 const htmlLink = /<[a-z][^<>]*?\s(?:src|href|data)=["']?([^"'\s<>?#]+)/gi;
@@ -18,10 +16,9 @@ const markdownLink = /\]\(<?([^\s<>()?#]+)/g;
  */
 export function checkWithheldLinks(
   top: string,
-  runs: readonly Run[],
+  { runs, outputs }: WithheldFiles,
   published: readonly string[],
 ): void {
-  const { outputs } = findWithheldFiles(runs, root);
   const withheld = runs.flatMap((run) =>
     listRunOutputs(run)
       .filter(({ part, file }) => part === "product" && outputs.get(run.id)?.has(file))

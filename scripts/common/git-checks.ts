@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { findWithheldInputs, listWithheldOutputs } from "receipts/privacy/withheld-inputs.ts";
+import { findWithheldFiles } from "receipts/privacy/withheld-files.ts";
+import { listWithheldOutputs } from "receipts/privacy/withheld-inputs.ts";
 
 /** The maximum number of input files that an error message names. */
 const namedInputsMax = 3;
@@ -11,7 +12,8 @@ const namedInputsMax = 3;
  * reruns and downloadable archives contain them all.
  */
 export function findWithheldInputsProblem(runs: readonly Run[], root: string): string | undefined {
-  const withheld = [...findWithheldInputs(runs, root).keys(), ...listWithheldOutputs(runs, root)];
+  const files = findWithheldFiles(runs, root);
+  const withheld = [...files.inputs.keys(), ...listWithheldOutputs(files)];
   if (withheld.length === 0) return undefined;
   if (spawnSync("git", ["--version"]).status !== 0) {
     return "git was not found on PATH. The build needs it to check that no ignored file is published. Install git.";

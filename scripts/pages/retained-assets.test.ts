@@ -8,6 +8,7 @@ import {
   compareWithPreviousDeploy,
   describeThisBuilder,
   readPreviousDeploy,
+  withWithheldFiles,
 } from "receipts/publish/index.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { publish } from "../../engine/publish/publish.ts";
@@ -22,7 +23,7 @@ afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 const siteDirectory = (name: string) => path.join(scratch, name);
 const daysFromNow = (count: number) => new Date(Date.now() + count * 86_400_000);
 const manifest: Manifest = { schema: "receipts.manifest/1", runs: [] };
-const rerun = { executions: new Map(), unavailable: new Map(), after: manifest };
+const rerun = withWithheldFiles({ executions: new Map(), unavailable: new Map(), after: manifest });
 
 /** Publishes a site with these files, optionally after a previous deploy. Returns the warnings. */
 async function deploy(

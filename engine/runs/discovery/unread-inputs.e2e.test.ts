@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { acceptWith, commit, newRepository } from "../../git/repository.testing.ts";
-import { findWithheldInputs } from "../../privacy/withheld-inputs.ts";
+import { findWithheldFiles } from "../../privacy/withheld-files.ts";
 import { root } from "../../project.ts";
 import { usualMachines } from "./machines.testing.ts";
 import { added, listNames, runNamed, write } from "./project.testing.ts";
 
 const traced = usualMachines.filter(({ tracer }) => tracer);
-const listWithheld = () => [...findWithheldInputs([runNamed("demo/a")], root).keys()].sort();
+const listWithheld = () => [...findWithheldFiles([runNamed("demo/a")], root).inputs.keys()].sort();
 
 test.for(traced)("with $name, git's scan and the accepted files give no inputs", async () => {
   newRepository({ "data/a.txt": "1\n", "data/draft.txt": "", "run.sh": "cat data/a.txt" });

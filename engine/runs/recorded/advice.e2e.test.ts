@@ -4,7 +4,7 @@ import { expect, test, vi } from "vitest";
 import type { AddOptions } from "../../add/requested-run.ts";
 import { runReceipts } from "../../command-line.testing.ts";
 import { acceptWith, commit, git, newRepository } from "../../git/repository.testing.ts";
-import { findWithheldInputs } from "../../privacy/withheld-inputs.ts";
+import { findWithheldFiles } from "../../privacy/withheld-files.ts";
 import { inRoot, manifestPath, root } from "../../project.ts";
 import {
   added,
@@ -75,7 +75,7 @@ test("after a move, the repair keeps what was public and what was withheld", asy
   const { output } = await receipts("rerun", "job");
   await receipts("remove", "other");
   await addAgain(output);
-  const withheld = findWithheldInputs([runNamed("job")], root);
+  const withheld = findWithheldFiles([runNamed("job")], root).inputs;
   expect([...withheld.keys()].sort()).toEqual(["new/a.csv", "new/b.csv", "new/d.csv"]);
 });
 
