@@ -107,6 +107,15 @@ test.for([
   expect(out).toContain("Note: The function file_away ran as one step");
 });
 
+test("a do block whose text an audit trigger logs passes, and keeps its note", async () => {
+  const audit = `${define("begin insert into archive values (current_query()); return null; end", "trigger")}
+    create trigger audit after insert on runs execute function file_away();`;
+  const { status, out } = await race(audit, "do $$ begin insert into runs values (1); end $$");
+  expect(out).toContain("the calls notice the pauses");
+  expect(out).toContain("ana sends a query text that runs several statements as one step");
+  expect(status).toBe(0);
+});
+
 test("pauses change neither found, row_count nor the line of an error", async () => {
   const schema = `${tables} ${define(
     `declare n int; place text; begin

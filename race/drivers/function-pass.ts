@@ -1,13 +1,16 @@
 // Another call can act between two statements of a function. The function pass tries this after a level has passed.
 
 import { sortNotes } from "../common/note.ts";
+import { RaceProblem } from "../common/problem.ts";
 import { functionPassReason } from "../common/undecided.ts";
+import type { LevelOptions } from "../search/options.ts";
 import {
   describeSplitPass,
   exploreSplitSteps,
   type LatePassInput,
   type LatePassResult,
 } from "./late-pass.ts";
+import { isSerial } from "./serial-steps.ts";
 
 const situation =
   "a call runs while another is between two statements of a function or a query text";
@@ -20,7 +23,8 @@ export async function runFunctionPass(input: LatePassInput): Promise<LatePassRes
   const { oneStepNotes = [] } = input.explored;
   if (oneStepNotes.length === 0 || input.backend.dbState.mode.preemptionsMax === 0)
     return { notes: [] };
-  const found = await exploreSplitSteps(input, { splitsFunctions: true }, functionPassReason);
+  const options = { splitsFunctions: true, checkRules: stopAtSerialFailure(input.options) };
+  const found = await exploreSplitSteps(input, options, functionPassReason);
   const earlier = oneStepNotes.map(({ message }) => message);
   if (found.failure) return { failure: found.failure, notes: [advice, ...found.notes] };
   const notes = [...describeSplitPass(found, situation, "function_pass"), ...found.notes];
@@ -31,5 +35,17 @@ export async function runFunctionPass(input: LatePassInput): Promise<LatePassRes
   return {
     notes: [...notes, ...sortNotes(unpaused.filter((message) => !earlier.includes(message)))],
     withdrawnNotes: earlier.filter((message) => !unpaused.includes(message)),
+  };
+}
+
+/** Returns a check that stops the pass if a serial order fails. It has passed without pauses, so they are the cause. */
+function stopAtSerialFailure({ checkRules }: LevelOptions): LevelOptions["checkRules"] {
+  return async (executed) => {
+    const broken = await checkRules(executed);
+    if (broken.length > 0 && isSerial(executed.steps))
+      throw new RaceProblem(
+        "the calls notice the pauses, as code that reads current_query() does.",
+      );
+    return broken;
   };
 }
