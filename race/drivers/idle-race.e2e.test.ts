@@ -12,9 +12,9 @@ const schema =
   "create table cards as select 1 as id, 0 as n; create table alarms (n int); create sequence s;";
 const lossy = "select n from cards; update cards set n = /*n*/0 + 1;";
 const atomic = "update cards set n = n + 1;";
-const noWrite = /No call writes or locks anything/;
+const noWrite = /No call writes or locks anything.* write a rule on their results/;
 const unchanged = "select count(*) = 0 from alarms;";
-const unanswered = "select n = 2 from cards where id = 2;";
+const unanswered = "select coalesce(n = 2, false) from cards where id = 2;";
 
 function race(statements: string, ...rules: readonly string[]) {
   const calls = ["ana", "ben"].map((name) => `-- transaction ${name}\n${statements}`);
@@ -33,7 +33,7 @@ test.for([
     "lose an update, under a rule on another table",
     lossy,
     [unchanged],
-    /^race.sql:8: The rule "it holds" reads only .*\(alarms\)/,
+    /^race.sql:8: The rule "it holds" reads only .*\(alarms\).* also check a table that the calls change/,
   ],
   ["lose an update, under a rule without a row", lossy, [unanswered], /"it holds" returns no row/],
 ] as const)("calls that %s are refused", async ([, statements, rules, message]) => {
@@ -55,6 +55,11 @@ test.for([
     "lose an update, under a rule that lists violations",
     lossy,
     ["select false from cards where n < 0;"],
+  ],
+  [
+    "lose an update, under a rule that lists violations with their keys",
+    lossy,
+    ["select id, false as ok from cards where n < 0;"],
   ],
 ] as const)("calls that %s pass", async ([, statements, rules]) => {
   expect(await race(statements, ...rules)).toMatchObject({ status: 0 });

@@ -7,7 +7,7 @@ import type { RaceBackend, RuleCheck } from "./backend.ts";
 import { mayWriteOrLock, type Untested } from "./coverage.ts";
 
 const noWriteMessage =
-  "No call writes or locks anything in any interleaving, so nothing was tested. Check that the setup has the rows that the calls look for.";
+  "No call writes or locks anything in any interleaving, so nothing was tested. Check that the setup has the rows that the calls look for. If the calls only read, write a rule on their results.";
 
 /**
  * Returns why a race that passes proves nothing: its calls only read, or its rules are idle and the default rule fails.
@@ -27,6 +27,6 @@ export async function findIdleRace(
     return undefined;
   return {
     code: "idle_rules",
-    message: `The rule ${reasons[0]}, so nothing was tested. Without it, the race fails: an interleaving matches no serial order. Correct the rule, or remove it to see that interleaving.`,
+    message: `The rule ${reasons[0]}, so nothing was tested. Without it, the race fails: an interleaving matches no serial order. Correct the rule, or remove it to see that interleaving. If the rule is right, also check a table that the calls change.`,
   };
 }
