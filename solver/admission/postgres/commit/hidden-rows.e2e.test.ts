@@ -47,6 +47,18 @@ test.for([
 );
 
 test.for([
+  ["rights", "security definer", "reached through"],
+  ["tenant", "set app.tenant = 'house'", "after"],
+])(
+  "the error names the function with dynamic SQL, and the one that changes the %s",
+  async ([, attributes = "", link]) => {
+    expect(await admitBehindPolicy(attributes, "perform inner_fee();")).toContain(
+      `the function "inner_fee", ${link} the function "extra", runs`,
+    );
+  },
+);
+
+test.for([
   ["has the role's own rights", "", dynamicCount],
   ["changes a setting that no policy reads", "set app.user_id = '7'", dynamicCount],
   ["has its owner's rights, and assigns no balance", "security definer", count("house")],

@@ -41,11 +41,15 @@ export async function findHiddenRowWriter(transaction: Transaction): Promise<str
   if (changesVisibility(sql)) return findWriter(changes);
   for (const { name, definition, isDefiner } of changes.functions) {
     const label = `the function ${quoteIdentifier(name)}`;
+    const describe = (writer: string, link: string) =>
+      writer === label ? label : `${writer}, ${link} ${label},`;
     // A setting outlasts the function that changes it, and other rights do not.
-    if (changesVisibility(definition) && findWriter(changes) !== undefined) return label;
+    const laterWriter = changesVisibility(definition) ? findWriter(changes) : undefined;
+    if (laterWriter !== undefined) return describe(laterWriter, "after");
     if (!isDefiner) continue;
     const call = `${changes.functions.map(({ schema }) => schema ?? "").join(" ")} ${quoteIdentifier(name)}()`;
-    if (findWriter(await findChanges(session, [], [], call)) !== undefined) return label;
+    const innerWriter = findWriter(await findChanges(session, [], [], call));
+    if (innerWriter !== undefined) return describe(innerWriter, "reached through");
   }
   return findViewWriter(changes, balance.name);
 }
