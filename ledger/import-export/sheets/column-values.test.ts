@@ -69,6 +69,8 @@ test.each([
   ["Category", "Gear|Refund", ["Category=ignore"]],
   ["Receipt", "yes|no", ["Receipt=ignore:yes", "Receipt=ignore:no"]],
   ["Notes", "50/50|due 10/20/2070|order 2026-60-40|1160/40|rooms 45-55|open 24/7", []],
+  ["Notes", "19:30-21:30|court 12:30 - 13:45|12/31/26-1/4/26", []],
+  ["Notes", "06-12-34-48|tel 089/11 22 33|invoice 074/26", []],
   ["Notes", "late|80/20 mince", ["Notes=ignore"]],
   ["Category;Repaid to", "Gear;|Refund;Ann", []],
 ])("the column %j with %j is imported with %j", async (headers, cells, flags) => {
@@ -83,6 +85,7 @@ test.each([
   ["Notes", "late|60/40", "Payer=payer", "an unequal split in row 3", "Notes=ignore\n"],
   ["Memo", "|split 70% / 30%.", "Payer=payer", "an unequal split in row 3", "Memo=ignore\n"],
   ["Notes", "|50/30/20", "Payer=payer", "an unequal split in row 3", "Notes=ignore\n"],
+  ["Notes", "|100/0", "Payer=payer", "an unequal split in row 3", "Notes=ignore\n"],
   ["備考", "|60：40で割る", "Payer=payer", "an unequal split in row 3", "'備考=ignore'\n"],
   ["Category", "Gear|refund", "Payer=payer", "a credit in row 3", "Category=ignore\n"],
   ["Category", "Gear|Income", "Payer=payer", "a credit in row 3", "Category=ignore\n"],
