@@ -111,9 +111,17 @@ test("a do block whose text an audit trigger logs passes, and keeps its note", a
   const audit = `${define("begin insert into archive values (current_query()); return null; end", "trigger")}
     create trigger audit after insert on runs execute function file_away();`;
   const { status, out } = await race(audit, "do $$ begin insert into runs values (1); end $$");
-  expect(out).toContain("the calls notice the pauses");
+  expect(out).toMatch(/the calls notice the pauses.* --ignore-table/);
   expect(out).toContain("ana sends a query text that runs several statements as one step");
   expect(status).toBe(0);
+});
+
+test("a bug in such a do block is found if the audit table is ignored", async () => {
+  const audit = `create table audit (query text);
+    ${define("begin insert into audit values (current_query()); return null; end", "trigger")}
+    create trigger audit after insert on archive execute function file_away();`;
+  const { out } = await race(audit, `do $$ begin ${move} end $$`, { ignoreTable: ["audit"] });
+  expect(out).toContain(failure);
 });
 
 test("pauses change neither found, row_count nor the line of an error", async () => {

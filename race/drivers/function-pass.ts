@@ -44,7 +44,7 @@ function stopAtSerialFailure({ checkRules }: LevelOptions): LevelOptions["checkR
     const broken = await checkRules(executed);
     if (broken.length > 0 && isSerial(executed.steps))
       throw new RaceProblem(
-        "the calls notice the pauses, as code that reads current_query() does.",
+        "the calls notice the pauses, as code that reads current_query() does. If that code fills a log, write a rule of your own, or pass its table to yichus race --ignore-table.",
       );
     return broken;
   };
