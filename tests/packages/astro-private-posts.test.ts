@@ -24,12 +24,18 @@ export default { integrations: [mdx(), receipts()], devToolbar: { enabled: false
   "pay/absent.mjs": `export default ${JSON.stringify(row)};`,
   "src/people.json": JSON.stringify([row]),
   "src/site.css": "p { color: teal; }",
+  "src/prices.csv": "item,price\n",
+  "src/start.js": 'new Worker(new URL("./worker.js", import.meta.url));',
+  "src/worker.js": "postMessage(1);",
   "public/robots.txt": "User-agent: *\n",
   "src/pages/about.astro": `---
 import people from "../people.json";
+import prices from "../prices.csv?url";
 import "../site.css";
 ---
 <p>{people.length} person</p>
+<a href={prices}>Prices</a>
+<script src="../start.js"></script>
 `,
   "src/pages/pay.mdx":
     "---\nreceipt: pay recorded\n---\n~~~{sh}\necho total $(wc -c <staff.csv)\n~~~\n",
@@ -70,7 +76,16 @@ afterAll(() => fs.rmSync(project, { recursive: true, force: true, maxRetries: 5 
 
 test("a server that others can reach serves the site, but no private or undecided content", async () => {
   const get = await serve("--allowed-hosts", "blog.example");
-  for (const name of ["about", "src/site.css", "robots.txt", "@vite/client"])
+  for (const name of [
+    "about",
+    "src/site.css",
+    "src/prices.csv",
+    "src/pages/about.astro?astro&type=script&index=0&lang.ts",
+    "src/start.js",
+    "src/worker.js?worker_file&type=classic",
+    "robots.txt",
+    "@vite/client",
+  ])
     expect(await get(name)).toMatchObject({ status: 200 });
   for (const name of [
     "pay/staff.csv",
@@ -79,7 +94,9 @@ test("a server that others can reach serves the site, but no private or undecide
     "pay/unread.csv",
     "pay/next%20month.csv",
     "pay/absent",
+    "pay/absent.mjs?worker_file&type=module",
     "src/people.json",
+    "src/people.json?url",
     ".receipts/artifacts/pay/stdout.txt",
   ])
     expect(await get(name)).toMatchObject({ status: 403 });

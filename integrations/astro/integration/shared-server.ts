@@ -13,6 +13,8 @@ const codeName = /\.(?:astro|svelte|vue|[cm]?[jt]sx?|p?css|s[ac]ss|less|styl)$/i
 /** Vite does not always know that a style sheet names one. */
 const fontName = /\.(?:woff2?|[ot]tf)$/i;
 
+const urlImport = /[?&]url(?:&|$)/;
+
 /** Returns whether other machines can reach a server. A tunnel connects from this machine, but needs `allowedHosts`. */
 export function isShared({ config }: ViteDevServer): boolean {
   const { host, allowedHosts } = config.server;
@@ -77,12 +79,22 @@ function isFile(file: string): boolean {
   }
 }
 
-/** Returns whether a build would publish a file. Data that only the server imports does not count. */
-function isSiteFile(file: string, { config, environments }: ViteDevServer): boolean {
-  const isImported = ({ moduleGraph }: (typeof environments)[string]) =>
-    moduleGraph.getModulesByFile(file) !== undefined;
+/** Returns whether a build would publish a file. Data that only the server imports does not count, but its URL does. */
+function isSiteFile(file: string, server: ViteDevServer): boolean {
+  const { config, environments } = server;
   if (config.publicDir && file.startsWith(path.join(config.publicDir, "/"))) return true;
-  if (fontName.test(file) || isImported(environments.client)) return true;
+  if (fontName.test(file) || environments.client.moduleGraph.getModulesByFile(file)) return true;
   const isAsset = codeName.test(file) || config.assetsInclude(file);
-  return isAsset && Object.values(environments).some(isImported);
+  const isImported = Object.values(environments)
+    .flatMap(({ moduleGraph }) => [...(moduleGraph.getModulesByFile(file) ?? [])])
+    .some(({ url }) => isAsset || urlImport.test(url));
+  return isImported || isWorker(file, server);
+}
+
+/** A worker is no import, so only the code of the script that starts it has its URL. */
+function isWorker(file: string, { config, environments }: ViteDevServer): boolean {
+  const url = path.posix.join(config.base, ...path.relative(config.root, file).split(path.sep));
+  return environments.client.moduleGraph.idToModuleMap
+    .values()
+    .some(({ transformResult }) => transformResult?.code.includes(`"${url}?worker_file`));
 }
