@@ -5,8 +5,8 @@ import { isNotebook } from "../paths/block-scripts.ts";
 import { inRoot, root } from "../project.ts";
 import { findAnnouncements } from "../results/announcements.ts";
 import type { Execution } from "../runs/execution/execution.ts";
+import { heldBytesMax } from "../runs/execution/prepared/held-output.ts";
 import {
-  heldBytesMax,
   type PreparedProcess,
   prepareProcess,
 } from "../runs/execution/prepared/prepared-process.ts";

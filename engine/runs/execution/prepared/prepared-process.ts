@@ -19,6 +19,7 @@ import {
   type Workspace,
   type WorkspaceLayout,
 } from "../workspace.ts";
+import { holdOutput } from "./held-output.ts";
 import { countSameCells, getCellScript, type InputContents } from "./same-cells.ts";
 
 /** A Python notebook's sandbox, whose interpreter executes the first cells and then waits for a save. */
@@ -36,9 +37,6 @@ type Preparation = {
   /** The code of the current driver. */
   readonly driver: Buffer;
 };
-
-/** A waiting process can have printed this much. The cells of a notebook that prints more wait for the save. */
-export const heldBytesMax = 2 ** 24;
 
 const launcherName = "prepare_cells.py";
 
@@ -58,8 +56,7 @@ export function prepareProcess(
   const started = performance.now();
   const child = startProcess(launch, path.join(workspace.copy, run.directory), run);
   child.on("error", () => undefined);
-  // A stream buffers as much as was last asked of it.
-  for (const stream of [child.stdout, child.stderr]) stream?.read(heldBytesMax);
+  holdOutput(child);
   setReferenced(child, false);
   const discard = (): void => {
     killWithChildren(child);
