@@ -24,6 +24,24 @@ test("a private file that is renamed, edited and tracked stays private after its
   expect(existsSync(inRoot("../site/deploy-manifest.json"))).toBe(true);
 });
 
+test.for([
+  ["a withheld requirements.txt", "-- wc -l requirements.txt", "py/requirements.txt"],
+  ["a withheld standard output", `--withhold stdout.txt -- echo ${row.trim()}`, "saved.txt"],
+] as const)("a copy of %s needs a decision in any project", async ([, command, copy]) => {
+  newRepository({ ".gitignore": "/requirements.txt\n", "requirements.txt": row });
+  await receipts(`add first ${command}`);
+  await receipts("accept");
+  write(copy, row);
+  await receipts(`add copy -- wc -l ${copy}`);
+  expect(await receipts("accept", 1)).toContain(`--withhold ${copy}`);
+  await receipts("publish ../site", 1);
+  await receipts(`accept copy --withhold ${copy}`);
+  await receipts("publish ../site");
+  expect(existsSync(inRoot(`../site/sources/${copy}`))).toBe(false);
+  await receipts(`accept copy --publish ${copy}`);
+  await receipts("accept copy");
+});
+
 test("one decision publishes a new input, also after an edit, another add and a move, until git ignores it", async () => {
   await newPayroll();
   write("old/towns.csv", town);

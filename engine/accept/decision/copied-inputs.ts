@@ -2,7 +2,7 @@ import { statSync } from "node:fs";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { listPublicOutputs, listRunOutputs } from "../../paths/outputs.ts";
 import { formatFileArgument } from "../../privacy/accept-command.ts";
-import { listAcceptedInputs } from "../../privacy/new-inputs.ts";
+import { listAcceptedInputs, listUnsetInputs } from "../../privacy/new-inputs.ts";
 import { emptyDigest } from "../../privacy/newly-private.ts";
 import { isPrivate } from "../../privacy/withheld-files.ts";
 import { inRoot } from "../../project.ts";
@@ -10,7 +10,8 @@ import { getContentDigest, readContent } from "../../runs/inputs/content.ts";
 import { createDigestFinder } from "../../runs/inputs/digest-keys.ts";
 import type { Proposal } from "../acceptable.ts";
 
-// The later versions of a public input need no decision, so a withheld file must not become one by a copy.
+// The later versions of a public input need no decision, and neither does a lock file, or any new input of a project that
+// has withheld only printed text. So a withheld file must not become one of them by a copy.
 
 /** Returns a function that says why a run must not be accepted, if one of its public inputs now has a withheld file's bytes. */
 export function createCopyCheck(
@@ -24,10 +25,12 @@ export function createCopyCheck(
     .filter(({ name }) => !withheld.inputs.has(name));
   const known = [...accepted, ...before.runs.flatMap(listPublicOutputs)];
   const open = new Set([emptyDigest, ...known.map(({ digest }) => digest?.sha256)]);
-  const names = new Set(accepted.map(({ name }) => name)).difference(new Set(published));
+  const names = new Set(accepted.map(({ name }) => name));
+  const added = listUnsetInputs(after.runs).filter((name) => !withheld.inputs.has(name));
+  const checked = names.union(new Set(added)).difference(new Set(published));
   const listChanged = (run: Run) =>
     run.materials
-      .filter(({ name, from }) => !from && names.has(name))
+      .filter(({ name, from }) => !from && checked.has(name))
       .flatMap(({ name, bytes, digest }) =>
         digest && !open.has(digest.sha256) ? { name, bytes, plain: digest.sha256 } : [],
       );
@@ -37,8 +40,12 @@ export function createCopyCheck(
   return (run) => {
     for (const { name, plain } of listChanged(run)) {
       const original = findOriginal(plain);
-      if (original !== undefined)
-        return `reads the public ${name}, which now has the content of the withheld ${original}. Restore ${name}. If that content may be public, pass --publish ${formatFileArgument(name)}.`;
+      if (original === undefined) continue;
+      const file = formatFileArgument(name);
+      const problem = names.has(name)
+        ? `the public ${name}, which now has the content of the withheld ${original}. Restore ${name}`
+        : `the new ${name}, which has the content of the withheld ${original}. Make git ignore it, and pass --withhold ${file}`;
+      return `reads ${problem}. If that content may be public, pass --publish ${file}.`;
     }
     return undefined;
   };
