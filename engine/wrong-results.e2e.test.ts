@@ -70,6 +70,20 @@ test.for([
   expect(readResult("count")).toBe(count);
 });
 
+test.for([
+  ["a missing file", "cat pay1.csv $(cat pay1.csv).txt | wc -l"],
+  ["modification times", 'cat "$(ls -t pay*.csv | head -n 1)"'],
+] as const)("the refusal of a private run names %s, but no content", async ([cause, script]) => {
+  newRepository({ ".gitignore": "pay*.csv\n", "pay1.csv": "Annika\n", "count.sh": "cat pay*.csv" });
+  await receipts("add count --publish count.sh -- sh count.sh");
+  await receipts("accept");
+  write("pay2.csv", "Annika Berg\n");
+  write("count.sh", script);
+  const output = await receipts("accept", 1);
+  expect(output).toContain(cause);
+  expect(output).not.toContain("Annika");
+});
+
 test("an optional input may be deleted", async () => {
   await newPipeline({
     count: "{ test -e data/a.csv && cat data/a.csv || echo skipping a.csv >&2; } | wc -l",

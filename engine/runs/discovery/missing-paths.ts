@@ -8,6 +8,9 @@ import { getKindOnDisk } from "../inputs/project-view.ts";
 /** What a command did. Without a trace, only its complaints show what it looked for. */
 export type SearchEvidence = { readonly accesses: Accesses | undefined; readonly stderr: Buffer };
 
+export const missingPathSummary =
+  "reports a missing file on standard error. Correct its name, or silence that error";
+
 /**
  * Describes a path of the project that a command has looked for in vain, and has complained about, as
  * `grep 404 acess.log | wc -l` does before it prints 0. The command is the subject.

@@ -1,9 +1,9 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { getRunPolicy } from "@receipts/formats/engine/run-policy.ts";
-import type { ExecutedRun } from "../execution/execute-run.ts";
+import { type ExecutedRun, SummarizedError } from "../execution/execute-run.ts";
 import type { Executor } from "../execution/executor.ts";
 import { defaultSettings } from "../execution/settings.ts";
-import { CannotRecordError, type Observation } from "./observe.ts";
+import type { Observation } from "./observe.ts";
 import { findResultDifferences, indent } from "./results.ts";
 import { compareWithObservation, toObservedResults } from "./verify.ts";
 
@@ -15,7 +15,7 @@ export const timesCause =
 
 const reversedProblem = "the result changes (+) when the oldest input becomes the newest:";
 
-/** Throws `CannotRecordError` if a new command's result changes when the order of the files' times is reversed. */
+/** Throws `SummarizedError` if a new command's result changes when the order of the files' times is reversed. */
 export async function checkObservedTimes(
   run: Run,
   observation: Observation,
@@ -58,7 +58,8 @@ export async function checkExecutedTimes(
 
 function refuseIfAny(differences: readonly string[], problem = reversedProblem): void {
   if (differences.length === 0) return;
-  throw new CannotRecordError(
+  throw new SummarizedError(
     [problem, ...indent(differences), `Likely cause: ${timesCause}`].join("\n"),
+    "depends on the modification times of files. Make it select them by name",
   );
 }

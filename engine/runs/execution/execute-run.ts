@@ -40,7 +40,19 @@ export type ExecutedRun = {
 export type UnexecutedRun = Pick<ExecutionContext, "mayLackWithheld"> & {
   readonly verdict: "unavailable" | "fail";
   readonly reason: string;
+  /** What a report still says if it must omit a reason of several lines. It quotes nothing. */
+  readonly summary?: string | undefined;
 };
+
+/** A failure whose message may quote private content, and whose summary does not. */
+export class SummarizedError extends Error {
+  readonly summary: string;
+
+  constructor(message: string, summary: string) {
+    super(message);
+    this.summary = summary;
+  }
+}
 
 /** Executes a run with only its inputs. A traced run is repeated later, once its inputs are known. */
 export async function executeRun(
