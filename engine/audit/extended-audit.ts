@@ -280,16 +280,19 @@ async function auditWithoutLibraries(
   const result = await rerunInScratch(reduced, context).catch((error: unknown) => {
     // Otherwise, the missing libraries or tools may be the cause.
     if (tools?.areInstalled) throw error;
-    return undefined;
+    return getErrorMessage(error).replace(/\.$/, "");
   });
-  if (result?.problems.length === 0) return reportRerun(run, result, log);
-  const skipped = skip(run, tools?.reason ?? unpublished);
+  const reason = tools?.reason ?? unpublished;
+  if (typeof result === "string")
+    return { ...skip(run, `${reason}. The rerun stopped: ${result}`), unavailable: 1 };
+  if (result.problems.length === 0) return reportRerun(run, result, log);
+  const skipped = skip(run, reason);
   // An error of yichus or evenly may be its verdict on the published inputs, so it never excuses the run.
   const hasUsedTool = tools?.areInstalled || listNamedTools(run).includes(run.command[0]);
-  if (!result?.isExecuted) return { ...skipped, unavailable: 1 };
+  if (!result.isExecuted) return { ...skipped, unavailable: 1 };
   // The run's own check may have stopped it, and only its error can tell that from a missing library.
   if (result.stop !== undefined && !hasUsedTool)
-    return { ...skip(run, `${tools?.reason ?? unpublished}. It ${result.stop}`), unavailable: 1 };
+    return { ...skip(run, `${reason}. It ${result.stop}`), unavailable: 1 };
   const problems = result.problems.map((each) => toUnconfirmed(withToolChanges(each, run), run));
   return { ...reportRerun(run, { ...result, problems }, log), notChecked: skipped.notChecked };
 }

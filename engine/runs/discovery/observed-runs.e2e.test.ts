@@ -83,6 +83,19 @@ describe.skipIf(isUnobserved)("a change that rerun notices and accept records", 
     expect(await rerunReport({ reuse: false })).toBe("good demo/a");
   });
 
+  test("an audit that lacks a run's package shows the error", async () => {
+    newProject({
+      "node_modules/rate/package.json": '{ "name": "rate", "version": "1.0.0" }',
+      "node_modules/rate/index.js": "module.exports = 3;",
+      "package.json": '{ "dependencies": { "rate": "1.0.0" } }',
+      "job.mjs": 'import rate from "rate"; console.log(rate);',
+    });
+    await added("demo/a", ["node", "job.mjs"]);
+    await acceptAll();
+    await published();
+    expect((await audited()).output).toContain("Cannot find package 'rate'");
+  });
+
   test("a changed library, which is not published", async () => {
     newProject({ "node_modules/rate/index.sh": "echo 1 # library-text\n" });
     await added("demo/a", ["sh", "node_modules/rate/index.sh"]);
