@@ -83,18 +83,24 @@ function isFile(file: string): boolean {
 function isSiteFile(file: string, server: ViteDevServer): boolean {
   const { config, environments } = server;
   if (config.publicDir && file.startsWith(path.join(config.publicDir, "/"))) return true;
-  if (fontName.test(file) || environments.client.moduleGraph.getModulesByFile(file)) return true;
-  const isAsset = codeName.test(file) || config.assetsInclude(file);
-  const isImported = Object.values(environments)
-    .flatMap(({ moduleGraph }) => [...(moduleGraph.getModulesByFile(file) ?? [])])
-    .some(({ url }) => isAsset || urlImport.test(url));
-  return isImported || isWorker(file, server);
+  if (fontName.test(file)) return true;
+  const isAsset = config.assetsInclude(file);
+  const isUsed = Object.values(environments).some(({ name, moduleGraph }) =>
+    [...(moduleGraph.getModulesByFile(file) ?? [])].some(({ id, url }) => {
+      // A style sheet watches this file. It may be a picture in it, or any text that Tailwind searches for class names.
+      if (id === null) return isAsset && !/\.txt$/i.test(file);
+      return name === "client" || isAsset || codeName.test(file) || urlImport.test(url);
+    }),
+  );
+  return isUsed || isWorker(file, server);
 }
 
 /** A worker is no import, so only the code of the script that starts it has its URL. */
 function isWorker(file: string, { config, environments }: ViteDevServer): boolean {
   const url = path.posix.join(config.base, ...path.relative(config.root, file).split(path.sep));
+  // A module may also quote the query of a request, but then with escaped quotation marks.
+  const reference = new RegExp(`(?<!\\\\)"${RegExp.escape(url)}\\?worker_file`);
   return environments.client.moduleGraph.idToModuleMap
     .values()
-    .some(({ transformResult }) => transformResult?.code.includes(`"${url}?worker_file`));
+    .some(({ transformResult }) => reference.test(transformResult?.code ?? ""));
 }
