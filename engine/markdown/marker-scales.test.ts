@@ -14,6 +14,7 @@ const admission = {
 };
 const files = new Map([
   ["a.json", Buffer.from(JSON.stringify(admission))],
+  ["year=2026.json", Buffer.from(JSON.stringify(admission))],
   ["cents.csv", Buffer.from("item,cents\ntea,350\n")],
 ]);
 const toMarker = (target: string, content = "") =>
@@ -25,6 +26,7 @@ test.for([
   ["a.json /keys/0/final with scale=-2", />25\.50</],
   ["a.json /keys/1/final with scale=-2", />-0\.05</],
   ["a.json /keys/0/final with scale=0", />2550</],
+  ["year=2026.json /keys/0/final with scale=0", />2550</],
   ["a.json /price/admitted", />1</],
   ["a.json /keys", /"with scale:initial=-2 scale:final=-2"/],
   ["a.json /keys with scale:initial=0", /column final .* "with scale:initial=0 scale:final=-2"/],
