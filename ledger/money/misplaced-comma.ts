@@ -4,7 +4,7 @@
  * `number` was read from.
  */
 export function hasMisplacedComma(number: string, typed: string): boolean {
-  // The digits of `900,-` are `900,00` too, but nobody typed those zeros.
+  // `900,-` is normalized to `900,00`, but its input has no digits after the comma.
   if (!/,\d/.test(typed.normalize("NFKC"))) return false;
   return /^-?[1-9](?:\d{0,2},(?:\d{1,2}|\d{4,})|\d{3},\d{4})$/.test(number);
 }
