@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs";
+import { cpus } from "node:os";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { inRoot } from "../../scripts/common/paths.ts";
 import type { BenchmarkDefinition, Measurements, Sample } from "../harness/definition.ts";
-import { measureCommandCpuTime } from "../harness/timing.ts";
+import { runProgram } from "../harness/programs.ts";
 
 /** Measures rerunning the whole manifest from the command line. */
 export const fullRerunBenchmark: BenchmarkDefinition = {
@@ -19,8 +20,6 @@ export const fullRerunBenchmark: BenchmarkDefinition = {
   ],
   measure(rounds): Measurements {
     const manifest = decodeManifest(readFileSync(inRoot("deploy-manifest.json"), "utf8"));
-    const measureCpuSeconds = (...args: readonly string[]) =>
-      measureCommandCpuTime([process.execPath, ...args], inRoot()) / 1000;
     const samples: Sample[] = [];
     for (let round = 0; round < rounds; round += 1) {
       const reference = manifest.runs.reduce((sum) => sum + measureCpuSeconds("-e", "0"), 0);
@@ -29,3 +28,17 @@ export const fullRerunBenchmark: BenchmarkDefinition = {
     return { figures: { "manifest/all-once": samples } };
   },
 };
+
+/**
+ * Runs Node, and returns the CPU time that the whole machine used meanwhile. The command's own time would omit
+ * the runs that bubblewrap starts in a PID namespace.
+ */
+function measureCpuSeconds(...args: readonly string[]): number {
+  const start = getBusyMs();
+  runProgram([process.execPath, ...args], inRoot());
+  return (getBusyMs() - start) / 1000;
+}
+
+function getBusyMs(): number {
+  return cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys, 0);
+}
