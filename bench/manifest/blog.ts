@@ -65,6 +65,8 @@ export const blogBenchmark: BenchmarkDefinition = {
   measure: (rounds) =>
     withTemporaryDirectory(async (site) => {
       execFileSync("python3", ["-c", "import pandas, matplotlib"], { stdio: "pipe" });
+      // Without bubblewrap, no cell runs ahead, so the figures would time another feature.
+      execFileSync("bwrap", ["--dev-bind", "/", "/", "true"], { stdio: "pipe" });
       await installStarter(site);
       const figures: Record<string, readonly Sample[]> = {};
       for (const count of postCounts) {
