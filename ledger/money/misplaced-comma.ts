@@ -6,5 +6,5 @@
 export function hasMisplacedComma(number: string, typed: string): boolean {
   // `900,-` is normalized to `900,00`, but its input has no digits after the comma.
   if (!/,\d/.test(typed.normalize("NFKC"))) return false;
-  return /^-?[1-9](?:\d{0,2},(?:\d{1,2}|\d{4,})|\d{3},\d{4})$/.test(number);
+  return /^-?[1-9](?:\d{0,2},(?:\d{1,2}|\d{4,})|\d{3},\d{4})-?$/.test(number);
 }
