@@ -15,7 +15,7 @@ export function checkInstall(directory: string, ...installArgs: readonly string[
       env: { ...process.env, CI: undefined, GITHUB_ACTIONS: undefined },
       stdio: ["ignore", "pipe", "pipe"],
     });
-  run("npm", "install", "--no-audit", "--no-fund", "--prefer-offline", ...installArgs);
+  run("npm", "install", "--no-audit", "--no-fund", ...installArgs);
   const { version } = JSON.parse(readFileSync(path.join(root, "solver", "package.json"), "utf8"));
   const binDirectory = path.join(directory, "node_modules", ".bin");
   expect(run(path.join(binDirectory, "yichus"), "--version")).toBe(`${version}\n`);
