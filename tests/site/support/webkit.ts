@@ -17,7 +17,8 @@ export const keys = { enter: "\uE007", arrowRight: "\uE014" };
 
 /** A window of WebKitGTK. A function that takes a selector first waits for a matching element. */
 export type WebKitWindow = {
-  readonly open: (url: string) => Promise<unknown>;
+  /** Opens a page, and waits until its scripts have run. */
+  readonly open: (url: string) => Promise<void>;
   readonly find: (selector: string) => Promise<unknown>;
   /** Presses a key, by default Enter, because a click can miss while the page is still being laid out. */
   readonly press: (selector: string, key?: string) => Promise<unknown>;
@@ -39,7 +40,12 @@ export async function openWebKit(): Promise<WebKitWindow> {
   const session = `${origin}/session/${sessionId}`;
   const find = (value: string) => post(`${session}/element`, { using: "css selector", value });
   return {
-    open: (url) => post(`${session}/url`, { url }),
+    async open(url) {
+      await post(`${session}/url`, { url });
+      // The driver can respond before the module scripts have run, and a key that is pressed then reaches no listener.
+      const request = { script: 'return document.readyState === "complete";', args: [] };
+      await vi.waitUntil(() => post(`${session}/execute/sync`, request), timeoutMs);
+    },
     find,
     press: async (selector, text = keys.enter) =>
       post(`${session}/element/${Object.values(await find(selector))[0]}/value`, { text }),
